@@ -139,7 +139,8 @@ internal sealed class DrillRun(
         await StepAsync(ChecksPassAsync);
         if (Problem is null)
             WholeAt = time.GetTimestamp();
-        await StepAsync(async () => await HandBackAsync(cancellation) ?? await ChecksPassAsync());
+        if (subject.Shape.Failover == FailoverMode.Manual)
+            await StepAsync(async () => await HandBackAsync(cancellation) ?? await ChecksPassAsync());
     }
 
     /// <summary>Whether a write that was acknowledged needn't have reached a disk before all nodes were dead.</summary>
