@@ -4,8 +4,9 @@
 set -eu
 cd "$(dirname "$0")/.."
 case ${1-} in
-  topology) project=components/RedisInfra.Topology tests=RedisInfra.Topology.Tests of=. mutate='**/*.cs' ;;
-  decider) project=cli/RedisInfra.Cli tests=RedisInfra.Cli.Tests of=RedisInfra.Cli.Tests.Engine mutate='Engine/Decider.cs' ;;
+  # promtool takes most of a minute for each change: without its tests the score can only be lower.
+  topology) project=components/RedisInfra.Topology tests=RedisInfra.Topology.Tests of='!~AlertTests' mutate='**/*.cs' ;;
+  decider) project=cli/RedisInfra.Cli tests=RedisInfra.Cli.Tests of='~DeciderTests' mutate='Engine/Decider.cs' ;;
   *)
     sed -n 's/^# usage: //p' "$0" >&2
     exit 2
@@ -17,7 +18,7 @@ sh build/packages.sh
 dotnet tool restore >/dev/null
 root=$PWD
 mkdir -p mutants
-printf '{ "stryker-config": { "test-case-filter": "FullyQualifiedName~%s" } }\n' "$of" >mutants/config.json
+printf '{ "stryker-config": { "test-case-filter": "FullyQualifiedName%s" } }\n' "$of" >mutants/config.json
 cd "$project"
 exec dotnet stryker --config-file "$root/mutants/config.json" --test-project "$root/tests/$tests/$tests.csproj" --output "$root/mutants" --reporter html --reporter cleartext \
   --threshold-high 90 --threshold-low 80 --break-at 80 "$@"

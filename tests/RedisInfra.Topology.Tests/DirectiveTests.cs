@@ -17,6 +17,8 @@ public sealed class DirectiveTests
         { "maxmemory-clients", "101%", "a share such as 5%" },
         { "notify-keyspace-events", "x", "`K` or `E` among them" },
         { "notify-keyspace-events", "K?", "some of the letters" },
+        { "notify-keyspace-events", "AKEn", "`n` not beside `A`" },
+        { "notify-keyspace-events", "Eg$lshzxetdn", "`n` not beside `A`" },
         { "client-output-buffer-limit", "replica 0 0 0", "replicas' follows from `memory.limit`" },
         { "client-output-buffer-limit", "", "such as `pubsub 64Mi 16Mi 60`" },
         { "loglevel", "notice\nport 1", "must be debug or verbose or notice or warning" },
@@ -36,6 +38,7 @@ public sealed class DirectiveTests
     [InlineData("maxmemory-clients", "05%", "5%")]
     [InlineData("notify-keyspace-events", "Ex", "xE")]
     [InlineData("notify-keyspace-events", "KEg$lshzxetd", "AKE")]
+    [InlineData("notify-keyspace-events", "Enx", "xnE")]
     [InlineData("notify-keyspace-events", "", "")]
     [InlineData("hz", "020", "20")]
     [InlineData("tcp-keepalive", "300", "300")]

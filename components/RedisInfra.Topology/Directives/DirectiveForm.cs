@@ -23,7 +23,7 @@ public sealed record DirectiveForm(string Allowed, Func<string, string?> Write)
         ["size"] => OfSize(default),
         ["size", var least] when MemorySize.TryParse(least, out var size) => OfSize(size),
         ["share"] => new("a quantity such as 64Mi, or a share such as 5%", WriteShare),
-        ["events"] => new($"some of the letters {Events}, `K` or `E` among them, or nothing", WriteEvents),
+        ["events"] => new($"some of the letters {Events}, `K` or `E` among them, or nothing; `n` not beside `A` or all that it stands for, where Redis forgets it", WriteEvents),
         ["buffers"] => new(
             "`pubsub HARD SOFT SECONDS`, `normal HARD SOFT SECONDS` or both, such as `pubsub 64Mi 16Mi 60`; replicas' follows from `memory.limit`",
             value => OutputBuffers.Parse(value)?.ToString()),
@@ -60,6 +60,8 @@ public sealed record DirectiveForm(string Allowed, Func<string, string?> Write)
         if (text.Length > 0 && (!text.All(Events.Contains) || !text.Any("KE".Contains)))
             return null;
         var all = text.Contains('A', StringComparison.Ordinal) || EventsOfKeys.All(text.Contains);
+        if (all && text.Contains('n', StringComparison.Ordinal))
+            return null;
         return string.Concat(all ? "AKEm".Where(letter => letter == 'A' || text.Contains(letter, StringComparison.Ordinal)) : Events.Where(text.Contains));
     }
 }

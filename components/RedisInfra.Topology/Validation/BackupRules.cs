@@ -5,13 +5,13 @@ namespace RedisInfra.Topology;
 /// <summary>What stands against a deployment's backups.</summary>
 internal static class BackupRules
 {
-    // Minute, hour, day of the month, month, day of the week.
-    private static readonly (int Least, int Most)[] s_fields = [(0, 59), (0, 23), (1, 31), (1, 12), (0, 7)];
+    // Minute, hour, day of the month, month, day of the week: Kubernetes takes no 7 for Sunday.
+    private static readonly (int Least, int Most)[] s_fields = [(0, 59), (0, 23), (1, 31), (1, 12), (0, 6)];
 
     public static IEnumerable<SettingError> Validate(BackupSettings backup)
     {
         if (backup.Schedule is { } schedule && !IsSchedule(schedule))
-            yield return new("backup.schedule", schedule, "must be cron's five fields in digits, as in `0 3 * * *` for three o'clock each night");
+            yield return new("backup.schedule", schedule, "must be cron's five fields in digits, as in `0 3 * * *` for three o'clock each night; Sunday is 0, and ranges rise");
         if (backup is { Schedule: not null, To: null })
             yield return new("backup.to", Found: null, "is missing, so a backup has no place: write `{ s3: bucket/path }`, `{ azureBlob: https://… }` or `{ pvc: NAME }`");
         if (backup.To is { } to)
@@ -43,9 +43,9 @@ internal static class BackupRules
     // As in 5, 1-5, *, */15, 0-30/10.
     private static bool IsPart(string part, (int Least, int Most) bounds)
     {
-        bool IsNumber(string text, int least) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= bounds.Most;
+        int? Number(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= bounds.Most ? number : null;
         var words = part.Split('/');
-        return words.Length <= 2 && (words.Length == 1 || IsNumber(words[1], 1))
-            && (words[0] == "*" || (words[0].Split('-') is { Length: <= 2 } ends && ends.All(end => IsNumber(end, bounds.Least))));
+        return words.Length <= 2 && (words.Length == 1 || Number(words[1]) >= 1)
+            && (words[0] == "*" || (words[0].Split('-') is { Length: <= 2 } ends && bounds.Least <= Number(ends[0]) && Number(ends[0]) <= Number(ends[^1])));
     }
 }

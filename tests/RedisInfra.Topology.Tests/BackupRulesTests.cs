@@ -1,0 +1,62 @@
+namespace RedisInfra.Topology.Tests;
+
+public sealed class BackupRulesTests
+{
+    public static TheoryData<BackupTarget, string?> Places { get; } = new()
+    {
+        { new() { Directory = "backups" }, null },
+        { new() { S3 = "backups/redis", Region = "eu-central-1", Endpoint = "https://s3.example.com" }, null },
+        { new() { AzureBlob = "https://shop.example.com/b" }, null },
+        { new() { AzureBlob = "http://localhost/shop/b", Credentials = "key" }, null },
+        { new(), "backup.to: must have one of" },
+        { new() { Directory = "a", Pvc = "b", S3 = "c", AzureBlob = "https://shop.example.com/b" }, "backup.to: directory, pvc, s3, azureBlob: must have one of" },
+        { new() { AzureBlob = "https://shop.example.com/b?sig=secret" }, "backup.to.azureBlob: https://shop.example.com/b: must be a container's address without a token" },
+        { new() { AzureBlob = "https://shop.example.com/" }, "backup.to.azureBlob" },
+        { new() { AzureBlob = "http://shop.example.com/b" }, "backup.to.azureBlob" },
+        { new() { S3 = "s3://backups" }, "backup.to.s3: s3://backups: must be a bucket's name" },
+        { new() { S3 = "/backups" }, "backup.to.s3" },
+        { new() { Pvc = "a", Region = "north" }, "backup.to.region: north: is about `s3`" },
+        { new() { Pvc = "a", Endpoint = "there" }, "backup.to.endpoint: there: is about `s3`" },
+    };
+
+    [Theory]
+    [MemberData(nameof(Places))]
+    public void Backups_have_one_place(BackupTarget to, string? refusal)
+    {
+        if (refusal is null)
+            Assert.Empty(Errors(new() { To = to }));
+        else
+            Assert.StartsWith(refusal, Assert.Single(Errors(new() { To = to })));
+    }
+
+    [Theory]
+    [InlineData("0 0 1 1 0")]
+    [InlineData("59 23 31 12 6")]
+    [InlineData("*/15 0-12/2,22 * 3-3 1-5")]
+    public void A_schedule_is_one_of_cron(string schedule) => Assert.Empty(Errors(new() { To = new() { Pvc = "a" }, Schedule = schedule }));
+
+    [Theory]
+    [InlineData("0 3 * *")]
+    [InlineData("0,60 3 * * *")]
+    [InlineData("0 3 0 * *")]
+    [InlineData("*/0 3 * * *")]
+    [InlineData("*/2/2 3 * * *")]
+    [InlineData("1-2-3 3 * * *")]
+    [InlineData("0 3-24 * * *")]
+    [InlineData("0 3 * * 7")]
+    [InlineData("0 22-2 * * *")]
+    public void A_schedule_that_Kubernetes_would_refuse_is_refused_before(string schedule) => Assert.StartsWith(
+        $"backup.schedule: {schedule}: must be cron's five fields", Assert.Single(Errors(new() { To = new() { Pvc = "a" }, Schedule = schedule })));
+
+    [Fact]
+    public void A_schedule_needs_a_place() => Assert.StartsWith("backup.to: is missing", Assert.Single(Errors(new() { Schedule = "0 3 * * *" })));
+
+    [Fact]
+    public void Paths_begin_at_the_project()
+    {
+        Assert.Equal(new() { Directory = "/shop/backups", Credentials = "/shop/key" }, new BackupTarget { Directory = "backups", Credentials = "key" }.In("/shop"));
+        Assert.Equal(new() { S3 = "backups" }, new BackupTarget { S3 = "backups" }.In("/shop"));
+    }
+
+    private static IEnumerable<string> Errors(BackupSettings backup) => SettingsRules.Validate(new StandaloneTopology(), new() { Backup = backup }).Select(e => e.ToString());
+}

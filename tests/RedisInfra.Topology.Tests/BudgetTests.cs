@@ -1,0 +1,31 @@
+namespace RedisInfra.Topology.Tests;
+
+public sealed class BudgetTests
+{
+    [Fact]
+    public void A_drills_own_bounds_come_before_those_for_all()
+    {
+        var budgets = new DrillBudgets { All = Of(1), Own = new DrillBudgets().Own.Add(DrillKind.Crash, Of(2)).Add(DrillKind.Freeze, new()) };
+        Assert.Equal([Of(2), Of(1), Of(1)], new[] { DrillKind.Crash, DrillKind.Freeze, DrillKind.Graceful }.Select(budgets.Of));
+    }
+
+    [Fact]
+    public void A_bound_that_no_drill_could_meet_is_refused()
+    {
+        var budgets = new DrillBudgets
+        {
+            All = Of(1) with { WriteGap = TimeSpan.Zero, AcknowledgedLost = 0 },
+            Own = new DrillBudgets().Own.Add(DrillKind.Crash, new() { StaleReads = -1 }),
+        };
+        Assert.Collection(
+            BudgetRules.Validate(budgets).Select(e => e.ToString()),
+            error => Assert.Matches("^verification.budgets.writeGap: 0.*: must be longer than nothing", error),
+            error => Assert.StartsWith("verification.budgets.crash.staleReads: -1: must be 0 or more", error));
+    }
+
+    private static DrillBudget Of(int bound)
+    {
+        var time = TimeSpan.FromSeconds(bound);
+        return new() { WriteGap = time, ServerGap = time, ReadGap = time, Redundancy = time, TwoPrimaries = time, StaleReads = bound, AcknowledgedLost = bound };
+    }
+}
