@@ -113,7 +113,7 @@ hand_over_by_command() {
       heir=$replica
       say "hands over to $heir"
       # Who doesn't answer in time may do it all the same.
-      call "$ME" FAILOVER TO "${heir%:*}" "${heir##*:}" TIMEOUT "$((HANDOVER_SECONDS * 1000))" >/dev/null || :
+      pass_lead "$ME" "$heir" || :
       ! failed_over || { settle "$heir"; return 0; }
     done
     [ -n "$heir" ] || return 1

@@ -11,6 +11,9 @@ follow() {
   call "$1" REPLICAOF "${2%:*}" "${2##*:}" >/dev/null && call "$1" CONFIG REWRITE >/dev/null
 }
 
+# pass_lead PRIMARY REPLICA: begins it. Redis holds writes until the replica has all.
+pass_lead() { call "$1" FAILOVER TO "${2%:*}" "${2##*:}" TIMEOUT "$((HANDOVER_SECONDS * 1000))" >/dev/null; }
+
 # knows_us HOST:PORT: whether a node takes the passwords of now, or none: others couldn't follow it.
 knows_us() { case $AUTH/$(call "$1" ACL WHOAMI) in yes/operator | no/default) ;; *) return 1 ;; esac }
 
