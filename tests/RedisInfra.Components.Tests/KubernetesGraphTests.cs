@@ -174,6 +174,14 @@ public sealed partial class KubernetesGraphTests
         Assert.DoesNotContain("kubectl", JsonSerializer.Serialize(new KubernetesPlatform()), StringComparison.Ordinal);
 
     [Fact]
+    public async Task No_pod_restarts_because_its_shard_is_drained()
+    {
+        var steps = new[] { await Of("cluster 4 1"), await Of("cluster 3 1", platform: new() { DrainingShards = 1 }) };
+        var pods = steps.Select(step => Manifests(step, "StatefulSet").Select(set => set["spec"]!["template"]!.ToJsonString()).Order(StringComparer.Ordinal)).ToList();
+        Assert.Equal(pods[0], pods[1]);
+    }
+
+    [Fact]
     public async Task Clients_are_led_to_no_pod_that_is_drained()
     {
         var deployed = await Of("cluster 3 1", platform: new() { DrainingShards = 1 });

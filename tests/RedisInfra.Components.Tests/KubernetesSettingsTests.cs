@@ -170,26 +170,23 @@ public sealed class KubernetesSettingsTests
         }
     }
 
-    [Fact]
-    public async Task Clients_outside_the_cluster_reach_the_primary_by_a_name_of_theirs()
-    {
-        var settings = Monitored with { Tls = new() { Enabled = true }, Networking = new() { Allow = ["10.20.0.0/16"] } };
-        var platform = new KubernetesPlatform { Service = new() { Type = ServiceAccess.LoadBalancer, Host = "redis.example.com", Annotations = Text } };
-        var deployed = await Of("replication 1", settings, platform);
-        var services = Manifests(deployed, "Service").ToList();
-        var service = services.Single(s => (string?)s["metadata"]!["name"] == "orders-primary");
-        Assert.Equal(("LoadBalancer", "Local", "shop"), ((string?)service["spec"]!["type"], (string?)service["spec"]!["externalTrafficPolicy"], (string?)service["metadata"]!["annotations"]!["team"]));
-        Assert.All(services.Where(s => s != service), s => Assert.Null(s["spec"]!["type"]));
-        Assert.Equal("10.20.0.0/16", (string?)service["spec"]!["loadBalancerSourceRanges"]![0]);
-        Assert.Contains("10.20.0.0/16", Manifests(deployed, "NetworkPolicy").First().ToJsonString());
-        Assert.Contains(deployed.Mocks.OfType("tls:index/certRequest:CertRequest"), r => GraphText.Of(r.Inputs["dnsNames"]).Contains("redis.example.com", StringComparison.Ordinal));
-    }
-
     [Theory]
-    [InlineData("sentinel 2 3", "platform.service: loadBalancer: can't be had where a failover moves the primary: clients ask the sentinels")]
-    [InlineData("standalone", "networking.allow: is missing, and `platform.service.type` lets nobody in by itself")]
-    public async Task Clients_outside_the_cluster_are_not_promised_what_they_can_not_have(string size, string refusal) => Assert.Contains(
-        refusal, (await Assert.ThrowsAnyAsync<Exception>(() => Of(size, platform: new() { Service = new() { Type = ServiceAccess.LoadBalancer } }))).Message);
+    [InlineData(null, "Equal", null, null, "key: must be a taint's key")]
+    [InlineData("a b", "Exists", null, null, "key: a b: must be")]
+    [InlineData("pool", "Exists", "redis", null, "value: redis: is for `operator: Equal`")]
+    [InlineData("pool", "Equal", "a b", null, "value: a b: must be")]
+    [InlineData("pool", "Equal", "redis", "noSchedule", "effect: noSchedule: must be NoSchedule")]
+    public void A_toleration_that_a_cluster_would_refuse_is_refused_before(string? key, string op, string? value, string? effect, string refusal) => Assert.StartsWith(
+        $"platform.tolerations[1].{refusal}",
+        Refusal(new() { Tolerations = [new() { Operator = "Exists" }, new() { Key = key, Operator = op, Value = value, Effect = effect }] }));
+
+    [Fact]
+    public void Two_volumes_have_two_paths() => Assert.StartsWith(
+        "platform.volumes[1].path: /etc/logs: is another volume's",
+        Refusal(new() { Volumes = [new() { Name = "a", Path = "/etc/logs", Secret = "a" }, new() { Name = "b", Path = "/etc/logs", Secret = "b" }] }));
+
+    [Fact]
+    public void A_clusters_domain_is_a_name() => Assert.StartsWith("platform.clusterDomain: it's: must be", Refusal(new() { ClusterDomain = "it's" }));
 
     [Theory]
     [InlineData("redis")]
@@ -225,4 +222,6 @@ public sealed class KubernetesSettingsTests
             path => Assert.Contains(path, message, StringComparison.Ordinal));
         Assert.DoesNotContain("platform.storage.class", message, StringComparison.Ordinal);
     }
+
+    private static string Refusal(KubernetesPlatform platform) => Assert.Single(platform.Validate(new StandaloneTopology(), new())).ToString();
 }

@@ -4,8 +4,6 @@ namespace RedisInfra.Kubernetes.Tests;
 
 public sealed partial class RenderTests : IDisposable
 {
-    private const string Storage = "{ kind: kubernetes, storage: { size: 2Gi } }";
-
     private readonly DirectoryInfo _project = Directory.CreateTempSubdirectory("redisinfra-render-");
 
     public static TheoryData<string> Kinds => ["standalone", "replication", "sentinel", "cluster"];
@@ -70,14 +68,16 @@ public sealed partial class RenderTests : IDisposable
         Assert.DoesNotContain(Files(), f => f.Contains("-secret-", StringComparison.Ordinal));
     }
 
-    [Fact]
-    public async Task A_change_that_a_StatefulSet_can_not_take_is_refused_with_what_to_do()
+    [Theory]
+    [InlineData("storage", "{ size: 2Gi }")]
+    [InlineData("clusterDomain", "k8s.example.com")]
+    public async Task A_change_that_a_StatefulSet_can_not_take_is_refused_with_what_to_do(string setting, string value)
     {
         await RenderAsync(Stack("{ kind: sentinel }"));
         var before = Files().Select(File.ReadAllText).ToList();
-        var (code, told) = await RenderAsync(Stack("{ kind: sentinel }", Storage));
+        var (code, told) = await RenderAsync(Stack("{ kind: sentinel }", $"{{ kind: kubernetes, {setting}: {value} }}"));
         Assert.Equal(2, code);
-        Assert.Contains("StatefulSet data-node: can't change `platform.storage`", told);
+        Assert.Contains($"StatefulSet data-node: can't change `platform.{setting}`", told);
         Assert.Equal(before, Files().Select(File.ReadAllText));
     }
 

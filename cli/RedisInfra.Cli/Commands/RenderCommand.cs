@@ -61,7 +61,7 @@ internal static class RenderCommand
     private static string Told(KeyValuePair<string, int> deployment) => string.Create(
         CultureInfo.InvariantCulture,
         $"{deployment.Key}: {deployment.Value} of its shards give their slots up first. Apply this; once its form Job has completed, render again, apply, ")
-        + "and delete the StatefulSets that are written no more";
+        + "and delete the StatefulSets and Services that are written no more";
 
     private static IEnumerable<string> NotRendered(IEnumerable<RecordedResource> resources) =>
         from type in resources.GroupBy(r => r.Key.Type, StringComparer.Ordinal)

@@ -22,7 +22,7 @@ internal static class StatefulSetChanges
     ];
 
     public static IEnumerable<string> Refusals(string directory, IReadOnlyCollection<JsonObject> now) =>
-        Before(directory).SelectMany(old => now.SingleOrDefault(n => Id(n) == Id(old)) is { } same ? Changed(old, same).Concat(Deserted(old, same)) : Emptied(old, now));
+        Before(directory).SelectMany(old => now.SingleOrDefault(n => Id(n) == Id(old)) is { } same ? [.. Changed(old, same), .. Deserted(old, same), .. Renamed(old, same)] : Emptied(old, now));
 
     /// <summary>
     /// Deployments that lose shards which own slots yet, and how many. A deployment that is given up goes whole.
@@ -45,6 +45,13 @@ internal static class StatefulSetChanges
         IsData(now) && !IsShard(now) && $"{now["spec"]?["replicas"]}" == "1" && $"{old["spec"]?["replicas"]}" != "1"
             ? [$"StatefulSet {Name(old)}: would stop all its pods at once, and the one that stays may lack the last writes: {CopyIt}"]
             : [];
+
+    private static IEnumerable<string> Renamed(JsonObject old, JsonObject now) => Domain(old) != Domain(now)
+        ? [$"StatefulSet {Name(old)}: can't change `platform.clusterDomain`, for its nodes remember each other's names: {CopyIt}; if it never ran, render into an empty directory"]
+        : [];
+
+    private static string? Domain(JsonObject set) =>
+        (string?)set["spec"]?["template"]?["spec"]?["containers"]?[0]?["env"]?.AsArray().FirstOrDefault(v => (string?)v?["name"] == "POD_DOMAIN")?["value"];
 
     private static bool IsShard(JsonObject set) => Selects(set, "redisinfra.io/shard") is not null;
 

@@ -1,5 +1,3 @@
-using RedisInfra.Components.Kubernetes;
-
 namespace RedisInfra.Components;
 
 /// <summary>What CPU a data node gets, as Kubernetes quantities.</summary>

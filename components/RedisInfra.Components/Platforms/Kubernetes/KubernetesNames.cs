@@ -1,3 +1,5 @@
+using RedisInfra.Topology;
+
 namespace RedisInfra.Components.Kubernetes;
 
 /// <summary>Every name of a deployment's resources in a cluster.</summary>
@@ -9,8 +11,11 @@ internal sealed record KubernetesNames(string Deployment, string Namespace, stri
     /// <summary>The label of pods that have an exporter.</summary>
     public const string ExporterLabel = "redisinfra.io/exporter";
 
-    /// <summary>The label of data pods that belong to the deployment's plan, which those that are drained don't.</summary>
+    /// <summary>The label of data pods that stay however a cluster shrinks: clients ask these first.</summary>
     public const string MemberLabel = "redisinfra.io/member";
+
+    /// <summary>The annotation that tells external-dns the name of a load balancer.</summary>
+    public const string HostAnnotation = "external-dns.alpha.kubernetes.io/hostname";
 
     /// <summary>The headless Service that gives data pods their names.</summary>
     public string Nodes => $"{Deployment}-nodes";
@@ -35,6 +40,8 @@ internal sealed record KubernetesNames(string Deployment, string Namespace, stri
     public string Form => $"{Deployment}-form";
 
     public string Verification => $"{Deployment}-verification";
+
+    public string HeadlessOf(NodeKind kind) => kind == NodeKind.Data ? Nodes : Sentinels;
 
     public string With(string suffix) => $"{Deployment}-{suffix}";
 

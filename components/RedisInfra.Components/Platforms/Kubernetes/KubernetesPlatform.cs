@@ -19,7 +19,7 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <summary>Whether the stack makes the namespace, with the restricted Pod Security Standard enforced. Default: yes.</summary>
     public bool CreateNamespace { get; init; } = true;
 
-    /// <summary>The cluster's DNS domain. Default <c>cluster.local</c>.</summary>
+    /// <summary>The cluster's DNS domain, in which the names end that nodes know each other by: it can't be changed later. Default <c>cluster.local</c>.</summary>
     public string ClusterDomain { get; init; } = "cluster.local";
 
     /// <summary>
@@ -76,7 +76,7 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <example>["IPv6", "IPv4"]</example>
     public ImmutableArray<IpFamily> IpFamilies { get; init; } = [];
 
-    /// <summary>How the primary is reached from outside the cluster. Default: not at all.</summary>
+    /// <summary>How the deployment is reached from outside the cluster. Default: not at all.</summary>
     public ServiceSettings Service { get; init; } = new();
 
     public StorageSettings Storage { get; init; } = new();
@@ -160,7 +160,8 @@ public sealed record KubernetesPlatform : NodePlatform
             yield return new("platform.verificationImage", Found: null, "is missing: its program takes the backups; name an image of components/RedisInfra.Verification/Dockerfile");
     }
 
-    public override IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) => InsideDrills.Advise(this, settings.Verification);
+    public override IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) =>
+        [.. InsideDrills.Advise(this, settings.Verification), .. new OutsideRules(this, topology.Shape(settings), settings.Networking).Advice()];
 
     public override string InsteadOfPrometheus =>
         "the cluster's own Prometheus looks at pods: write `platform.scrape: podMonitor` where its operator runs, or give it what `redisinfra monitor` writes, and leave this out";

@@ -40,7 +40,7 @@ internal sealed class KubernetesResources
         [
             .. new KubernetesPolicies(_request, _plan, _platform, _names, _metadata).Register(),
             .. files.Register(),
-            .. new KubernetesServices(_request, _plan, _platform, _names, _metadata).Register(),
+            .. new KubernetesServices(_request, _plan, _platform, _names, _metadata).Register(Groups()),
         ];
         var pod = new NodePod(_plan, _platform, _request.Args.Settings, _names, _metadata);
         var nodes = Groups().Select(g => StatefulSet(g, pod.Template(g, files.ConfigurationOf(g.Kind).RestartHash), before)).ToList();
@@ -80,7 +80,7 @@ internal sealed class KubernetesResources
             Metadata = _metadata.Of(group.Name, group.Component, group.Draining ? s_draining : null),
             Spec = new StatefulSetSpecArgs
             {
-                ServiceName = group.Kind == NodeKind.Data ? _names.Nodes : _names.Sentinels,
+                ServiceName = _names.HeadlessOf(group.Kind),
                 Replicas = group.Nodes.Length,
                 PodManagementPolicy = "Parallel",
                 MinReadySeconds = 5,

@@ -10,7 +10,11 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
     private const string OwnPrefix = "app.kubernetes.io/";
 
     public IEnumerable<SettingError> Errors() =>
-        [.. Names(), .. Images(), .. Storage(), .. Leads(), .. Outside(), .. Families(), .. Labels(), .. Tolerations(), .. Draining(), .. Allowed(), .. AdditionRules.Errors(platform, topology.Shape(settings)), .. ResourceRules.Errors(platform)];
+    [
+        .. Names(), .. Images(), .. Storage(), .. Leads(), .. Families(), .. Labels(), .. Tolerations(), .. Draining(), .. Allowed(),
+        .. new OutsideRules(platform, topology.Shape(settings), settings.Networking).Errors(),
+        .. AdditionRules.Errors(platform, topology.Shape(settings)), .. ResourceRules.Errors(platform),
+    ];
 
     private IEnumerable<SettingError> Allowed()
     {
@@ -37,7 +41,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
             [
                 ("platform.storage.class", platform.Storage.Class), ("platform.storage.existingClaim", platform.Storage.ExistingClaim), ("platform.priorityClass", platform.PriorityClass),
                 ("auth.existingSecret", settings.Auth.ExistingSecret),
-                ("platform.service.host", platform.Service.Host),
+                ("platform.service.host", platform.Service.Host), ("platform.clusterDomain", platform.ClusterDomain),
                 .. platform.ImagePullSecrets.Select((n, i) => ($"platform.imagePullSecrets[{i}]", (string?)n)),
             ]),
     ];
@@ -78,31 +82,13 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
     // Where a failover moves the lead no Service of ours can follow: that takes rights on the cluster.
     private IEnumerable<SettingError> Leads()
     {
-        var failover = topology.Shape(settings).Failover;
-        if (failover is FailoverMode.None or FailoverMode.Manual)
+        var shape = topology.Shape(settings);
+        if (platform.Alias is { } alias && OutsideRules.NodesDirectClients(shape))
         {
-            return [];
-        }
-
-        return
-            from setting in new[]
-            {
-                (Path: "platform.alias", Found: platform.Alias),
-                (Path: "platform.service", Found: platform.Service == new ServiceSettings() ? null : WireName.Of(platform.Service.Type)),
-            }
-            where setting.Found is not null
-            select new SettingError(setting.Path, setting.Found,
+            yield return new SettingError("platform.alias", alias,
                 "can't be had where a failover moves the primary: clients ask "
-                + (failover == FailoverMode.Sentinel ? "the sentinels (SENTINEL_ADDRS)" : "the cluster's nodes")
+                + (shape.Failover == FailoverMode.Sentinel ? "the sentinels (SENTINEL_ADDRS)" : "the cluster's nodes")
                 + "; leave it out, or choose `standalone` or `replication`");
-    }
-
-    private IEnumerable<SettingError> Outside()
-    {
-        if (platform is { Service.Type: not ServiceAccess.ClusterIp, NetworkPolicy.Enabled: true } && settings.Networking.Allow.IsEmpty)
-        {
-            yield return new SettingError("networking.allow", Found: null,
-                "is missing, and `platform.service.type` lets nobody in by itself: write the networks of clients outside the cluster, such as [10.0.0.0/8]");
         }
     }
 
@@ -134,9 +120,20 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
             + (values ? "a value the same, or empty" : "a value any text"));
 
     private IEnumerable<SettingError> Tolerations() =>
-        from toleration in platform.Tolerations.Select((t, i) => (t.Operator, Path: $"platform.tolerations[{i}].operator"))
-        where toleration.Operator is not ("Equal" or "Exists")
-        select new SettingError(toleration.Path, toleration.Operator, "must be Equal or Exists");
+        platform.Tolerations.SelectMany((toleration, i) => Errors(toleration).Select(error => error.Under($"platform.tolerations[{i}]")));
+
+    private static IEnumerable<SettingError> Errors(Toleration toleration)
+    {
+        var any = toleration.Operator == "Exists";
+        if (!any && toleration.Operator != "Equal")
+            yield return new("operator", toleration.Operator, "must be Equal or Exists");
+        else if (toleration.Key is { Length: > 0 } key ? !KeyPattern().IsMatch(key) : !any)
+            yield return new("key", toleration.Key, "must be a taint's key, such as example.com/pool; for every taint write `operator: Exists` alone");
+        if (toleration.Value is { Length: > 0 } value && (any || !ValuePattern().IsMatch(value)))
+            yield return new("value", value, any ? "is for `operator: Equal`: leave one of them out" : "must be up to 63 letters, digits, `-`, `_` and `.`");
+        if (toleration.Effect is not (null or "" or "NoSchedule" or "PreferNoSchedule" or "NoExecute"))
+            yield return new("effect", toleration.Effect, "must be NoSchedule, PreferNoSchedule or NoExecute; leave it out for all of them");
+    }
 
     private IEnumerable<SettingError> Draining()
     {

@@ -13,11 +13,11 @@ internal sealed class KubernetesServices(
     /// <summary>The component that the Service of the exporters is labelled with.</summary>
     public const string Exporter = "exporter";
 
-    private const string FirstPod = "statefulset.kubernetes.io/pod-name";
+    private const string PodLabel = "statefulset.kubernetes.io/pod-name";
 
     private readonly int _dataPort = plan.DataNodes.First().Address.Port;
 
-    public IEnumerable<Resource> Register()
+    public IEnumerable<Resource> Register(IEnumerable<NodeGroup> groups)
     {
         // A pod that isn't ready yet must be found by its peers: they may be what it waits for.
         var bus = plan.DataNodes.First().FurtherPorts.Select(p => ("bus", p));
@@ -29,7 +29,7 @@ internal sealed class KubernetesServices(
             yield return Client("sentinel", names.With("sentinel"), metadata.Selector("sentinel"), "sentinel", sentinelPort);
         }
 
-        foreach (var service in DataServices())
+        foreach (var service in DataServices().Concat(OfEachPod(groups)))
         {
             yield return service;
         }
@@ -52,7 +52,7 @@ internal sealed class KubernetesServices(
 
         if (plan.Endpoints.ContainsKey(EndpointPurpose.Primary))
         {
-            var first = metadata.Selector("data").SetItem(FirstPod, plan.DataNodes.First().Name);
+            var first = metadata.Selector("data").SetItem(PodLabel, plan.DataNodes.First().Name);
             yield return Client("primary", names.With("primary"), first, "redis", _dataPort, platform.Service, only: plan.DataNodes.Count() == 1);
             if (platform.Alias is { } alias)
             {
@@ -65,6 +65,15 @@ internal sealed class KubernetesServices(
             yield return Client("replicas", names.With("replicas"), metadata.Selector("data"), "redis", _dataPort);
         }
     }
+
+    // Those that are drained, too: clients are sent there while they have slots.
+    private IEnumerable<Service> OfEachPod(IEnumerable<NodeGroup> groups) =>
+        from set in platform.Service.Type == ServiceAccess.LoadBalancer && OutsideRules.NodesDirectClients(plan.Shape) ? groups : []
+        from pod in set.Pods
+        let named = platform.Service.Annotations.Add(KubernetesNames.HostAnnotation, names.HostOf(pod, names.HeadlessOf(set.Kind)))
+        select Client(
+            pod[(names.Deployment.Length + 1)..], pod, metadata.Selector(set.Component).Add(PodLabel, pod), NodePod.PortName(set.Kind), set.Port,
+            platform.Service with { Annotations = named }, only: true);
 
     private Service Headless(string suffix, string name, string component, ImmutableArray<(string Name, int Port)> ports)
     {

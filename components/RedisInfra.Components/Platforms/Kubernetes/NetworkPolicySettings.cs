@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using RedisInfra.Components.Kubernetes;
 
 namespace RedisInfra.Components;
 

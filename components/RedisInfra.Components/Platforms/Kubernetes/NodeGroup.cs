@@ -18,6 +18,8 @@ internal sealed record NodeGroup(string Name, NodeKind Kind, int? Shard, Immutab
 
     public int Port => Nodes[0].Address.Port;
 
+    public IEnumerable<string> Pods => Enumerable.Range(0, Nodes.Length).Select(i => $"{Name}-{i}");
+
     public static IEnumerable<NodeGroup> Of(IEnumerable<NodePlan> nodes) =>
         from node in nodes
         group node by (node.Kind, node.Shard) into members

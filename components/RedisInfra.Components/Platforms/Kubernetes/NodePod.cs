@@ -16,6 +16,9 @@ internal sealed class NodePod(
     /// <summary>What the scripts may take beyond their budgets: a call that isn't answered, a look at the clock.</summary>
     private const int Margin = 15;
 
+    /// <summary>No cluster has fewer.</summary>
+    private const int LastingShards = 3;
+
     private readonly Pods _pods = new(platform, settings, names);
 
     /// <summary>Time for a handover and a shutdown, each within its own budget, before the pod is killed.</summary>
@@ -41,7 +44,8 @@ internal sealed class NodePod(
         spec.Containers = [Server(group), .. plan.Exporter is null ? [] : new[] { Exporter(group) }, .. group.Kind == NodeKind.Data ? Additions.Containers() : []];
         spec.Volumes = [.. Volumes(group)];
         var pod = metadata.OfPod(group.Component, group.Shard, annotations);
-        if (group is { Kind: NodeKind.Data, Draining: false })
+        // Not all that are planned: pods that lost the label would restart while their slots move.
+        if (group is { Kind: NodeKind.Data, Draining: false, Shard: null or < LastingShards })
         {
             pod.Labels.Add(KubernetesNames.MemberLabel, "true");
         }
@@ -108,7 +112,7 @@ internal sealed class NodePod(
     private IEnumerable<EnvVarArgs> Environment(NodeGroup group) =>
     [
         Pods.Field("POD_NAME", "metadata.name"),
-        Pods.Variable("POD_DOMAIN", names.ServiceHost(group.Kind == NodeKind.Data ? names.Nodes : names.Sentinels)),
+        Pods.Variable("POD_DOMAIN", names.ServiceHost(names.HeadlessOf(group.Kind))),
         Pods.Field("ANNOUNCE_IP", "status.podIP"),
         Pods.Field("NODE_HOST", "spec.nodeName"),
         Pods.Variable("NODE_HOME", Home),

@@ -1,5 +1,3 @@
-using RedisInfra.Components.Kubernetes;
-
 namespace RedisInfra.Components;
 
 /// <summary>Files of yours in each data node's pod, for the server and what runs beside it, only to read. It names one of a ConfigMap, a Secret and a claim.</summary>

@@ -1,5 +1,3 @@
-using RedisInfra.Components.Kubernetes;
-
 namespace RedisInfra.Components;
 
 /// <summary>What the containers of each role get that hold no data.</summary>

@@ -1,15 +1,16 @@
 using System.Collections.Immutable;
-using RedisInfra.Components.Kubernetes;
 
 namespace RedisInfra.Components;
 
-/// <summary>How clients outside the cluster reach the primary, of <c>standalone</c> and <c>replication</c>; the Service <c>NAME-primary</c>.</summary>
+/// <summary>
+/// How clients outside the cluster get in: by the Service <c>NAME-primary</c>; with sentinels or a cluster by a load balancer for each pod.
+/// </summary>
 public sealed record ServiceSettings
 {
     /// <summary>Default: only the cluster reaches it. The others need <c>networking.allow</c>, which says who may connect.</summary>
     public ServiceAccess Type { get; init; } = ServiceAccess.ClusterIp;
 
-    /// <summary>The name that clients outside use: the certificate has it, too. Default: none.</summary>
+    /// <summary>The name by which clients outside reach the primary of <c>standalone</c> or <c>replication</c>: the certificate has it, too. Default: none.</summary>
     /// <example>redis.example.com</example>
     public string? Host { get; init; }
 

@@ -1,5 +1,3 @@
-using RedisInfra.Components.Kubernetes;
-
 namespace RedisInfra.Components;
 
 /// <summary>How strictly nodes that replace each other stay apart.</summary>

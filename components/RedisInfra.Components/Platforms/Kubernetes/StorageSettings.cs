@@ -1,4 +1,3 @@
-using RedisInfra.Components.Kubernetes;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;

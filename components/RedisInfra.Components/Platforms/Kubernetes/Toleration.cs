@@ -1,5 +1,3 @@
-using RedisInfra.Components.Kubernetes;
-
 namespace RedisInfra.Components;
 
 /// <summary>A taint that pods tolerate.</summary>

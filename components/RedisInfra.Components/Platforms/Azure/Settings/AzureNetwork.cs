@@ -1,5 +1,3 @@
-using RedisInfra.Components.Azure;
-
 namespace RedisInfra.Components;
 
 /// <summary>Who can reach the service.</summary>

@@ -1,5 +1,3 @@
-using RedisInfra.Components.Azure;
-
 namespace RedisInfra.Components;
 
 /// <summary>Passive geo-replication of a cache: the other cache becomes its read-only copy, and its data is dropped.</summary>

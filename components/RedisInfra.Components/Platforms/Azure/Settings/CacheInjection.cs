@@ -1,5 +1,3 @@
-using RedisInfra.Components.Azure;
-
 namespace RedisInfra.Components;
 
 /// <summary>A cache inside a subnet of its own, instead of a private endpoint.</summary>

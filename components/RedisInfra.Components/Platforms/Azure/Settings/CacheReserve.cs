@@ -1,5 +1,3 @@
-using RedisInfra.Components.Azure;
-
 namespace RedisInfra.Components;
 
 /// <summary>Memory that a cache keeps from its data, in MB for each shard. Default: the service's, 10 % each.</summary>

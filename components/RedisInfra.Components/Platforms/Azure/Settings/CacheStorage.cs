@@ -1,4 +1,3 @@
-using RedisInfra.Components.Azure;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;

@@ -1,5 +1,3 @@
-using RedisInfra.Components.Azure;
-
 namespace RedisInfra.Components;
 
 /// <summary>An Entra identity that may connect.</summary>

@@ -1,5 +1,3 @@
-using RedisInfra.Components.Azure;
-
 namespace RedisInfra.Components;
 
 /// <summary>A weekly time, in UTC, in which the service may patch.</summary>

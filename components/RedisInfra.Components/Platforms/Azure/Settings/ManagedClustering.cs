@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using RedisInfra.Components.Azure;
 
 namespace RedisInfra.Components;
 
