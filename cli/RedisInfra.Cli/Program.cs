@@ -6,6 +6,7 @@ using RedisInfra.Topology;
 using RedisInfra.Verification;
 using RedisInfra.Workloads;
 
+using var warmup = args is ["up", ..] ? new Warmup() : null;
 using var stopping = new CancellationTokenSource();
 
 // The first request to stop lets what runs finish; a second ends at once.

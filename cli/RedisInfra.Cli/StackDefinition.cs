@@ -20,17 +20,16 @@ internal sealed record StackDefinition(
         () => RedisDeployments.OfStack().Outputs,
         StackProgram.ReadTargets)
     {
-        AdviseChange = (config, rootDirectory, stack, running) => StackConfig.Read(config, rootDirectory, stack).AdviseChange(running),
-        CheckRoom = (config, rootDirectory, stack, counts) => StackConfig.Read(config, rootDirectory, stack).CheckRoom(counts),
+        AdviseChange = (config, running) => config.AdviseChange(running),
+        CheckRoom = (config, counts) => config.CheckRoom(counts),
     };
 
     /// <summary>
     /// Compares a sound configuration with what runs (keys and memory, by deployment). Throws <see cref="Topology.SettingsException"/>
     /// where it can't hold that.
     /// </summary>
-    public Action<IReadOnlyDictionary<string, string>, string, string, IReadOnlyDictionary<string, KeyCensus>> CheckRoom { get; init; } = (_, _, _, _) => { };
+    public Action<StackConfig, IReadOnlyDictionary<string, KeyCensus>> CheckRoom { get; init; } = (_, _) => { };
 
     /// <summary>What becoming that means for what runs.</summary>
-    public Func<IReadOnlyDictionary<string, string>, string, string, IEnumerable<Topology.RunningDeployment>, ImmutableArray<Topology.SettingAdvice>> AdviseChange { get; init; } =
-        (_, _, _, _) => [];
+    public Func<StackConfig, IEnumerable<Topology.RunningDeployment>, ImmutableArray<Topology.SettingAdvice>> AdviseChange { get; init; } = (_, _) => [];
 }

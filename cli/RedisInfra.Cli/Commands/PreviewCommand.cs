@@ -46,8 +46,8 @@ internal static class PreviewCommand
         engine.DeletesData = deletesData;
         var plan = await session.View(json).WhileAsync("planning", () => engine.PlanAsync(session.Run, state));
         var counts = plan.Changes.Any() ? KeyRecords.Read(state).With(await session.CountAsync(state, stop)) : KeyRecords.None;
-        session.CheckChange(file, config, state, counts);
-        var preview = new Preview(file, plan, await session.ForeseeAsync(plan, file, config, state), session.AdviseChange(file, state));
+        session.CheckChange(config, state, counts);
+        var preview = new Preview(file, plan, await session.ForeseeAsync(plan, file, config, state), session.AdviseChange(config, state));
         if (json)
         {
             var text = RunJson.Of(session.Stack, plan);

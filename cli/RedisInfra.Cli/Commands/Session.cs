@@ -126,9 +126,9 @@ internal sealed class Session
     }
 
     /// <exception cref="SettingsException">The configuration has no room for what is there, or can't be reached from it.</exception>
-    public void CheckChange(StackFile file, StackConfig config, StackState state, IReadOnlyDictionary<string, KeyCensus> counts)
+    public void CheckChange(StackConfig config, StackState state, IReadOnlyDictionary<string, KeyCensus> counts)
     {
-        Services.Definition.CheckRoom(file.Values, Project.Directory, Stack, counts);
+        Services.Definition.CheckRoom(config, counts);
         Refuse(AuthorityRules.Validate(config, state).Concat(PublishedPortRules.Validate(config, Targets(state))));
     }
 
@@ -140,9 +140,9 @@ internal sealed class Session
     }
 
     /// <summary>Says what becoming what the configuration asks for costs what runs.</summary>
-    public ImmutableArray<SettingAdvice> AdviseChange(StackFile file, StackState state)
+    public ImmutableArray<SettingAdvice> AdviseChange(StackConfig config, StackState state)
     {
-        var advice = Services.Definition.AdviseChange(file.Values, Project.Directory, Stack, Targets(state));
+        var advice = Services.Definition.AdviseChange(config, Targets(state));
         Say(advice);
         return advice;
     }

@@ -65,8 +65,8 @@ internal static class UpCommand
         options.Agreed?.Check(session.Stack, plan, file);
         var recorded = KeyRecords.Read(store.State);
         var before = plan.Changes.Any() ? await session.CountAsync(store.State, stop) : KeyRecords.None;
-        session.CheckChange(file, config, store.State, plan.Changes.Any() ? recorded.With(before) : before);
-        session.AdviseChange(file, store.State);
+        session.CheckChange(config, store.State, plan.Changes.Any() ? recorded.With(before) : before);
+        session.AdviseChange(config, store.State);
         var changes = await session.ForeseeAsync(plan, file, config, store.State);
         if (!options.Json)
         {

@@ -92,7 +92,7 @@ internal sealed class CommandRig : IDisposable
         {
             Definition = new(Read, Define, Targets)
             {
-                AdviseChange = (_, _, _, running) => [.. running.Select(r => new SettingAdvice(r.Name, "will be another", IsWarning: true))],
+                AdviseChange = (_, running) => [.. running.Select(r => new SettingAdvice(r.Name, "will be another", IsWarning: true))],
             },
             Verification = new VerificationRun(
                 (_, _) => Thrown is null
