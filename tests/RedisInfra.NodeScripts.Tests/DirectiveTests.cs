@@ -35,7 +35,7 @@ public sealed class DirectiveTests
     }
 
     [RedisFact]
-    public async Task Events_are_printed_as_planned_whichever_they_are()
+    public async Task Events_are_printed_as_planned_and_refused_where_the_server_forgets_one()
     {
         using var lab = await Lab.Standalone().Up();
         var form = DirectiveCatalog.All["notify-keyspace-events"].Form!;
@@ -43,7 +43,9 @@ public sealed class DirectiveTests
         {
             var letters = string.Concat("dtexzhsl$gAmnE".Where((_, bit) => (bits >> bit & 1) == 1)) + "K";
             Assert.Equal("OK", lab.First.Ask("CONFIG", "SET", "notify-keyspace-events", letters));
-            Assert.Equal($"notify-keyspace-events\n{form.Write(letters)}", lab.First.Ask("CONFIG", "GET", "notify-keyspace-events"));
+            var printed = lab.First.Ask("CONFIG", "GET", "notify-keyspace-events")!.Split('\n')[1];
+            var forgotten = letters.Contains('n', StringComparison.Ordinal) && !printed.Contains('n', StringComparison.Ordinal);
+            Assert.Equal(forgotten ? null : printed, form.Write(letters));
         }
     }
 

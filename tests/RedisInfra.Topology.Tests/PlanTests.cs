@@ -136,4 +136,15 @@ public sealed class PlanTests
 
     private static IEnumerable<int> PortsOf(RedisTopology topology) =>
         Samples.Plan(topology).Nodes.Select(n => n.Address.Port);
+
+    [Theory]
+    [InlineData(true, "10.0.0.1", "yes")]
+    [InlineData(false, "127.0.0.1", "yes")]
+    [InlineData(false, "10.0.0.1", "no")]
+    public void Protected_mode_is_off_only_where_it_would_shut_peers_out(bool auth, string host, string mode)
+    {
+        var (topology, settings) = (new SentinelTopology(), new RedisSettings { Auth = new() { Enabled = auth } });
+        var plan = topology.Plan("orders", settings, new SharedHostAddressing(host, topology, settings));
+        Assert.All(plan.Nodes, node => Assert.Contains(new("protected-mode", mode), node.Directives));
+    }
 }

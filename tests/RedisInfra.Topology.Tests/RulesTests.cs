@@ -120,4 +120,18 @@ public sealed class RulesTests
                 return spent <= settings.Memory.Limit.Bytes
                     && (x.mode == PersistenceMode.None || budget.Fits.Bytes < 0.7 * settings.Memory.Limit.Bytes);
             }).QuickCheckThrowOnFailure();
+
+    [Fact]
+    public void A_module_is_a_path_and_words_that_neither_a_shell_nor_the_server_takes_for_more() => Assert.Equal(
+        ["modules[1]", "modules[2]", "modules[3]"],
+        SettingsRules.Validate(new StandaloneTopology(), new() { Modules = ["/opt/a.so RATE 0.01", "a.so", "/opt/a.so $(id)", "/opt/a.so --port 1"] }).Select(e => e.Path));
+
+    [Fact]
+    public void An_alert_that_there_is_not_is_refused_with_the_nearest()
+    {
+        var alerts = new AlertSettings { Off = ["RedisForkSlow", "RedisForkSlo"], Thresholds = new AlertSettings().Thresholds.Add("RedisFrokSlow", 1) };
+        var errors = SettingsRules.Validate(new StandaloneTopology(), new() { Monitoring = new() { Alerts = alerts } }).ToList();
+        Assert.Equal(["monitoring.alerts.off[1]", "monitoring.alerts.thresholds.RedisFrokSlow"], errors.Select(e => e.Path));
+        Assert.All(errors, e => Assert.StartsWith("unknown alert; did you mean `RedisForkSlow`?", e.Message));
+    }
 }

@@ -1,0 +1,104 @@
+using RedisInfra.NodeScripts.Tests.Support;
+
+namespace RedisInfra.NodeScripts.Tests;
+
+/// <summary>What scripts decide in states that real servers seldom get into, under every shell.</summary>
+public sealed class DecisionTests
+{
+    private const string Files = """
+        DATA_DIR=$(mktemp -d)
+        trap 'rm -r "$DATA_DIR"' EXIT
+        cd "$DATA_DIR"
+
+        """;
+
+    public static TheoryData<string> Shells => Functions.Shells;
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task Ready_is_a_sentinel_that_answers_and_no_server_that_loads(string shell) => Assert.Equal("yes\nno\nyes\nno", await Functions.Run(shell, "ready", """
+        call() { echo "$answer"; }
+        is() { NODE_KIND=$1 answer=$2; if ready; then echo yes; else echo no; fi; }
+        is sentinel PONG; is sentinel NOAUTH; is data 'loading:0 role:master'; is data 'loading:1 role:master'
+        """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task A_renewed_certificate_is_offered_until_it_is_taken_and_then_no_more(string shell) => Assert.Equal(
+        "restart for another certificate\nrefuses its new certificate: its log says why\nfailed\ntls-cert-file",
+        await Functions.Run(shell, "renew", Files + """
+            TLS=yes SECRETS_DIR=.
+            touch tls.crt tls.key ca.crt
+            say() { echo "$*"; }
+            needs_restart() { echo "restart for $1"; }
+            NODE_KIND=sentinel; renew
+            call() { false; }
+            NODE_KIND=data; (renew) || echo failed
+            call() { echo "$4" >&2; }
+            renew; renew
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task Nobody_is_promoted_beside_a_dropped_leader_that_can_hand_over(string shell) => Assert.Equal(
+        "asked:\nunheard:\nwaits\ngone:\na:1 leads",
+        await Functions.Run(shell, "replicate form-lead", """
+            NODES='a:1 b:1'
+            said() { printf 'role:slave\nmaster_host:dropped\nmaster_port:1\n'; }
+            call() { [ "$state" != asked ] || echo default; }
+            is_there() { [ "$state" != gone ]; }
+            waited() { echo waits; false; }
+            heir_among() { echo "$1"; }
+            lead() { echo "$1 leads"; }
+            for state in asked unheard gone; do echo "$state:"; lead_without_failover; done
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task Who_followed_a_node_that_is_planned_no_more_goes_by_the_plan(string shell) => Assert.Equal(
+        "primary\na:1",
+        await Functions.Run(shell, "replicate role", Files + """
+            echo 'replicaof dropped 1' >redis.conf
+            PEERS=a:1 ORDER="$ME a:1"
+            for FIRST in $ORDER; do last_role; done
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task A_container_leaves_for_good_only_where_the_plan_has_it_no_more(string shell) => Assert.Equal(
+        "stop\nstop\nleave",
+        await Functions.Run(shell, "run", Files + """
+            mkdir conf
+            echo 'NODES=a:1 SENTINELS=b:1' >conf/deployment.env
+            DEPLOYMENT_HOME=.
+            load() { :; }
+            for ME in a:1 b:1 c:1; do how_to_stop; done
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task A_handover_that_one_replica_refuses_is_offered_to_the_next(string shell) => Assert.Equal(
+        "b:1 leads\nnode: hands over to a:1\nnode: hands over to b:1",
+        await Functions.Run(shell, "replicate handover", """
+            FIRST=$ME PEERS='a:1 b:1' REPLICAS='a:1 b:1' HANDOVER_SECONDS=60 ENDS=$(($(now) + 60)) role=master
+            call() { [ "$4" != b ] || role=slave; }
+            info() { echo "role:$role master_failover_state:no-failover"; }
+            settle() { echo "$1 leads"; }
+            hand_over_by_command
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task Forming_that_gets_nowhere_ends_and_says_what_is_missing(string shell) => Assert.Equal(
+        "failed at 60\nnode: not formed, and nothing got on for 60 s:\nnode: a:1 is silent",
+        await Functions.Run(shell, "form", """
+            FAILOVER=manual FORM_SECONDS=60 PATIENCE=1 clock=0
+            now() { echo "$clock"; }
+            sleep() { clock=$((clock + 20)); }
+            look() { UNMET='a:1 is silent'; }
+            begin() { :; }
+            repair_replication() { :; }
+            keep_all_as_planned() { :; }
+            form || echo "failed at $clock"
+            """));
+}
