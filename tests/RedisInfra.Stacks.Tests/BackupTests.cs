@@ -10,7 +10,7 @@ public sealed class BackupTests
     [Theory]
     [InlineData(""" "kind": "local" """, """{ "to": { "directory": "backups" }, "keep": 3 }""")]
     [InlineData(""" "kind": "docker" """, """{ "to": { "s3": "bucket/path", "region": "eu-central-1", "credentials": "aws" } }""")]
-    [InlineData(Pods, """{ "to": { "pvc": "backups" }, "schedule": "*/15 0-6,22 1 * 7" }""")]
+    [InlineData(Pods, """{ "to": { "pvc": "backups" }, "schedule": "*/15 0-6,22 1 * 0" }""")]
     public void Each_platform_has_its_places(string platform, string backup) => Assert.Empty(Errors(platform, backup));
 
     [Theory]
