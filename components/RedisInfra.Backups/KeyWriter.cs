@@ -127,7 +127,8 @@ internal sealed class KeyWriter : IAsyncDisposable
         return missing;
     }
 
-    public async Task<string?> ReadAsync(string key) => await _connection.GetDatabase().StringGetAsync(key, CommandFlags.DemandMaster);
+    public async Task<string?> ReadAsync(string key, CancellationToken stop) =>
+        await _patience.ExecuteAsync(async _ => await _connection.GetDatabase().StringGetAsync(key, CommandFlags.DemandMaster), stop);
 
     public Task DeleteAsync(RedisKey key, int database, CancellationToken stop) =>
         _patience.ExecuteAsync(async _ => await _connection.GetDatabase(database).KeyDeleteAsync(key), stop).AsTask();

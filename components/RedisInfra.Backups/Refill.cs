@@ -47,7 +47,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
             if (Following is not null)
                 tally = await Following.RunAsync(writer, tally, stop);
             var now = await CountAsync(stop);
-            tally = Judge(tally, before, now, notes: await writer.ReadAsync(Marker) is null ? 0 : 1, writer);
+            tally = Judge(tally, before, now, notes: await writer.ReadAsync(Marker, stop) is null ? 0 : 1, writer);
             if (now.Shards.Any(s => s.Value.Process != before.Shards[s.Key].Process))
             {
                 // Who took over may have older values, too, and the source's may be others by now.
@@ -79,7 +79,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         var room = census.Shards.Values.Sum(s => s.MaxMemory);
         if (room > 0 && source.Memory > room)
             throw new BackupException(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: its `maxmemory` is {room >> 20} MiB in all, and the data took {source.Memory >> 20} MiB: raise `memory.limit`"));
-        var marked = census.Keys > 0 ? await writer.ReadAsync(Marker) : null;
+        var marked = census.Keys > 0 ? await writer.ReadAsync(Marker, stop) : null;
         var isSame = marked == source.Name;
         if (isSame && !source.Changes && !empties)
             return;
