@@ -56,6 +56,21 @@ public sealed class DeciderTests : IDisposable
     }
 
     [Fact]
+    public async Task A_look_waits_for_its_turn_and_nothing_changes_until_it_has_ended()
+    {
+        var handler = new FakeHandler();
+        var (decider, state) = (Decider(handler), new StackState());
+        state.Put(Known());
+        await _slots.WaitAsync();
+        decider.LookAhead(state);
+        var ending = decider.EndLookingAsync();
+        Assert.Equal((0, false), (handler.Asked.Count, ending.IsCompleted));
+        _slots.Release();
+        await ending;
+        Assert.Equal(["probe one"], handler.Asked);
+    }
+
+    [Fact]
     public async Task What_is_new_is_created_and_checked_before()
     {
         var handler = new FakeHandler();
