@@ -20,6 +20,7 @@ as_left() {
 # left less than there was.
 mend_data() {
   EMPTY=no REACHED=''
+  [ ! -e "$ORPHANED" ] || as_left || rm -f "$ORPHANED"
   if { ! empty || [ -d "$READABLE" ]; } && ! as_left; then
     mend_damage
     case $(held) in
@@ -124,7 +125,8 @@ unfinished() {
 # give up its files for another's.
 another_has_the_data() {
   LOADING=''
-  for peer in $(if [ "$FAILOVER" = cluster ]; then kin; else echo "$PEERS"; fi); do
+  sharers=$(if [ "$FAILOVER" = cluster ]; then kin; else echo "$PEERS"; fi) || :
+  for peer in $sharers; do
     reply=$(info "$peer") || continue
     case $DAMAGE/$reply in
       *loading:1*) LOADING="$LOADING $peer" ;;
@@ -133,7 +135,7 @@ another_has_the_data() {
       *) ! holds_data "$reply" || return 0 ;;
     esac
   done
-  return 1
+  [ -z "$LOADING" ] && all_orphaned_at_the_end "$sharers"
 }
 
 # set_aside FILE...

@@ -40,6 +40,7 @@ case ${1-} in
     . "$SCRIPTS/role-cluster.sh"
     . "$SCRIPTS/role-cluster-identity.sh"
     . "$SCRIPTS/damage.sh"
+    . "$SCRIPTS/orphan.sh"
     . "$SCRIPTS/start.sh"
     . "$SCRIPTS/start-sentinel.sh"
     . "$SCRIPTS/language.sh"
@@ -62,6 +63,7 @@ case ${1-} in
     . "$SCRIPTS/sentinel-word.sh"
     . "$SCRIPTS/stop.sh"
     . "$SCRIPTS/damage.sh"
+    . "$SCRIPTS/orphan.sh"
     . "$SCRIPTS/leave.sh"
     "$1"
     ;;

@@ -67,6 +67,7 @@ write_conf() {
     # For who verifies from afar, and for the others to know who shares a host with whom.
     aside=''
     for kept in "$DATA_DIR"/damaged-*; do [ ! -d "$kept" ] || aside=' beside damaged files'; done
+    [ ! -s "$ORPHANED" ] || aside="$aside orphaned at $(cat "$ORPHANED")"
     [ -z "$aside${NODE_HOST-}" ] || echo "proc-title-template \"{title} {listen-addr} {server-mode} {config-file}$aside${NODE_HOST:+ on $NODE_HOST}\""
     [ "$ROLE" = primary ] || echo "replicaof ${ROLE%:*} ${ROLE##*:}"
     [ -z "$HOLDS_WRITES" ] || echo "min-replicas-to-write 1000"
