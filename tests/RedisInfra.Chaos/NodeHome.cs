@@ -70,7 +70,8 @@ internal sealed class NodeHome(string home)
         if (files.Length == 0)
             return "nothing to damage";
         var file = files[random.Next(files.Length)];
-        var (length, way) = (new FileInfo(file).Length, random.Next(3));
+        var (length, way) = (new FileInfo(file).Length, random.Next(4));
+        var nextWrite = File.ReadAllBytes(file).AsSpan((int)(length / 2)).IndexOf("\n*"u8) + 1;
         using var stream = new FileStream(file, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
         switch (way)
         {
@@ -80,12 +81,15 @@ internal sealed class NodeHome(string home)
             case 1:
                 stream.SetLength(0);
                 break;
+            case 2:
+                stream.SetLength((length / 2) + nextWrite);
+                break;
             default:
                 stream.Position = length / 3;
                 stream.Write(new byte[Math.Min(4096, length - stream.Position)]);
                 break;
         }
 
-        return $"{Path.GetRelativePath(data, file)} {(way switch { 0 => "cut in half", 1 => "emptied", _ => "zeroed within" })}";
+        return $"{Path.GetRelativePath(data, file)} {(way switch { 0 => "cut in half", 1 => "emptied", 2 => "cut between two writes", _ => "zeroed within" })}";
     }
 }

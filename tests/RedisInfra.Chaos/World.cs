@@ -66,7 +66,7 @@ internal sealed class World : IAsyncDisposable
                 _durable &= durable;
                 return $"{shot}: {(await up is null ? "up succeeds" : "up fails")}";
             case StepKind.Kill:
-                return await KillAsync(random, await ExpendableAsync());
+                return await KillAsync(random, await ExpendableAsync(random));
             case StepKind.Damage:
                 return await DamageAsync(random);
             case StepKind.Clock when _clock is not null:
@@ -137,11 +137,11 @@ internal sealed class World : IAsyncDisposable
     }
 
     /// <summary>Whom the data survive: all, where disks have it; else one copy of each shard stays.</summary>
-    private async Task<IEnumerable<NodeHome>> ExpendableAsync() => _durable
+    private async Task<IEnumerable<NodeHome>> ExpendableAsync(Random random) => _durable
         ? Running()
-        : [.. Running().Where(n => n.IsSentinel), .. (await CopiesAsync()).SelectMany(g => g.Skip(1))];
+        : [.. Running().Where(n => n.IsSentinel), .. (await CopiesAsync()).SelectMany(g => g.Except([g[random.Next(g.Count)]]))];
 
-    /// <summary>For each primary, who has all that it has, itself among them; in no order.</summary>
+    /// <summary>For each primary, who has all that it has, itself among them.</summary>
     private async Task<IReadOnlyList<IReadOnlyList<NodeHome>>> CopiesAsync()
     {
         var copies = new List<(string Primary, NodeHome Node)>();
@@ -154,7 +154,7 @@ internal sealed class World : IAsyncDisposable
                 copies.Add(($"{info["master_host"].First()}:{info["master_port"].First()}", node));
         }
 
-        return [.. copies.GroupBy(c => c.Primary, c => c.Node, StringComparer.Ordinal).Select(g => g.OrderBy(n => n.Pid % 7).ToList())];
+        return [.. copies.GroupBy(c => c.Primary, c => c.Node, StringComparer.Ordinal).Select(g => g.ToList())];
     }
 
     private IReadOnlyList<NodeHome> Homes()

@@ -2,47 +2,100 @@ using RedisInfra.NodeScripts.Tests.Support;
 
 namespace RedisInfra.NodeScripts.Tests;
 
-/// <summary>A primary's log ends within a write, and a change restarts its replicas before it is back (chaos, seed 8203566).</summary>
+/// <summary>A disk loses the end of a primary's log, whatever became of its replicas until it is back (chaos, seed 8203566).</summary>
 [Trait("Entry", "3")]
 public sealed class CutLogTests
 {
     private const int Keys = 300;
+    private const int WithinAWrite = 5;
+    private const int BetweenTwoWrites = 0;
 
-    [RedisFact]
-    public async Task Replicas_that_were_restarted_since_its_end_keep_what_it_lost()
+    [RedisTheory]
+    [InlineData("manual", "crash", WithinAWrite)]
+    [InlineData("cluster", "run on", BetweenTwoWrites)]
+    [ThoroughData("manual", "run on", BetweenTwoWrites)]
+    [ThoroughData("manual", "restart twice", BetweenTwoWrites)]
+    [ThoroughData("sentinel", "run on", BetweenTwoWrites)]
+    [ThoroughData("sentinel", "crash", WithinAWrite)]
+    [ThoroughData("cluster", "crash", WithinAWrite)]
+    public async Task Replicas_keep_what_it_lost(string failover, string replicas, int where)
     {
-        using var lab = await Lab.Manual().Up();
-        await WriteAndCut(lab, bytes: 4001);
-        await Restart(lab.Nodes[1]);
-        await Restart(lab.Nodes[2]);
-        await Restart(lab.Nodes[2]);
+        using var lab = await Lab.Small(failover).Up();
+        var (primary, replica) = (lab.Primary(), lab.FirstShard.Single(node => node.Role is "slave"));
+        await Write(lab, Keys);
+        primary.Kill();
+        await Cut(primary, where);
+        if (replicas == "crash")
+            Lab.Crash([replica], filesStay: true);
+        for (var times = replicas == "restart twice" ? 2 : 0; times > 0; times--)
+            await Restart(replica);
+        primary.Start();
+        await lab.Form();
+        Assert.Equal(Keys, lab.Count());
+    }
+
+    [RedisTheory]
+    [InlineData("manual")]
+    [ThoroughData("sentinel")]
+    public async Task Of_replicas_that_started_anew_the_one_with_most_leads_though_it_comes_last(string failover)
+    {
+        using var lab = await Lab.Of(failover).Up();
+        await Write(lab, Keys - 10);
+        lab.Nodes[1].Kill();
+        await Write(lab, Keys);
+        lab.Nodes[2].Kill();
+        lab.First.Kill();
+        await Cut(lab.First, BetweenTwoWrites);
+        lab.Nodes[1].Start();
         lab.First.Start();
+        await Eventually.Equal(true, () => lab.First.Said("waits for") || lab.First.Role is not null);
+        lab.Nodes[2].Start();
         await lab.Form();
         Assert.Equal(Keys, lab.Count());
     }
 
     [RedisFact]
-    public async Task It_keeps_its_log_where_one_that_was_away_might_be_chosen_instead()
+    public async Task It_keeps_what_is_left_where_its_replica_has_less()
     {
-        using var lab = await Lab.Manual().Up();
-        lab.Write(Keys / 2);
-        Assert.Equal(0, (await lab.Nodes[1].Run("stop")).ExitCode);
-        await WriteAndCut(lab, bytes: 5);
-        await Restart(lab.Nodes[1]);
-        await Restart(lab.Nodes[2]);
-        lab.First.Start();
+        using var lab = await Lab.Small("manual").Up();
+        await Write(lab, 1);
+        lab.Nodes[1].Kill();
+        await Write(lab, Keys);
+        lab.First.Kill();
+        await Cut(lab.First, WithinAWrite);
+        lab.Start();
         await lab.Form();
-        Assert.Equal(Keys - 1, lab.Count());
+        Assert.InRange(lab.Count(), Keys / 3, Keys - 1);
+        await Noted(lab.First);
+        Lab.Crash([lab.First], filesStay: true);
+        await lab.Form();
+        Assert.Single(await File.ReadAllLinesAsync(lab.First.LogFile), line => line.Contains("bytes shorter than it was", StringComparison.Ordinal));
     }
 
-    private static async Task WriteAndCut(Lab lab, int bytes)
+    private static async Task Write(Lab lab, int keys)
     {
-        Assert.Equal("OK", lab.First.Ask("CONFIG", "SET", "appendfsync", "always"));
-        Assert.All(Enumerable.Range(0, Keys), key => Assert.Equal("OK", lab.First.Ask("SET", $"key-{key}", "value")));
-        await Eventually.Equal(true, () => lab.Nodes.Where(node => node.Running).All(node => node.Ask("DBSIZE") == $"{Keys}"));
-        lab.First.Kill();
-        await using var log = File.OpenWrite(Directory.GetFiles(Path.Combine(lab.First.DataDirectory, "appendonlydir"), "*.incr.aof").Single());
-        log.SetLength(log.Length - bytes);
+        lab.Write(keys);
+        foreach (var node in lab.FirstShard.Where(node => node.Running))
+        {
+            await Eventually.Equal(lab.Primary().Ask("DBSIZE"), () => node.Ask("DBSIZE"));
+            await Noted(node);
+        }
+    }
+
+    private static Task Noted(Node node) => Eventually.Equal(true, () =>
+    {
+        var note = Path.Combine(node.DataDirectory, "place");
+        return node.Info("aof_buffer_length") is "0" && node.Info("aof_rewrite_in_progress") is "0" && File.Exists(note)
+            && File.ReadLines(note).FirstOrDefault()?.Contains($" {node.Info("aof_current_size")} ", StringComparison.Ordinal) is true;
+    });
+
+    private static DirectoryInfo Log(Node node) => new(Path.Combine(node.DataDirectory, "appendonlydir"));
+
+    private static async Task Cut(Node node, int where)
+    {
+        var file = Log(node).GetFiles("*.incr.aof").Single().FullName;
+        var writes = await File.ReadAllTextAsync(file);
+        await File.WriteAllTextAsync(file, writes[..(writes.IndexOf('*', writes.Length * 2 / 5) + where)]);
     }
 
     private static async Task Restart(Node replica)

@@ -86,6 +86,25 @@ public sealed class FallenBehindTests
         await Eventually.Equal("100", () => lab.Nodes[1].Info("slave_priority"));
     }
 
+    [RedisTheory]
+    [InlineData(true, Keys)]
+    [ThoroughData(false, Keys / 2)]
+    public async Task A_replica_that_was_away_is_promoted_only_where_its_primary_does_not_come_back(bool comesBack, int kept)
+    {
+        using var lab = await Lab.Small("sentinel").Up();
+        var replica = lab.Nodes[1];
+        lab.Write(Keys / 2);
+        Assert.Equal(0, (await replica.Run("stop")).ExitCode);
+        await Eventually.Equal(false, () => replica.Running);
+        WriteAlone(lab.First);
+        lab.First.Kill();
+        replica.Start();
+        await Eventually.Equal(true, () => replica.Role is "master" || (comesBack && lab.Sentinels.Exists(sentinel => sentinel.Said("no-good-slave"))), seconds: 120);
+        lab.First.Start();
+        await lab.Form();
+        Assert.Equal(kept, lab.Count());
+    }
+
     [RedisFact]
     public async Task A_crashed_primary_without_a_snapshot_since_its_first_replica_lets_that_lead()
     {

@@ -20,7 +20,6 @@ as_left() {
 # left less than there was.
 mend_data() {
   EMPTY=no REACHED=''
-  [ ! -e "$ORPHANED" ] || as_left || rm -f "$ORPHANED"
   if { ! empty || [ -d "$READABLE" ]; } && ! as_left; then
     mend_damage
     case $(held) in
@@ -30,6 +29,10 @@ mend_data() {
   fi
   rm -f "$AT_EASE"
   ! empty || EMPTY=yes
+  find_place
+  [ "$CUT" -gt 0 ] || return 0
+  say "the append-only file is $CUT bytes shorter than it was"
+  REACHED=${REACHED:-$PLACE}
 }
 
 mend_damage() {
@@ -135,7 +138,7 @@ another_has_the_data() {
       *) ! holds_data "$reply" || return 0 ;;
     esac
   done
-  [ -z "$LOADING" ] && all_orphaned_at_the_end "$sharers"
+  return 1
 }
 
 # set_aside FILE...

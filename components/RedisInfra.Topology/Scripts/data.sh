@@ -74,14 +74,10 @@ end_of_snapshot() {
 # last write to them.
 followed_to_the_end() {
   down=$(field "$1" master_link_down_since_seconds)
-  [ -z "$down" ] || unwritten_for "$down"
-}
-
-# unwritten_for SECONDS: whether the last write to the files here was at least so long ago.
-unwritten_for() {
+  [ -n "$down" ] || return 0
   # shellcheck disable=SC2012
   latest=$(cd "$DATA_DIR" && ls -t dump.rdb appendonly.aof appendonlydir/*.incr.aof 2>/dev/null | head -n 1)
-  [ "$1" -ge 0 ] && [ "$1" -le $(($(date +%s) - $(date -r "$DATA_DIR/$latest" +%s) + 2)) ]
+  [ "$down" -ge 0 ] && [ "$down" -le $(($(date +%s) - $(date -r "$DATA_DIR/$latest" +%s) + 2)) ]
 }
 
 # keep PID: beside a server that starts: once it has its data, it is led to the planned form.

@@ -4,6 +4,7 @@
 # hung, or was cut off, follows its successor as soon as it can know.
 
 GUARD_SECONDS=1
+COMEBACK_SECONDS=20
 
 # take_writes PID: of a server that started as a primary, once a majority of the sentinels names it and none thinks it gone, or the cluster doesn't; or
 # after a while, where they don't come to that.
@@ -24,9 +25,10 @@ take_writes() {
   ask_for_replicas 0 || : # it follows another, and may lead again before anybody looks
 }
 
-# stand_for_election PID: of a replica that started with nothing, once it has what its primary has.
+# stand_for_election PID: of a replica that started, once it has what its primary has; with data of its own, also once that had time to come back.
 stand_for_election() {
-  until linked "$(info "$ME" || :)"; do
+  BEGAN=$(now)
+  until linked "$(info "$ME" || :)" || { [ "$STANDS_BACK" = awhile ] && waited "$COMEBACK_SECONDS"; }; do
     kill -0 "$1" 2>/dev/null || return 0
     sleep 1
     read_operator || :
@@ -50,6 +52,7 @@ guard() {
     # shellcheck disable=SC2031
     [ "$PATIENCE" = 1 ] || sleep "$(((PATIENCE - 1) * 10))"
   fi
+  [ -z "${DAMAGE-}" ] || recount
   while kill -0 "$1" 2>/dev/null; do
     watch_role || :
     led=''
@@ -61,7 +64,9 @@ guard() {
 watch_role() {
   settled='' had='' alone=0 looks=0 noted=''
   read_operator
-  client '' -h "$OWN" -p "$PORT" -r -1 -i "$GUARD_SECONDS" INFO replication 2>/dev/null | while IFS=: read -r name value; do
+  find_beginning
+  client '' -h "$OWN" -p "$PORT" -r -1 -i "$GUARD_SECONDS" INFO persistence replication 2>/dev/null | while IFS=: read -r name value; do
+    note_place "$name" "${value%"$CR"}"
     case $name in
       role) role=${value%"$CR"} asks=no online=no ;;
       min_slaves_good_slaves) asks=yes ;; # told only where they are asked for

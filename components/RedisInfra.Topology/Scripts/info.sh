@@ -49,6 +49,9 @@ linked() {
   return 1
 }
 
+# never_linked INFO: whether a replica hasn't heard of a primary since it started.
+never_linked() { case $1 in *master_link_down_since_seconds:-1*) ;; *) return 1 ;; esac }
+
 # ip_of HOST:PORT: CLUSTER MEET takes no host names. A node that has one says its own address: where there is no
 # program to look names up, redis-cli still can.
 ip_of() {

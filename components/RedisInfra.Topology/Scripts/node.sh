@@ -40,7 +40,7 @@ case ${1-} in
     . "$SCRIPTS/role-cluster.sh"
     . "$SCRIPTS/role-cluster-identity.sh"
     . "$SCRIPTS/damage.sh"
-    . "$SCRIPTS/orphan.sh"
+    . "$SCRIPTS/place.sh"
     . "$SCRIPTS/start.sh"
     . "$SCRIPTS/start-sentinel.sh"
     . "$SCRIPTS/language.sh"
@@ -63,7 +63,7 @@ case ${1-} in
     . "$SCRIPTS/sentinel-word.sh"
     . "$SCRIPTS/stop.sh"
     . "$SCRIPTS/damage.sh"
-    . "$SCRIPTS/orphan.sh"
+    . "$SCRIPTS/place.sh"
     . "$SCRIPTS/leave.sh"
     "$1"
     ;;
@@ -83,6 +83,7 @@ case ${1-} in
     . "$SCRIPTS/role-cluster.sh"
     . "$SCRIPTS/role-cluster-identity.sh"
     . "$SCRIPTS/loss.sh"
+    . "$SCRIPTS/place.sh"
     . "$SCRIPTS/guard.sh"
     [ -z "${HOLDS_WRITES-}" ] || take_writes "$2"
     if [ -n "${STANDS_BACK-}" ]; then stand_for_election "$2" & fi

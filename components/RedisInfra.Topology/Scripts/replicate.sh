@@ -22,10 +22,16 @@ furthest() {
   best='' most=-1
   for node in "$@"; do
     reply=$(info "$node") || continue
-    reached=$(offset "$reply")
+    reached=$(started_from "$node" "$reply") || reached=$(offset "$reply")
     if [ "$reached" -gt "$most" ]; then best=$node most=$reached; fi
   done
   echo "$best"
+}
+
+# started_from HOST:PORT INFO: the offset in STREAM at which a replica's log ended, where it has had nothing since (place.sh).
+started_from() {
+  [ -n "${STREAM-}" ] && never_linked "$2" &&
+    call "$1" CONFIG GET proc-title-template | sed -n "2s/.* from $STREAM \([0-9]*\).*/\1/p" | grep .
 }
 
 # reset_sentinel HOST:PORT REPLICAS SENTINELS: it forgets all that it knew of others, and has found

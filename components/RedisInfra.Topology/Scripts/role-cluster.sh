@@ -43,9 +43,10 @@ nobody_has_more() {
   if [ -n "$LOADING" ]; then
     BEGAN=$(now)
   elif [ -n "$AHEAD" ]; then
-    BEGAN=$(now)
     # shellcheck disable=SC2086
     heir=$(furthest $AHEAD)
+    ! may_be_outdone "$heir" || return 1
+    BEGAN=$(now)
     say "lacks data: asks $heir to lead"
     # Where too few voted for it, minutes go by until it asks them again.
     if [ "$heir" != "${asked-}" ] && majority_votes "$heir"; then how=FORCE; else how=TAKEOVER; fi

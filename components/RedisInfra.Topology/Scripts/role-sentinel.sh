@@ -84,8 +84,14 @@ decide_named_but_lacking() {
     WAITS_FOR="${LOADING# } to load"
   else
     WAITS_FOR="a failover to one of$AHEAD, since this node lacks data"
+    nominate "$(furthest $AHEAD)"
     [ "$failing_over" = yes ] || ask_for_failover || promote_holder || say "no sentinel can fail over yet"
   fi
+}
+
+# nominate HOST:PORT: of replicas that started anew sentinels don't know which has most, so all stand back: this one does no more.
+nominate() {
+  [ "$(field "$(info "$1" || :)" slave_priority)" != 0 ] || may_be_outdone "$1" || call "$1" CONFIG SET replica-priority 100 >/dev/null || :
 }
 
 # Sentinels promote no replica that lost its primary long before they took that for down, and never will: so after a jump of the clock, at

@@ -31,7 +31,7 @@ observe_peers() {
     [ -n "$leader" ] || PRIMARIES="$PRIMARIES $peer"
     [ "$leader" != "$ME" ] || FOLLOWERS="$FOLLOWERS $peer"
     [ -z "$leader" ] || within "$leader" "$ME $PEERS" || ! linked "$reply" || ABROAD=$leader
-    ! has_more "$reply" || AHEAD="$AHEAD $peer"
+    ! has_more "$peer" "$reply" || AHEAD="$AHEAD $peer"
     case $reply in *loading:1*) LOADING="$LOADING $peer" ;; esac
   done
   # shellcheck disable=SC2086
@@ -39,21 +39,19 @@ observe_peers() {
   MISSING=${MISSING% }
 }
 
-# has_more INFO: whether that node has, or may have, what this one lacks: any data where there is none here, or what came after the snapshot that a
+# has_more HOST:PORT INFO: whether that node has, or may have, what this one lacks: any data where there is none here, or what came after the files that a
 # crash left.
 has_more() {
-  case $EMPTY/$REACHED in
-    yes/* | no/nothing) holds_data "$1" && return || return ;;
-    no/) return 1 ;;
+  [ "$EMPTY/$REACHED" != no/ ] && holds_data "$2" || return 1
+  case $EMPTY/$REACHED/$2 in yes/* | no/nothing/* | *loading:1*) return 0 ;; esac
+  case $2 in
+    *"_replid:${REACHED% *}"* | *"_replid2:${REACHED% *}"*) [ "$(offset "$2")" -gt "${REACHED#* }" ] ;;
+    *) if never_linked "$2"; then from=$(started_from "$1" "$2") && [ "$from" -gt "${REACHED#* }" ]; else followed_to_the_end "$2"; fi ;;
   esac
-  case $1 in
-    *loading:1*) return 0 ;;
-    *master_link_down_since_seconds:-1*) ;;
-    *) holds_data "$1" && followed_to_the_end "$1" && return || return ;;
-  esac
-  # It has started, too, and says how far its files went.
-  case $1 in *"_replid:${REACHED% *}"* | *"_replid2:${REACHED% *}"*) [ "$(offset "$1")" -gt "${REACHED#* }" ] ;; *) return 1 ;; esac
 }
+
+# may_be_outdone HOST:PORT: whether it is too early to choose that replica: it has started anew, and others that may have more are about to.
+may_be_outdone() { { [ -n "$LOADING" ] || { [ -n "$MISSING" ] && ! waited 10; }; } && never_linked "$(info "$1" || :)"; }
 
 # dropped_leader: whom this node followed, where the plan has dropped that one and it leads yet: it has what came since, and forming has it hand over.
 dropped_leader() {

@@ -129,7 +129,7 @@ internal sealed class Lab : IDisposable
     /// </summary>
     public void Write(int keys)
     {
-        var connections = Nodes.ToDictionary(node => node.Address, node => node.Connect());
+        var connections = Nodes.Where(node => node.Running).ToDictionary(node => node.Address, node => node.Connect());
         var leaders = Nodes.Where(node => node.Role is "master").Select(node => node.Address).ToList();
         foreach (var key in Enumerable.Range(0, keys))
         {
@@ -140,7 +140,7 @@ internal sealed class Lab : IDisposable
             Assert.Equal("OK", reply);
         }
         foreach (var leader in leaders)
-            connections[leader].Send("WAIT", "1", Nodes.Count == 1 ? "1" : "5000");
+            connections[leader].Send("WAIT", "1", connections.Count == 1 ? "1" : "5000");
         foreach (var connection in connections.Values)
             connection.Dispose();
         SpinWait.SpinUntil(() => Nodes.All(node => node.Info("aof_buffer_length") is null or "0"), TimeSpan.FromSeconds(10));
