@@ -16,14 +16,6 @@ public sealed class DecisionTests
 
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
-    public async Task Ready_is_a_sentinel_that_answers_and_no_server_that_loads(string shell) => Assert.Equal("yes\nno\nyes\nno", await Functions.Run(shell, "ready", """
-        call() { echo "$answer"; }
-        is() { NODE_KIND=$1 answer=$2; if ready; then echo yes; else echo no; fi; }
-        is sentinel PONG; is sentinel NOAUTH; is data 'loading:0 role:master'; is data 'loading:1 role:master'
-        """));
-
-    [RedisTheory(Effort.Everyday, "busybox")]
-    [MemberData(nameof(Shells))]
     public async Task A_renewed_certificate_is_offered_until_it_is_taken_and_then_no_more(string shell) => Assert.Equal(
         "restart for another certificate\nrefuses its new certificate: its log says why\nfailed\ntls-cert-file",
         await Functions.Run(shell, "renew", Files + """

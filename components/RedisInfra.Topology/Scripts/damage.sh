@@ -29,8 +29,7 @@ mend_data() {
   fi
   rm -f "$AT_EASE"
   ! empty || EMPTY=yes
-  find_place
-  [ "$CUT" -gt 0 ] || return 0
+  cut_short || return 0
   say "the append-only file is $CUT bytes shorter than it was"
   REACHED=${REACHED:-$PLACE}
 }

@@ -28,7 +28,7 @@ take_writes() {
 # stand_for_election PID: of a replica that started, once it has what its primary has; with data of its own, also once that had time to come back.
 stand_for_election() {
   BEGAN=$(now)
-  until linked "$(info "$ME" || :)" || { [ "$STANDS_BACK" = awhile ] && waited "$COMEBACK_SECONDS"; }; do
+  until linked "$(info "$ME" || :)" || { [ "$EMPTY" = no ] && waited "$COMEBACK_SECONDS"; }; do
     kill -0 "$1" 2>/dev/null || return 0
     sleep 1
     read_operator || :

@@ -39,18 +39,20 @@ note_place_now() {
   info "$ME" | while IFS=: read -r name value; do note_place "$name" "${value%"$CR"}"; done
 }
 
-# find_place: STREAM, the id that was noted last; PLACE, that and the offset at which the log ends, where the note is of this log; CUT, how many bytes
+# cut_short: whether the log has less than was noted.
+# STREAM, the id that was noted last; PLACE, that and the offset at which the log ends, where the note is of this log; CUT, how many bytes
 # it has lost. Writes are as long in the log as in the stream. Off by some 90 bytes where a server began with nothing: it doesn't count that base.
-find_place() {
-  STREAM='' PLACE='' CUT=0
+cut_short() {
+  STREAM='' PLACE=''
   # shellcheck disable=SC2046
   set -- $(sed -n '1{/^[^ ]* [0-9]\{1,18\} [0-9a-f]\{40\} [0-9]\{1,18\}$/p;}' "$NOTED" 2>/dev/null)
-  [ $# -eq 4 ] || return 0
+  [ $# -eq 4 ] || return 1
   STREAM=$3
   find_beginning
-  if [ "$1" != "$LOG_BEGINS" ] || [ "$(held)" != aof ]; then rm -f "$NOTED" && return; fi
-  grown=$(($(size_of_log) - $2))
-  PLACE="$3 $(($4 + grown))" CUT=$((grown < 0 ? -grown : 0))
+  if [ "$1" != "$LOG_BEGINS" ] || [ "$(held)" != aof ]; then rm -f "$NOTED"; return 1; fi
+  CUT=$(($2 - $(size_of_log)))
+  PLACE="$3 $(($4 - CUT))"
+  [ "$CUT" -gt 0 ]
 }
 
 size_of_log() {

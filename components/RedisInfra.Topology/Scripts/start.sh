@@ -20,11 +20,11 @@ start() {
   work_out_role
   [ "$ROLE" = primary ] || reads "$(format_of "$ROLE")" || wait_for_another_version
   say "starts as $([ "$ROLE" = primary ] && echo primary || echo "replica of $ROLE")"
-  HOLDS_WRITES=$(! holds_writes || echo yes) STANDS_BACK=$(stands_back)
+  HOLDS_WRITES=$(! holds_writes || echo yes) STANDS_BACK=$(! stands_back || echo yes)
   write_conf
   hold_off
   # No child of the server, which would wonder about it; and one that holds its lock would seem to be it.
-  (export HOLDS_WRITES STANDS_BACK DAMAGE PATIENCE PATIENCE_SINCE && STARTS_AS=$ROLE sh "$SCRIPTS/node.sh" attend $$ 9>&- &)
+  (export HOLDS_WRITES STANDS_BACK EMPTY DAMAGE PATIENCE PATIENCE_SINCE && STARTS_AS=$ROLE sh "$SCRIPTS/node.sh" attend $$ 9>&- &)
   # shellcheck disable=SC2153
   [ -z "${TEND-}" ] || sh "$SCRIPTS/node.sh" tend $$ &
   exec "$SERVER" "$DATA_DIR/redis.conf"
@@ -88,16 +88,15 @@ holds_writes() {
   esac
 }
 
-# stands_back: for how long, if at all. Sentinels promote a replica, too, that never had its primary's data, or was away, and the primary would follow it
-# when it is back. One that they watch and that is silent has what it kept.
+# Sentinels promote a replica, too, that never had its primary's data, or was away, and the primary would follow it when it is back. One that they watch
+# and that is silent has what it kept.
 stands_back() {
-  [ "$FAILOVER" = sentinel ] && [ "$ROLE" != primary ] || return 0
+  [ "$FAILOVER" = sentinel ] && [ "$ROLE" != primary ] || return 1
   if reply=$(info "$ROLE"); then
-    [ "$EMPTY" = yes ] && holds_data "$reply" || return 0
+    [ "$EMPTY" = yes ] && holds_data "$reply"
   else
-    [ -n "$NAMED" ] && [ "$KEEPS" != none ] || return 0
+    [ -n "$NAMED" ] && [ "$KEEPS" != none ] && { [ "$EMPTY" = yes ] || within "$ROLE" "$PEERS"; }
   fi
-  if [ "$EMPTY" = yes ]; then echo unlinked; else echo awhile; fi
 }
 
 # certificate: the directives that name its files.

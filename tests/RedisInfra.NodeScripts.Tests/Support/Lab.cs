@@ -129,7 +129,7 @@ internal sealed class Lab : IDisposable
     /// </summary>
     public void Write(int keys)
     {
-        var connections = Nodes.Where(node => node.Running).ToDictionary(node => node.Address, node => node.Connect());
+        var connections = Nodes.Where(node => node.Role is not null).ToDictionary(node => node.Address, node => node.Connect());
         var leaders = Nodes.Where(node => node.Role is "master").Select(node => node.Address).ToList();
         foreach (var key in Enumerable.Range(0, keys))
         {

@@ -1,0 +1,65 @@
+using System.Text.RegularExpressions;
+using RedisInfra.NodeScripts.Tests.Support;
+
+namespace RedisInfra.NodeScripts.Tests;
+
+/// <summary>Each state that a script decides on is a function, and has a test <c>state_NAME</c> in <c>States/</c>.</summary>
+public sealed partial class StateTests
+{
+    /// <summary>Stand in conditions, too, but do or fetch something, and may fail at it.</summary>
+    private const string Actions = """
+        as_it_started ask ask_for_failover ask_for_replicas ask_users call cli client convince_astray data_files fail_over hand_over hear info
+        keep_as_planned lead log_appends names_of needs_restart pass_lead promote_holder put_users_in_force read_operator recall
+        relieve_dropped_leaders repair_around_primary replace_unheard_leader save_now say set_aside set_secret slots succeed_the_dropped
+        survey_cluster survey_replication take_over_lead tell_astray tell_unmet ticks turn_to_planned_form
+        """;
+
+    private static readonly string s_folder = Path.Combine(AppContext.BaseDirectory, "States");
+
+    private static readonly Dictionary<string, string> s_files = (
+        from file in Directory.GetFiles(s_folder)
+        from name in DefinedIn(File.ReadAllText(file))
+        where name.StartsWith("state_", StringComparison.Ordinal)
+        select KeyValuePair.Create(name["state_".Length..], file)).ToDictionary(StringComparer.Ordinal);
+
+    public static TheoryData<string> States => [.. s_files.Keys];
+
+    [GeneratedRegex(@"^\w+(?=\(\))", RegexOptions.Multiline, 10_000)]
+    private static partial Regex Definition { get; }
+
+    [GeneratedRegex("""(?<=(\b(if|elif|while|until)|!) (\{ )?)\w+\b(?!=)|(?<=^ *|[{;&|)] )\w+(?=( ("[^"\n]*"|[^\s;|&)"])+)* (&&|\|\| (?!:)))|(?<=(&&|\|\|) )\w+(?=[^;\n]*; (then|do)\b)""", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 10_000)]
+    private static partial Regex Condition { get; }
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(States))]
+    public async Task A_state_is_told_from_its_opposite_under_every_shell(string state)
+    {
+        foreach (var shell in (IEnumerable<string>)Functions.Shells)
+            Assert.Equal((shell, ""), (shell, await Try(shell, state)));
+    }
+
+    [RedisTheory]
+    [MemberData(nameof(States))]
+    public async Task Its_test_sees_a_function_that_always_says_the_same(string state)
+    {
+        Assert.Contains($"{state} shouldn't hold", await Try("sh", state, $"{state}() {{ true; }}"), StringComparison.Ordinal);
+        Assert.Contains($"{state} should hold", await Try("sh", state, $"{state}() {{ false; }}"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Each_function_in_a_condition_is_an_action_or_has_a_test()
+    {
+        var scripts = string.Join('\n', Directory.GetFiles(NodeScript.Folder, "*.sh").SelectMany(File.ReadLines).Where(line => !line.StartsWith('#')).Select(line => line.Split(" # ")[0]));
+        var untested = DefinedIn(scripts).Intersect(Condition.Matches(scripts).Select(m => m.Value), StringComparer.Ordinal).Where(name => !s_files.ContainsKey(name));
+        Assert.Equal(Actions.Split(' ', '\n'), untested.Order(StringComparer.Ordinal));
+    }
+
+    private static IEnumerable<string> DefinedIn(string script) => Definition.Matches(script).Select(m => m.Value);
+
+    private static Task<string> Try(string shell, string state, string instead = "") => Functions.Run(shell, "", $"""
+        . '{s_folder}/world.sh'
+        . '{s_files[state]}'
+        {instead}
+        state_{state}
+        """);
+}

@@ -1,0 +1,103 @@
+# shellcheck shell=sh disable=SC2034,SC2317
+# States of one server, and of the time.
+
+state_within() { holds within a:1 'b:1 a:1'; fails within a:1 'a:10 ba:1'; fails within '' 'a  b'; }
+
+state_waited() { CLOCK=5; holds waited 5; fails waited 6; }
+
+state_in_time() { ENDS=10 CLOCK=9; holds in_time; CLOCK=10; fails in_time; }
+
+state_in_first_half() { ENDS=10 LASTS=10 CLOCK=4; holds in_first_half; CLOCK=5; fails in_first_half; }
+
+state_answers() { fails answers; tells "$ME" NOAUTH; holds answers; }
+
+state_heard() { fails heard; reports "$ME" role:master; holds heard; }
+
+state_serves() {
+  for word in PONG 'MISCONF a full disk'; do tells "$ME" "$word"; holds serves; done
+  for word in NOAUTH LOADING ''; do tells "$ME" "$word"; fails serves; done
+}
+
+state_ready() {
+  reports "$ME" role:slave "$DOWN:3"; holds ready
+  reports "$ME" role:slave "$DOWN:-1"; fails ready
+  reports "$ME" role:master loading:0; holds ready
+  reports "$ME" role:master loading:1; fails ready
+  NODE_KIND=sentinel; tells "$ME" PONG; holds ready
+  tells "$ME" NOAUTH; fails ready
+}
+
+state_runs() {
+  fails runs
+  echo $$ >"$NODE_HOME/run/pid"; holds runs # its command line has the port
+  PORT=65999; fails runs
+}
+
+state_absent() { holds absent; tells "$ME" ''; fails absent; }
+
+state_is_there() {
+  fails is_there a:1
+  tells a:1 'Protocol error, got "H" as reply type byte'; fails is_there a:1
+  tells a:1 NOAUTH; holds is_there a:1
+}
+
+state_loads() { fails loads; reports "$ME" loading:0; fails loads; reports "$ME" loading:1; holds loads; }
+
+state_holds_data() { holds holds_data "$(fields db12:keys=1)"; holds holds_data loading:1; fails holds_data "$(fields loading:0)"; }
+
+state_linked() { holds linked master_link_status:up; fails linked master_link_status:down; }
+
+state_never_linked() { holds never_linked "$DOWN:-1"; fails never_linked "$DOWN:1"; fails never_linked role:master; }
+
+state_logged() {
+  holds logged 'aof_enabled:1 aof_last_rewrite_time_sec:-1 aof_last_bgrewrite_status:ok'
+  holds logged 'aof_enabled:1 aof_rewrite_in_progress:1 aof_last_rewrite_time_sec:2 aof_last_bgrewrite_status:ok'
+  fails logged 'aof_enabled:1 aof_rewrite_in_progress:1 aof_last_rewrite_time_sec:-1 aof_last_bgrewrite_status:ok'
+  fails logged 'aof_enabled:1 aof_last_bgrewrite_status:err'
+  fails logged 'aof_enabled:0 aof_last_bgrewrite_status:ok'
+}
+
+state_alone_has_data() {
+  reports "$ME" role:master; fails alone_has_data
+  reports "$ME" role:master "$KEYS"; holds alone_has_data
+  reports "$ME" master_link_status:up "$KEYS"; fails alone_has_data
+}
+
+state_safe_elsewhere() {
+  fails safe_elsewhere
+  reports "$ME" role:master; holds safe_elsewhere
+  reports "$ME" master_link_status:down "$KEYS"; fails safe_elsewhere
+  reports "$ME" master_link_status:up "$KEYS"; holds safe_elsewhere
+}
+
+state_known() { tells "$ME" default; holds known; AUTH=yes; fails known; }
+
+state_knows_us() {
+  tells a:1 default; holds knows_us a:1
+  AUTH=yes; fails knows_us a:1
+  tells a:1 operator; holds knows_us a:1
+}
+
+state_knows_operator() {
+  call() { [ "$OPERATOR" = former ] && echo operator; }
+  OPERATOR=planned; fails knows_operator
+  echo former >operator; holds knows_operator
+}
+
+state_keeps_password() {
+  old=$(printf '#%064d' 1) new=$(printf '#%064d' 2)
+  holds keeps_password shop "user shop on $old" "user shop on $new $old"
+  fails keeps_password shop "user shop on $old" "user shop on $new${NL}user other on $old"
+  holds keeps_password monitor "user monitor on $old" "user monitor on $new"
+}
+
+state_replaced() { ADDED='maxmemory-policy noeviction'; holds replaced 'maxmemory-policy allkeys-lru' 1; fails replaced 'maxmemory 5' 1; }
+
+state_is_as_before() {
+  ENCRYPTED=no ASKED=yes; fails is_as_before a:1
+  tells a:1 NOAUTH; holds is_as_before a:1
+  ASKED=no; fails is_as_before a:1
+  tells a:1 PONG; holds is_as_before a:1
+  ENCRYPTED=yes; fails is_as_before a:1
+  tells a:1 'Connection reset by peer'; holds is_as_before a:1
+}
