@@ -120,7 +120,7 @@ internal sealed class KeyWriter : IAsyncDisposable
         await foreach (var some in entries.Where(e => e.Key is not null && !Refill.IsMarker(e)).Chunk(MostCommands).WithCancellation(stop))
         {
             var there = await Task.WhenAll(some.Select(entry =>
-                _patience.ExecuteAsync(async _ => await _connection.GetDatabase(entry.Database).KeyExistsAsync(entry.Key, CommandFlags.DemandMaster), stop).AsTask()));
+                AskAsync(entry.Database, keys => keys.KeyExistsAsync(entry.Key, CommandFlags.DemandMaster), stop)));
             missing += some.Zip(there).Count(e => !e.Second && !(e.First.FadesAt <= Now.ToUnixTimeMilliseconds()) && !(e.First.ExpiresAt <= Now.ToUnixTimeMilliseconds()));
         }
 
@@ -128,10 +128,10 @@ internal sealed class KeyWriter : IAsyncDisposable
     }
 
     public async Task<string?> ReadAsync(string key, CancellationToken stop) =>
-        await _patience.ExecuteAsync(async _ => await _connection.GetDatabase().StringGetAsync(key, CommandFlags.DemandMaster), stop);
+        await AskAsync(0, keys => keys.StringGetAsync(key, CommandFlags.DemandMaster), stop);
 
     public Task DeleteAsync(RedisKey key, int database, CancellationToken stop) =>
-        _patience.ExecuteAsync(async _ => await _connection.GetDatabase(database).KeyDeleteAsync(key), stop).AsTask();
+        AskAsync(database, keys => keys.KeyDeleteAsync(key), stop);
 
     public Task EmptyAsync() => Task.WhenAll(Primaries.Select(p => p.FlushAllDatabasesAsync()));
 
@@ -143,6 +143,9 @@ internal sealed class KeyWriter : IAsyncDisposable
 
     private IEnumerable<IServer> Primaries => _connection.GetServers().Where(s => s is { IsConnected: true, IsReplica: false });
 
+    private async Task<T> AskAsync<T>(int database, Func<IDatabase, Task<T>> command, CancellationToken stop) =>
+        await _patience.ExecuteAsync(async _ => await command(_connection.GetDatabase(database)), stop);
+
     /// <param name="replaces">Else what is there stays: it was written before an interruption, or by a client since.</param>
     private async Task RestoreAsync(RdbEntry entry, bool replaces, CancellationToken stop)
     {
@@ -153,7 +156,7 @@ internal sealed class KeyWriter : IAsyncDisposable
         object[] words = [(RedisKey)entry.Key, (entry.ExpiresAt ?? 0).ToString(CultureInfo.InvariantCulture), entry.Value, "ABSTTL", .. replaces ? ["REPLACE"] : Array.Empty<string>()];
         try
         {
-            await _patience.ExecuteAsync(async _ => await _connection.GetDatabase(entry.Database).ExecuteAsync("RESTORE", words), stop);
+            await AskAsync(entry.Database, keys => keys.ExecuteAsync("RESTORE", words), stop);
         }
         catch (RedisServerException e) when (!replaces && e.Message.StartsWith("BUSYKEY", StringComparison.Ordinal))
         {
