@@ -34,7 +34,10 @@ return await App.RunAsync(
             verifier.CountAsync,
             verifier.HealAsync,
             verifier.DescribeAsync,
-            TimeProvider.System),
+            TimeProvider.System)
+        {
+            StayConnected = verifier.StayConnected,
+        },
         Terminal = Terminal.Of(Environment.GetEnvironmentVariable),
         Environment = Environment.GetEnvironmentVariable,
         WorkingDirectory = Environment.CurrentDirectory,

@@ -12,16 +12,20 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
 {
     private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(30); // a small host that comes up again starts a score of nodes at once
 
+    private readonly SharedNodes _shared = new(time);
     private readonly VotePause _pause = new(time);
     private readonly INodeCommands _commands = commands ?? new ShellCommands(time);
+
+    /// <summary>Until the result is disposed, counts, checks and facts of the deployment use the same connections.</summary>
+    public IDisposable StayConnected(RunningDeployment deployment) => _shared.Use(deployment);
 
     /// <summary>Runs the checks that the deployment's shape asks for; each has 30 s to pass, or to find less amiss than before.</summary>
     public async Task<ImmutableArray<CheckResult>> CheckAsync(RunningDeployment deployment, CancellationToken cancellation)
     {
-        using var nodes = new RedisNodes(deployment, time);
+        using var use = _shared.Use(deployment);
         if (deployment.Service is not null)
-            return await new ServiceChecks(SubjectOf(deployment, nodes), time).RunAsync(s_settling, cancellation);
-        return await new CheckRun(SubjectOf(deployment, nodes), time).RunAsync(CheckList.All, s_settling, cancellation);
+            return await new ServiceChecks(SubjectOf(deployment, use.Nodes), time).RunAsync(s_settling, cancellation);
+        return await new CheckRun(SubjectOf(deployment, use.Nodes), time).RunAsync(CheckList.All, s_settling, cancellation);
     }
 
     /// <summary>Counts the keys, once each shard has one that leads, or the patience is spent; null where nodes can't be asked from here.</summary>
@@ -29,8 +33,8 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     {
         if (deployment.Service is not null || !deployment.ReachableFromHere)
             return null;
-        using var nodes = new RedisNodes(deployment, time);
-        return await KeyCensus.TakeAsync(deployment, nodes, settles ? s_settling : TimeSpan.Zero, time, cancellation);
+        using var use = _shared.Use(deployment);
+        return await KeyCensus.TakeAsync(deployment, use.Nodes, settles ? s_settling : TimeSpan.Zero, time, cancellation);
     }
 
     /// <summary>
@@ -52,8 +56,8 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     /// <summary>What the deployment is: as planned, and as its nodes say that answer.</summary>
     public async Task<DeploymentFacts> DescribeAsync(RunningDeployment deployment)
     {
-        using var nodes = new RedisNodes(deployment, time);
-        return await Describing.FactsAsync(SubjectOf(deployment, nodes));
+        using var use = _shared.Use(deployment);
+        return await Describing.FactsAsync(SubjectOf(deployment, use.Nodes));
     }
 
     /// <summary>How the deployment's nodes are just now; nothing is waited for.</summary>

@@ -75,5 +75,5 @@ internal sealed record PlanFile
     private static ImmutableArray<string> OperationsOf(Plan plan) => [.. plan.Changes.Select(o => $"{o.Kind.ToString().ToLowerInvariant()} {o.Resource}")];
 
     private static byte[] DigestOf(Plan plan, StackFile file, byte[] salt) =>
-        Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(string.Join('\n', file.Values.Select(v => $"{v.Key} {v.Value}").Append(plan.Digest))), salt, Iterations, HashAlgorithmName.SHA256, SHA256.HashSizeInBytes);
+        Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(string.Join('\n', file.Values.Select(v => $"{v.Key} {v.Value}").Append(plan.Digest.Value))), salt, Iterations, HashAlgorithmName.SHA256, SHA256.HashSizeInBytes);
 }

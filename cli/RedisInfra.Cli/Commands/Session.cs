@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
 using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Project;
@@ -17,6 +19,8 @@ internal sealed class Session
 {
     private readonly IReadOnlyList<ConfigOverride> _overrides;
     private readonly Passphrases _passphrases;
+    private readonly ConditionalWeakTable<JsonNode, RunningDeployment[]> _targets = [];
+    private Task<LoadedState>? _reading;
 
     public Session(Services services, ProjectFile project, string stack, IReadOnlyList<ConfigOverride> overrides)
     {
@@ -63,7 +67,7 @@ internal sealed class Session
     public (StackFile File, StackConfig Config) Configure()
     {
         var file = ReadFile();
-        var reading = Task.Run(Read); // meanwhile
+        var reading = _reading = Task.Run(Read); // meanwhile
         var config = ConfigurationOf(file);
         Refuse(DirectoryRules.Validate(config, new(() => reading.GetAwaiter().GetResult().State)));
         config.CheckHosts();
@@ -101,7 +105,8 @@ internal sealed class Session
             : throw CliException.Failed($"stack '{Stack}' isn't deployed: run `redisinfra up --stack {Stack}`");
     }
 
-    public StateStore Open(string? salt) => StateStore.Open(Paths, Project.Name, salt, _passphrases);
+    public StateStore Open(string? salt) => StateStore.Open(
+        Paths, Project.Name, salt, _passphrases, earlier: Interlocked.Exchange(ref _reading, null) is { IsCompletedSuccessfully: true } read ? read.Result : null);
 
     /// <summary>How many keys there are, of what the state tells and answers.</summary>
     public Task<ImmutableDictionary<string, KeyCensus>> CountAsync(StackState state, CancellationToken stop) =>
@@ -159,7 +164,7 @@ internal sealed class Session
     }
 
     public ImmutableArray<RunningDeployment> Targets(StackState state) =>
-        state.Outputs.Plain["targets"] is { } targets ? Services.Definition.Targets(targets.ToString()) : [];
+        state.Outputs.Plain["targets"] is { } targets ? [.. _targets.GetValue(targets, t => [.. Services.Definition.Targets(t.ToString())])] : [];
 
     public void Error(string message) => Services.Terminal.Fail(message);
 

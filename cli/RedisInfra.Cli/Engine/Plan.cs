@@ -7,7 +7,7 @@ namespace RedisInfra.Cli.Engine;
 internal sealed record Plan(ImmutableArray<Operation> Operations, ImmutableDictionary<ResourceKey, int> Waves)
 {
     /// <summary>Changes with whatever the run would do, values included: no secret follows from it, but a weak one could be guessed.</summary>
-    public string Digest { get; init; } = "";
+    public Lazy<string> Digest { get; init; } = new("");
 
     /// <summary>The stack's outputs, where nothing changes: with them a run has all it is for. Else null.</summary>
     public StackOutputs? Outputs { get; init; }

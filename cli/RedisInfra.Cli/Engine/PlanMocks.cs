@@ -12,7 +12,7 @@ namespace RedisInfra.Cli.Engine;
 /// <summary>Answers a program's registrations without touching anything, and notes what would be done.</summary>
 internal sealed class PlanMocks(Decider decider, StackState state, Waves waves) : IMocks
 {
-    private readonly ConcurrentDictionary<ResourceKey, (int Wave, Operation Operation, JsonObject Inputs)> _planned = new();
+    private readonly ConcurrentDictionary<ResourceKey, Planned> _planned = new();
     private readonly ConcurrentDictionary<string, byte> _refusals = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, byte> _obstacles = new(StringComparer.Ordinal);
 
@@ -24,14 +24,14 @@ internal sealed class PlanMocks(Decider decider, StackState state, Waves waves) 
 
     public async Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
     {
-        var arrival = waves.ArriveAsync();
+        var arrival = waves.ArriveAsync(state.Current(new(args.Type!, args.Name!)));
         try
         {
             var registration = Registration.From(args);
             var (key, inputs) = (registration.Key, registration.Inputs);
             var decision = await decider.DecideAsync(registration, state.Current(key));
             await decider.CheckAsync(decision);
-            if (!_planned.TryAdd(key, (await arrival, decision.Operation, inputs)))
+            if (!_planned.TryAdd(key, new(await arrival, decision.Operation, inputs)))
                 throw new OperationException($"two resources are registered as {key}: give one another name");
             var handler = decision.Handler;
             return decision.Operation.Kind switch
@@ -67,15 +67,17 @@ internal sealed class PlanMocks(Decider decider, StackState state, Waves waves) 
     {
         ImmutableArray<Operation> operations =
         [
-            .. _planned.OrderBy(p => p.Value.Wave).ThenBy(p => p.Key.Name, StringComparer.Ordinal).Select(p => p.Value.Operation),
+            .. _planned.Values.OrderBy(p => p.Wave).ThenBy(p => p.Operation.Resource.Name, StringComparer.Ordinal).Select(p => p.Operation),
             .. state.Resources.Where(r => r.Leaving || !_planned.ContainsKey(r.Key))
                 .OrderByDescending(r => r.Wave).ThenBy(r => r.Key.Name, StringComparer.Ordinal).Select(decider.Deletion),
         ];
         // Waves may differ from run to run.
         var lines = operations.Select(o => $"{o.Resource.Type} {o.Resource.Name} {o.Kind} {(_planned.TryGetValue(o.Resource, out var planned) ? planned.Inputs.ToJsonString() : "")}").Order(StringComparer.Ordinal);
-        return new(operations, _planned.ToImmutableDictionary(p => p.Key, p => p.Value.Wave))
+        return new(operations, _planned.Values.ToImmutableDictionary(p => p.Operation.Resource, p => p.Wave))
         {
-            Digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines)))),
+            Digest = new(() => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))))),
         };
     }
+
+    private sealed record Planned(int Wave, Operation Operation, JsonObject Inputs);
 }

@@ -34,7 +34,7 @@ internal sealed class StackEngine : IDisposable
     /// <exception cref="CliException">The program fails, or registers what can't be deployed here.</exception>
     public async Task<Plan> PlanAsync(StackRun run, StackState state)
     {
-        using var waves = new Waves(_time);
+        using var waves = new Waves(state, _time);
         var mocks = new PlanMocks(_decider, state, waves);
         _decider.LookAhead(state);
         try

@@ -1,3 +1,5 @@
+using RedisInfra.Cli.State;
+
 namespace RedisInfra.Cli.Engine;
 
 /// <summary>
@@ -9,20 +11,29 @@ internal sealed class Waves : IDisposable
 {
     private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(15);
 
+    /// <summary>Where all have come that came together last time.</summary>
+    private static readonly TimeSpan s_complete = TimeSpan.FromMilliseconds(1);
+
     private readonly Lock _lock = new();
     private readonly ITimer _timer;
+    private readonly Dictionary<int, int> _awaited = [];
     private TaskCompletionSource<int> _open = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _number;
 
-    public Waves(TimeProvider time) =>
+    public Waves(StackState state, TimeProvider time)
+    {
         _timer = time.CreateTimer(_ => Close(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        foreach (var resource in state.Resources)
+            _awaited[resource.Wave] = _awaited.GetValueOrDefault(resource.Wave) + 1;
+    }
 
     /// <summary>Completes with the wave's number when the wave closes.</summary>
-    public Task<int> ArriveAsync()
+    /// <param name="known">What the state has of it.</param>
+    public Task<int> ArriveAsync(ResourceState? known)
     {
         lock (_lock)
         {
-            _timer.Change(s_quiet, Timeout.InfiniteTimeSpan);
+            _timer.Change(known is not null && --_awaited[known.Wave] == 0 ? s_complete : s_quiet, Timeout.InfiniteTimeSpan);
             return _open.Task;
         }
     }

@@ -31,7 +31,10 @@ internal sealed class Cipher(byte[] key)
     }
 
     /// <summary>The plain value; null where the value is damaged or was encrypted with another key.</summary>
-    public string? Decrypt(string value)
+    public string? Decrypt(string value) => DecryptBytes(value) is { } plain ? Encoding.UTF8.GetString(plain) : null;
+
+    /// <inheritdoc cref="Decrypt"/>
+    public byte[]? DecryptBytes(string value)
     {
         if (value.Split(':') is not ["v1", var nonceText, var sealedText])
             return null;
@@ -44,7 +47,7 @@ internal sealed class Cipher(byte[] key)
             var plain = new byte[sealedBytes.Length - TagBytes];
             using var aes = new AesGcm(_key, TagBytes);
             aes.Decrypt(nonce, sealedBytes.AsSpan(0, plain.Length), sealedBytes.AsSpan(plain.Length), plain);
-            return Encoding.UTF8.GetString(plain);
+            return plain;
         }
         catch (Exception e) when (e is FormatException or CryptographicException)
         {

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Project;
@@ -12,6 +13,9 @@ internal sealed class StateFormat(Cipher cipher)
     /// <summary>Decrypts to itself with the right key only.</summary>
     private const string KeyCheck = "redisinfra";
 
+    /// <summary>What was read is written as it was: most of a state is the same after a run.</summary>
+    private readonly ConditionalWeakTable<ResourceState, JsonNode> _sealed = [];
+
     public JsonNode Check() => Seal(JsonValue.Create(KeyCheck));
 
     public bool Opens(JsonNode? check) => check is not null && string.Equals(cipher.Decrypt((string)check!), $"\"{KeyCheck}\"", StringComparison.Ordinal);
@@ -25,7 +29,7 @@ internal sealed class StateFormat(Cipher cipher)
         ["status"] = JsonNamingPolicy.CamelCase.ConvertName(resource.Status.ToString()),
         ["pid"] = resource.Process?.Pid,
         ["started"] = resource.Process?.Started,
-        ["body"] = Seal(new JsonObject
+        ["body"] = AsRead(resource) ?? Seal(new JsonObject
         {
             ["id"] = resource.Id,
             ["inputs"] = resource.Inputs.DeepClone(),
@@ -38,7 +42,7 @@ internal sealed class StateFormat(Cipher cipher)
     public ResourceState ReadResource(JsonNode node)
     {
         var body = Unseal(node["body"]);
-        return new()
+        var resource = new ResourceState
         {
             Number = Required<long>(node, "number"),
             Key = new(Required<string>(node, "type"), Required<string>(node, "name")),
@@ -52,6 +56,8 @@ internal sealed class StateFormat(Cipher cipher)
             Outputs = Required(body, "outputs"),
             Provider = body["provider"] is null ? [] : Required(body, "provider"),
         };
+        _sealed.Add(resource, node["body"]!);
+        return resource;
     }
 
     public JsonNode Write(StackOutputs outputs) =>
@@ -74,10 +80,12 @@ internal sealed class StateFormat(Cipher cipher)
     private static JsonObject Required(JsonNode body, string name) =>
         body[name] is JsonObject found ? (JsonObject)found.DeepClone() : throw new JsonException($"'{name}' is missing");
 
+    private JsonNode? AsRead(ResourceState resource) => _sealed.TryGetValue(resource, out var body) ? body.DeepClone() : null;
+
     private JsonValue Seal(JsonNode node) => JsonValue.Create(cipher.Encrypt(node.ToJsonString()));
 
     private JsonObject Unseal(JsonNode? node) =>
-        node is JsonValue value && value.TryGetValue<string>(out var text) && cipher.Decrypt(text) is { } plain
+        node is JsonValue value && value.TryGetValue<string>(out var text) && cipher.DecryptBytes(text) is { } plain
             ? (JsonObject)JsonNode.Parse(plain)!
             : throw new JsonException("an encrypted part is damaged");
 }

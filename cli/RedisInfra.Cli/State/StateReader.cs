@@ -8,15 +8,21 @@ namespace RedisInfra.Cli.State;
 /// <summary>Reads a stack's state and changes nothing. What can't be read is told, never repaired by guessing.</summary>
 internal sealed class StateReader(StatePaths paths, string project, Passphrases passphrases)
 {
+    /// <param name="earlier">What was read before and not changed: the answer, where the files are the same still.</param>
     /// <exception cref="CliException">The state is damaged, of an unknown version, or encrypted with another key.</exception>
-    public LoadedState Read()
+    public LoadedState Read(LoadedState? earlier = null)
     {
         // Who only looks holds no lock. The files fit together at every moment, but not those of before and after another run's step.
         for (var again = 2; ; again--)
         {
             try
             {
-                return ReadOnce();
+                var files = new StateFiles(paths);
+                return files.AreAs(earlier?.Files) ? earlier! : Parse(files);
+            }
+            catch (UnauthorizedAccessException e)
+            {
+                throw CliException.Failed($"{paths.Snapshot}: {e.Message}");
             }
             catch (Exception e) when (again > 0 && e is IOException or CliException { ExitCode: ExitCodes.Failed })
             {
@@ -24,12 +30,10 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
         }
     }
 
-    private LoadedState ReadOnce()
+    private LoadedState Parse(StateFiles files)
     {
-        // The journal first: a run that folds meanwhile replaces the snapshot first, and an older journal is told by its header.
-        var journal = File.Exists(paths.Journal) ? File.ReadAllText(paths.Journal) : null;
-        var state = new StackState();
-        if (!File.Exists(paths.Snapshot))
+        var (journal, state) = (files.Journal, new StackState());
+        if (files.Snapshot is null)
         {
             return journal is not null
                 ? throw CliException.Failed($"{paths.Snapshot}: missing, but {paths.Journal} goes on from it: {Advice()}")
@@ -38,7 +42,7 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
 
         try
         {
-            var snapshot = JsonNode.Parse(File.ReadAllText(paths.Snapshot)) as JsonObject ?? throw new JsonException("no object");
+            var snapshot = JsonNode.Parse(new MemoryStream(files.Snapshot)) as JsonObject ?? throw new JsonException("no object");
             CheckHeader(snapshot, paths.Snapshot);
             var salt = (string?)snapshot["salt"];
             var format = new StateFormat(new StateKeys(paths, passphrases).Open(salt));
@@ -50,16 +54,12 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
             if (snapshot["outputs"] is { } outputs)
                 state.Outputs = format.ReadOutputs(outputs);
             state.Counts = snapshot["counts"]?.DeepClone() as JsonObject ?? [];
-            return new(state, salt, generation, journal is not null
-                && new JournalReader(paths.Journal, format).Replay(journal, state, generation));
+            var journaled = journal is not null && new JournalReader(paths.Journal, format).Replay(journal, state, generation);
+            return new(state, salt, generation, journaled) { Format = format, Files = files };
         }
         catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException or DecoderFallbackException)
         {
             throw CliException.Failed($"{paths.Snapshot}: damaged: {e.Message.ReplaceLineEndings(" ")}: {Advice()}");
-        }
-        catch (UnauthorizedAccessException e)
-        {
-            throw CliException.Failed($"{paths.Snapshot}: {e.Message}");
         }
     }
 

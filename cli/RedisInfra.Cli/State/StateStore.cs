@@ -1,4 +1,6 @@
-using System.Text;
+using System.Buffers;
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Project;
 
@@ -35,15 +37,16 @@ internal sealed class StateStore : IDisposable
 
     /// <param name="salt">The stack's <c>encryptionsalt</c>; null without a passphrase.</param>
     /// <param name="beforeWrite">Called before each write: where tests let the process die.</param>
+    /// <param name="earlier">What was read before the lock was taken, and nobody uses any more.</param>
     /// <exception cref="CliException">Another run holds the stack, or its state can't be used.</exception>
     public static StateStore Open(
-        StatePaths paths, string project, string? salt, Passphrases passphrases, Action? beforeWrite = null)
+        StatePaths paths, string project, string? salt, Passphrases passphrases, Action? beforeWrite = null, LoadedState? earlier = null)
     {
         var held = StackLock.Take(paths);
         try
         {
-            var loaded = new StateReader(paths, project, passphrases).Read();
-            var format = new StateFormat(new StateKeys(paths, passphrases).OpenOrCreate(salt));
+            var loaded = new StateReader(paths, project, passphrases).Read(earlier);
+            var format = (loaded.Salt == salt ? loaded.Format : null) ?? new StateFormat(new StateKeys(paths, passphrases).OpenOrCreate(salt));
             return new(paths, project, salt, held, format, loaded, beforeWrite ?? (() => { }));
         }
         catch
@@ -178,7 +181,10 @@ internal sealed class StateStore : IDisposable
     {
         _beforeWrite();
         _generation++;
-        var content = Encoding.UTF8.GetBytes(Snapshot().ToJsonString(s_indented));
+        var text = new ArrayBufferWriter<byte>();
+        using (var writer = new Utf8JsonWriter(text, new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }))
+            Snapshot().WriteTo(writer);
+        var content = text.WrittenSpan;
         PrivateFile.Replace(_paths.Snapshot, content);
         _beforeWrite();
         StartJournal();
@@ -203,6 +209,4 @@ internal sealed class StateStore : IDisposable
         ["counts"] = State.Counts.DeepClone(),
         ["resources"] = new JsonArray([.. State.Resources.OrderBy(r => r.Number).Select(_format.Write)]),
     };
-
-    private static readonly System.Text.Json.JsonSerializerOptions s_indented = new() { WriteIndented = true };
 }

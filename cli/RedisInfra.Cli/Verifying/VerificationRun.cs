@@ -20,6 +20,9 @@ internal sealed class VerificationRun(
     public static string Version { get; } =
         typeof(VerificationRun).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown";
 
+    /// <inheritdoc cref="Verifier.StayConnected"/>
+    public Func<RunningDeployment, IDisposable>? StayConnected { get; init; }
+
     /// <summary>Brings the named nodes of a deployment back, where a drill left them disturbed.</summary>
     public Task<Healing> HealAsync(RunningDeployment deployment, IReadOnlyCollection<string> disturbed, CancellationToken stop) =>
         heal(deployment, disturbed, stop);
@@ -50,17 +53,10 @@ internal sealed class VerificationRun(
         RunningDeployment deployment, VerificationRequest request, Func<RunningDeployment, DrillKind, CancellationToken, Task<DrillResult>> drill,
         Narrator narrator, CancellationToken stop)
     {
-        narrator.Doing(deployment.Name, "checks");
-        // Counted first: checks write and delete a key of their own.
-        var now = await count(deployment, true, stop);
-        var (before, recorded) = (request.Before.GetValueOrDefault(deployment.Name), request.Recorded.GetValueOrDefault(deployment.Name));
-        ImmutableArray<CheckResult> checks = [.. await CheckAsync(deployment, stop), .. now is null ? [] : (CheckResult[])[new KeyLoss(deployment, now).Judge(before, recorded)]];
-        narrator.Say($"checked {deployment.Name}: {checks.Count(c => c.Status == VerificationStatus.Passed)} passed, {checks.Count(c => c.Status == VerificationStatus.Failed)} failed");
-        var facts = await describe(deployment); // before drills change who answers
+        var report = await LookAsync(deployment, request, narrator, stop); // before drills change who answers
         var drilled = ImmutableArray.CreateBuilder<DrillResult>();
         var used = await UseAsync(deployment, request, DrillAllAsync, narrator, stop);
-        var report = new DeploymentReport { Facts = facts, Checks = checks, Drills = drilled.ToImmutable(), Workloads = used, Census = now };
-        report = await AfterDrillsAsync(report, deployment, stop);
+        report = await AfterDrillsAsync(report with { Drills = drilled.ToImmutable(), Workloads = used }, deployment, stop);
         narrator.Doing(deployment.Name, what: null);
         return report;
 
@@ -76,6 +72,18 @@ internal sealed class VerificationRun(
 
             return drilled.Any(d => d.Status != VerificationStatus.NotApplicable);
         }
+    }
+
+    private async Task<DeploymentReport> LookAsync(RunningDeployment deployment, VerificationRequest request, Narrator narrator, CancellationToken stop)
+    {
+        using var connected = StayConnected?.Invoke(deployment);
+        narrator.Doing(deployment.Name, "checks");
+        // Counted first: checks write and delete a key of their own.
+        var now = await count(deployment, true, stop);
+        var (before, recorded) = (request.Before.GetValueOrDefault(deployment.Name), request.Recorded.GetValueOrDefault(deployment.Name));
+        ImmutableArray<CheckResult> checks = [.. await CheckAsync(deployment, stop), .. now is null ? [] : (CheckResult[])[new KeyLoss(deployment, now).Judge(before, recorded)]];
+        narrator.Say($"checked {deployment.Name}: {checks.Count(c => c.Status == VerificationStatus.Passed)} passed, {checks.Count(c => c.Status == VerificationStatus.Failed)} failed");
+        return new() { Facts = await describe(deployment), Checks = checks, Drills = [], Census = now };
     }
 
     /// <summary>Uses the deployment while the drills run, if it is used for anything.</summary>

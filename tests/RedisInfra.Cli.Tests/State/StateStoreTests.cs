@@ -27,6 +27,26 @@ public sealed class StateStoreTests : IDisposable
         Assert.Equal(["folded", "journaled"], Names(Read()));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void What_was_read_before_the_lock_counts_only_where_no_other_run_came_between(bool folds)
+    {
+        Open().Dispose();
+        var reader = new StateReader(_paths, "test", new(_ => null));
+        var earlier = reader.Read();
+        Assert.Same(earlier, reader.Read(earlier));
+        using (var other = Open())
+        {
+            other.Put(Resource(1, "between"));
+            if (folds)
+                other.Close();
+        }
+
+        using var store = StateStore.Open(_paths, "test", salt: null, new(_ => null), earlier: earlier);
+        Assert.Equal(["between"], Names(store.State));
+    }
+
     [Fact]
     public void A_journal_torn_at_any_byte_loses_at_most_its_last_line()
     {

@@ -1,0 +1,35 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>A deployment's connections, for as long as anybody uses them: to make one costs more than what is asked on it.</summary>
+internal sealed class SharedNodes(TimeProvider time)
+{
+    private readonly Lock _lock = new();
+    private readonly List<Lease> _leases = [];
+
+    public Lease Use(RunningDeployment deployment)
+    {
+        lock (_lock)
+        {
+            _leases.Add(new(this, deployment, _leases.Find(l => ReferenceEquals(l.Deployment, deployment))?.Nodes ?? new(deployment, time)));
+            return _leases[^1];
+        }
+    }
+
+    internal sealed class Lease(SharedNodes shared, RunningDeployment deployment, RedisNodes nodes) : IDisposable
+    {
+        public RunningDeployment Deployment => deployment;
+
+        public RedisNodes Nodes => nodes;
+
+        public void Dispose()
+        {
+            lock (shared._lock)
+            {
+                if (shared._leases.Remove(this) && !shared._leases.Exists(l => l.Nodes == nodes))
+                    nodes.Dispose();
+            }
+        }
+    }
+}
