@@ -28,25 +28,31 @@ internal static class ArgumentRules
     public static IEnumerable<SettingError> Validate(AksClusterArgs? args) =>
         args?.Settings is null ? Value(args is null ? "args" : "settings", null) : Record("", args.Settings);
 
-    private static IEnumerable<SettingError> Record(string path, object record) =>
-        from argument in s_arguments.GetOrAdd(record.GetType(), ArgumentsOf)
-        let value = argument.Property.GetValue(record)
-        where value is not null || !argument.MayBeNull
-        let key = WireName.OfKey(argument.Property)
-        from error in Value(path.Length == 0 ? key : $"{path}.{key}", value)
-        select error;
+    private static IEnumerable<SettingError> Record(string path, object record)
+    {
+        foreach (var (property, mayBeNull) in s_arguments.GetOrAdd(record.GetType(), ArgumentsOf))
+        {
+            var value = property.GetValue(record);
+            if (value is null ? mayBeNull : IsPlain(value))
+                continue;
+            var key = WireName.OfKey(property);
+            foreach (var error in Value(path.Length == 0 ? key : $"{path}.{key}", value))
+                yield return error;
+        }
+    }
 
     private static IEnumerable<SettingError> Value(string path, object? value) => value switch
     {
         null => [new(path, Found: null, "is null; leave it out, or give it a value")],
-        string or ValueType when value is not Enum && !IsList(value) => [],
-        Enum one when Enum.IsDefined(one.GetType(), one) => [],
+        _ when IsPlain(value) => [],
         Enum one => [new(path, one.ToString(), $"must be one of {string.Join(", ", Enum.GetNames(one.GetType()))}")],
         _ when IsList(value) && value.Equals(Activator.CreateInstance(value.GetType())) => Value(path, null),
         IDictionary map => map.Keys.Cast<object>().SelectMany(key => Value($"{path}.{(key is Enum one ? WireName.Of(one.GetType(), one.ToString()) : key)}", map[key])),
         IEnumerable list => list.Cast<object?>().SelectMany((item, i) => Value($"{path}[{i}]", item)),
         _ => Record(path, value),
     };
+
+    private static bool IsPlain(object value) => value is Enum one ? Enum.IsDefined(one.GetType(), one) : value is string or ValueType && !IsList(value);
 
     private static bool IsList(object value) =>
         value.GetType() is { IsGenericType: true } type && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>);

@@ -7,15 +7,16 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Benchmarks;
 
-/// <summary>Plans and registers deployments of mixed topologies: must be linear, and 1,000 in under 10 s.</summary>
+/// <summary>Plans and registers deployments of mixed topologies: must be linear, 1,000 in under 1 s.</summary>
 [MemoryDiagnoser]
+[GcConcurrent(false)] // as the command runs
 [SimpleJob(RunStrategy.Monitoring, warmupCount: 1, iterationCount: 5)]
 public class RegistrationBenchmark
 {
     private static readonly RedisTopology[] s_topologies =
         [new StandaloneTopology(), new ReplicationTopology(), new SentinelTopology(), new ClusterTopology()];
 
-    [Params(10, 100, 1000)]
+    [Params(100, 1000, 10_000)]
     public int Deployments { get; set; }
 
     /// <summary>The rules and the plan of each, without Pulumi's resources.</summary>
@@ -47,9 +48,17 @@ public class RegistrationBenchmark
     {
         Topology = s_topologies[deployment % s_topologies.Length],
         Platform = new LocalPlatform(),
-        Settings = new RedisSettings { Networking = new() { Port = FirstPort(deployment), SentinelPort = 20000 + 3 * deployment } },
+        Settings = new RedisSettings { Networking = new() { Port = FirstPort(deployment), SentinelPort = Beside(deployment) + 7 } },
     };
 
-    // Each needs its own: of four deployments one, three, three, and six a shard.
-    private static int FirstPort(int deployment) => 2000 + 25 * (deployment / 4) + (deployment % 4) switch { 0 => 0, 1 => 1, 2 => 4, _ => 7 };
+    // 10,000 take 55,000 ports. Three clusters interleave in 18, with their buses 10,000 above; the others lie beyond.
+    private static int FirstPort(int deployment) => (deployment % 4, deployment / 12) switch
+    {
+        (0, _) => Beside(deployment),
+        (1, _) => Beside(deployment) + 1,
+        (2, _) => Beside(deployment) + 4,
+        (_, var three) => 1100 + 20_000 * (three / 555) + 18 * (three % 555) + 2 * (deployment / 4 % 3),
+    };
+
+    private static int Beside(int deployment) => 37_000 + 10 * (deployment / 4);
 }

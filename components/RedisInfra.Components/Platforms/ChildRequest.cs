@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Pulumi;
 
 namespace RedisInfra.Components;
@@ -11,9 +12,9 @@ public record ChildRequest(string Name, Resource Parent)
     public CustomResourceOptions Child(params IEnumerable<Resource> dependsOn)
     {
         var options = new CustomResourceOptions { Parent = Parent };
-        foreach (var resource in dependsOn)
+        if (dependsOn.ToImmutableArray() is { IsEmpty: false } resources)
         {
-            options.DependsOn.Add(resource);
+            options.DependsOn = resources;
         }
 
         return options;

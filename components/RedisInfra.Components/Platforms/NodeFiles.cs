@@ -22,7 +22,7 @@ internal static class NodeFiles
         yield return new("conf/node.env", node.Facts, Secret: false);
         if (!passwords.IsEmpty)
         {
-            yield return new("secrets/users.acl", AclUsers.Render(node.Kind, secrets.Accepted, auth), Secret: true);
+            yield return new("secrets/users.acl", secrets.AclOf(node.Kind, auth), Secret: true);
             yield return new("secrets/operator", passwords[AclUsers.Operator], Secret: true);
             yield return new("secrets/replication", passwords[AclUsers.Replication], Secret: true);
         }
@@ -42,7 +42,7 @@ internal static class NodeFiles
             yield return new(ConfigurationOf(kind), LiveSettings.Of(plan, kind), Secret: false);
             if (!secrets.Passwords.IsEmpty)
             {
-                yield return new($"secrets/{WireName.Of(kind)}.acl", AclUsers.Render(kind, secrets.Accepted, auth), Secret: true);
+                yield return new($"secrets/{WireName.Of(kind)}.acl", secrets.AclOf(kind, auth), Secret: true);
             }
         }
 

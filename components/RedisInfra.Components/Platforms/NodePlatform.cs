@@ -11,7 +11,7 @@ public abstract record NodePlatform : RedisPlatform
     public override ImmutableArray<TlsIssuer> Issuers => [TlsIssuer.SelfSigned, TlsIssuer.Files];
 
     public override IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) => base.Check(plan, settings)
-        .Concat(CertificateRules.Validate(settings.Tls, HostsOf(plan).Where(h => h.Key != NodeSecrets.Client).SelectMany(h => h.Value), TimeProvider.System));
+        .Concat(!settings.Tls.Enabled ? [] : CertificateRules.Validate(settings.Tls, HostsOf(plan).Where(h => h.Key != NodeSecrets.Client).SelectMany(h => h.Value), TimeProvider.System));
 
     private protected override IEnumerable<SettingError> Validate(BackupSettings backup)
     {

@@ -9,6 +9,8 @@ namespace RedisInfra.Components;
 internal sealed record NodeSecrets(
     ImmutableSortedDictionary<string, ImmutableArray<string>> Accepted, ImmutableSortedDictionary<string, CertifiedKey> Certificates)
 {
+    private readonly string?[] _acls = new string?[2];
+
     /// <summary>The passwords to use.</summary>
     public ImmutableSortedDictionary<string, string> Passwords { get; } =
         Accepted.ToImmutableSortedDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
@@ -18,4 +20,8 @@ internal sealed record NodeSecrets(
 
     /// <summary>The files of somebody's certificate; none with TLS off.</summary>
     public IEnumerable<NodeFile> CertificateOf(string name) => Certificates.GetValueOrDefault(name)?.Files ?? [];
+
+    /// <summary>The users' file, which all nodes of a kind share.</summary>
+    /// <param name="auth">Of the deployment whose secrets these are.</param>
+    public string AclOf(NodeKind kind, AuthSettings auth) => _acls[(int)kind] ??= AclUsers.Render(kind, Accepted, auth);
 }

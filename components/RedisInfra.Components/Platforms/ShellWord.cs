@@ -4,5 +4,7 @@ namespace RedisInfra.Components;
 internal static class ShellWord
 {
     /// <summary>One word, whatever is in it.</summary>
-    public static string Of(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    public static string Of(string text) => $"'{WithinQuotes(text)}'";
+
+    public static string WithinQuotes(string text) => text.Replace("'", @"'\''", StringComparison.Ordinal);
 }

@@ -37,6 +37,14 @@ public sealed record RedisPlan
     public IEnumerable<NodePlan> Sentinels => Nodes.Where(n => n.Kind == NodeKind.Sentinel);
 
     /// <summary>Changes whenever the plan of any node does.</summary>
-    public string Fingerprint => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
-        string.Concat(Nodes.Select(n => n.Name + n.Configuration + n.Facts).Append(Facts).Append(Exporter?.ToString())))));
+    public string Fingerprint
+    {
+        get
+        {
+            using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+            foreach (var part in Nodes.SelectMany(n => new[] { n.Name, n.Configuration, n.Facts }).Append(Facts).Append($"{Exporter}"))
+                hash.AppendData(Encoding.UTF8.GetBytes(part));
+            return Convert.ToHexStringLower(hash.GetCurrentHash());
+        }
+    }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace RedisInfra.Topology;
 
 /// <summary>A line of redis.conf or sentinel.conf.</summary>
@@ -9,9 +11,19 @@ public sealed record Directive(string Name, string Value, bool Verifiable = true
     /// <summary>Whether white space is part of the value; else it parts several.</summary>
     public bool IsOneWord { get; init; }
 
-    public override string ToString() =>
-        IsOneWord || Value.Length == 0 || Value.Contains('{', StringComparison.Ordinal) ? $"{Name} \"{Value}\"" : $"{Name} {Value}";
+    public override string ToString() => $"{Name} {Quote}{Value}{Quote}";
 
-    public static string Render(IEnumerable<Directive> directives) =>
-        string.Concat(directives.Select(d => $"{d}\n"));
+    public static string Render(IEnumerable<Directive> directives)
+    {
+        var text = new DefaultInterpolatedStringHandler(0, 0); // borrows its buffer
+        foreach (var directive in directives)
+        {
+            foreach (var part in (ReadOnlySpan<string>)[directive.Name, " ", directive.Quote, directive.Value, directive.Quote, "\n"])
+                text.AppendLiteral(part);
+        }
+
+        return text.ToStringAndClear();
+    }
+
+    private string Quote => IsOneWord || Value.Length == 0 || Value.Contains('{', StringComparison.Ordinal) ? "\"" : "";
 }

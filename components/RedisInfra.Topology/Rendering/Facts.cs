@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text;
 
 namespace RedisInfra.Topology;
 
@@ -62,6 +61,5 @@ internal sealed record Facts(string Deployment, RedisSettings Settings, Expected
     private static string Join<T>(IEnumerable<T> values) => string.Join(' ', values);
 
     private static string Render(params (string Name, string Value)[] facts) =>
-        facts.Aggregate(new StringBuilder(), (text, f) => text.Append(CultureInfo.InvariantCulture, $"{f.Name}='{f.Value}'\n"))
-            .ToString();
+        string.Concat(facts.Select(f => $"{f.Name}='{f.Value}'\n"));
 }

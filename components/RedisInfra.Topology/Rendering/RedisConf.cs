@@ -21,7 +21,7 @@ internal static class RedisConf
             .. Replication(settings, shape, address),
             .. shape.Failover == FailoverMode.Cluster ? Cluster(settings, address, addressing) : [],
         ];
-        return
+        return asked.Count == 0 && settings.Modules.IsEmpty ? planned :
         [
             .. planned.Select(d => d.Name != OutputBuffers.Name && asked.TryGetValue(d.Name, out var value) ? d with { Value = value } : d),
             .. asked.ExceptBy(planned.Select(d => d.Name), d => d.Key, StringComparer.Ordinal).Select(d => new Directive(d.Key, d.Value)),

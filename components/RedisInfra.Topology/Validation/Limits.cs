@@ -12,13 +12,17 @@ public static class Limits
 
     /// <param name="path">Where the settings stand; empty for a deployment's own.</param>
     /// <param name="settings">A record; those within it are looked at, too.</param>
-    public static IEnumerable<SettingError> Validate(string path, object settings) =>
-        from setting in s_settings.GetOrAdd(settings.GetType(), SettingsOf)
-        let value = setting.Property.GetValue(settings)
-        where value is not null
-        let key = WireName.OfKey(setting.Property)
-        from error in Validate(path.Length == 0 ? key : $"{path}.{key}", value, setting.Limit)
-        select error;
+    public static IEnumerable<SettingError> Validate(string path, object settings)
+    {
+        foreach (var (property, limit) in s_settings.GetOrAdd(settings.GetType(), SettingsOf))
+        {
+            if (property.GetValue(settings) is not { } value)
+                continue;
+            var key = WireName.OfKey(property);
+            foreach (var error in Validate(path.Length == 0 ? key : $"{path}.{key}", value, limit))
+                yield return error;
+        }
+    }
 
     private static IEnumerable<SettingError> Validate(string path, object value, BetweenAttribute? limit) => value switch
     {

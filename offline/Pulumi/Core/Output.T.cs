@@ -29,7 +29,16 @@ public sealed class Output<T> : IOutput
         });
     }
 
-    public Output<TResult> Apply<TResult>(Func<T, TResult> func) => Apply(value => Output.Create(func(value)));
+    public Output<TResult> Apply<TResult>(Func<T, TResult> func)
+    {
+        return new Output<TResult>(ApplyAsync(Data, func));
+
+        static async Task<OutputData<TResult>> ApplyAsync(Task<OutputData<T>> source, Func<T, TResult> func)
+        {
+            var data = await source.ConfigureAwait(false);
+            return data.WithValue(!data.IsKnown && Deployment.Instance.IsDryRun ? default! : func(data.Value));
+        }
+    }
 
     public Output<TResult> Apply<TResult>(Func<T, Task<TResult>> func) => Apply(value => Output.Create(func(value)));
 

@@ -8,9 +8,8 @@ public sealed partial class Deployment
     private readonly List<Resource> _resources = [];
     private readonly HashSet<(string Path, string Name)> _urns = [];
 
-    internal async Task RegisterAsync(Registration registration)
+    internal async Task RegisterAsync(Registration registration, ImmutableArray<(string Name, OutputSource Source)> outputs)
     {
-        var outputs = registration.Resource.OutputSources;
         try
         {
             var (id, state) = await RegisterWithMocksAsync(registration).ConfigureAwait(false);

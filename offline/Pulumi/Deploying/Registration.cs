@@ -20,14 +20,14 @@ internal sealed record Registration(
     {
         // All that the program says counts as it is now, whatever has to be waited for.
         var dependsOn = Options.HasDependsOn ? (Output<ImmutableArray<Resource>>)Options.DependsOn : null;
-        var properties = Args.ToInputs().Where(input => input.Key is not ("id" or "urn")).ToArray();
+        var properties = Args.ToInputs().Where(input => input is { Key: not ("id" or "urn"), Value: not null }).ToArray();
 
         var dependencies = new HashSet<Resource>();
         if (dependsOn is not null && await dependsOn.Data.ConfigureAwait(false) is { IsKnown: true } explicitly)
             dependencies.UnionWith(explicitly.Value);
 
         var wire = await WireSerializer.SerializeEachAsync(properties, $"resource:{Name}[{Type}]").ConfigureAwait(false);
-        foreach (var value in wire.Values)
+        foreach (var value in wire.Values.Where(value => !value.Resources.IsEmpty))
             dependencies.UnionWith(value.Resources);
 
         if (Parent is not null)

@@ -20,7 +20,7 @@ public class Resource
         _type = type;
         _name = name;
         Remote = remote;
-        OutputSources = OutputSource.Initialize(this);
+        var outputs = OutputSource.Initialize(this);
 
         var deployment = Deployment.Instance.Deployment;
         var parent = this is Stack ? null : options.Parent ?? deployment.Stack;
@@ -43,7 +43,7 @@ public class Resource
         Path = parent is null or Stack ? type : $"{parent.Path}${type}";
         _providers = Provider.OfChildren(type, custom, options);
         var provider = custom ? options.Provider ?? options.Parent?.GetProvider(type) : null;
-        deployment.Work.Track(deployment.RegisterAsync(new(this, parent, provider, args, options)));
+        deployment.Work.Track(deployment.RegisterAsync(new(this, parent, provider, args, options), outputs));
     }
 
     [Output("urn")]
@@ -53,8 +53,6 @@ public class Resource
 
     /// <summary>The types from the outermost component to this resource, which with the name must be unique.</summary>
     internal string Path { get; }
-
-    internal ImmutableArray<(string Name, OutputSource Source)> OutputSources { get; }
 
     internal ImmutableDictionary<string, ProviderResource> Providers => _providers;
 
@@ -73,7 +71,7 @@ public class Resource
 
     /// <summary>The provider that this resource hands down for <c>package:module:member</c>.</summary>
     internal ProviderResource? GetProvider(string token) =>
-        Provider.PackageOf(token) is { } package ? _providers.GetValueOrDefault(package) : null;
+        !_providers.IsEmpty && Provider.PackageOf(token) is { } package ? _providers.GetValueOrDefault(package) : null;
 
     private void Adopt(Resource child)
     {

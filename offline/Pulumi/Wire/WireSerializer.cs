@@ -12,13 +12,13 @@ internal static class WireSerializer
     public static async ValueTask<Dictionary<string, WireValue>> SerializeEachAsync(
         IEnumerable<KeyValuePair<string, object?>> properties, string context)
     {
-        var all = new Dictionary<string, WireValue>(StringComparer.Ordinal);
+        var all = new Dictionary<string, WireValue>(properties.TryGetNonEnumeratedCount(out var count) ? count : 0, StringComparer.Ordinal);
         foreach (var (name, value) in properties)
         {
             if (value is null)
                 continue;
 
-            var wire = await SerializeAsync(value, $"{context}.{name}").ConfigureAwait(false);
+            var wire = PlainText(value) ?? await SerializeAsync(value, $"{context}.{name}").ConfigureAwait(false);
             if (wire.Value is not null || !wire.IsKnown)
                 all[name] = wire;
         }
@@ -53,6 +53,14 @@ internal static class WireSerializer
         _ when PropertiesOf(value, context) is { } properties => await SerializeMapAsync(properties, context).ConfigureAwait(false),
         IList list => await SerializeListAsync(list, context).ConfigureAwait(false),
         _ => SerializeEnum(value, context),
+    };
+
+    // Most values are, and need no words for where they stand.
+    private static WireValue? PlainText(object value) => (value is Input<string> input ? (Output<string>)input : value) switch
+    {
+        string text => WireValue.Plain(text),
+        Output<string> { Data: { IsCompletedSuccessfully: true, Result: { IsKnown: true } data } } => new(data.Value, IsKnown: true, data.IsSecret, data.Resources),
+        _ => null,
     };
 
     private static async ValueTask<WireValue> SerializeOutputAsync(IOutput output, string context)

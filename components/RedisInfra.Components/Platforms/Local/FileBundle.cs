@@ -1,4 +1,4 @@
-using System.Text;
+using System.Runtime.CompilerServices;
 
 namespace RedisInfra.Components.Local;
 
@@ -9,7 +9,7 @@ namespace RedisInfra.Components.Local;
 internal sealed class FileBundle
 {
     // Only a file that somebody may be reading has to be replaced at once; and each process costs more than what it writes.
-    private readonly StringBuilder _script = new("""
+    private const string Beginning = """
         set -eu
         put() {
           case $1 in */*) [ -d "${1%/*}" ] || mkdir -p "${1%/*}" ;; esac
@@ -20,18 +20,35 @@ internal sealed class FileBundle
           [ "$written" = "$1" ] || mv -f "$written" "$1"
         }
 
-        """);
+        """;
+
+    private readonly List<(string Path, string Text, string Mode)> _files = [];
 
     /// <summary>Adds a file; its text ends in a newline.</summary>
     public FileBundle Add(string path, string text, string mode = "600")
     {
-        _script.Append("put ").Append(ShellWord.Of(path)).Append(' ').Append(mode).Append(' ')
-            .Append(ShellWord.Of(text.EndsWith('\n') ? text[..^1] : text)).Append('\n');
+        _files.Add((path, text, mode));
         return this;
     }
 
     /// <summary>Ends the script with a command; <c>$1</c> is the verb it was unpacked with.</summary>
-    public string EndWith(string command) => $"{_script}{command} </dev/null\n";
+    public string EndWith(string command) => Script($"{command} </dev/null\n");
 
-    public override string ToString() => _script.ToString();
+    public override string ToString() => Script("");
+
+    // In a borrowed buffer: these texts are most of what a deployment registers.
+    private string Script(string end)
+    {
+        var script = new DefaultInterpolatedStringHandler(0, 0);
+        script.AppendLiteral(Beginning);
+        foreach (var (path, text, mode) in _files)
+        {
+            script.AppendLiteral($"put {ShellWord.Of(path)} {mode} '");
+            script.AppendFormatted(ShellWord.WithinQuotes(text).AsSpan(..^(text.EndsWith('\n') ? 1 : 0)));
+            script.AppendLiteral("'\n");
+        }
+
+        script.AppendLiteral(end);
+        return script.ToStringAndClear();
+    }
 }

@@ -26,8 +26,10 @@ internal sealed record LocalLayout(string Root, string Deployment)
     /// <summary>The exporter's directory.</summary>
     public const string Exporter = "exporter";
 
+    private readonly string _quoted = ShellWord.WithinQuotes(Path.Combine(Root, Deployment));
+
     /// <summary>Where each node has a directory.</summary>
-    public string Nodes => Path.Combine(Root, Deployment);
+    public string Nodes { get; } = Path.Combine(Root, Deployment);
 
     public string Home(string node) => Path.Combine(Nodes, node);
 
@@ -35,13 +37,13 @@ internal sealed record LocalLayout(string Root, string Deployment)
 
     /// <summary>A command that runs a verb of a script on a node's directory.</summary>
     public string Script(string verb, string node, string script = Entry) =>
-        $"sh {PathOf(script)} {verb} {ShellWord.Of(Home(node))}";
+        $"sh '{_quoted}/bin/{script}' {verb} '{_quoted}/{ShellWord.WithinQuotes(node)}'";
 
     /// <summary>A command that runs a verb of the node scripts on a node's directory.</summary>
     public string Node(string verb, string node) => $"NODE_HOME={ShellWord.Of(Home(node))} sh {PathOf(NodeScripts.Entry)} {verb}";
 
     /// <summary>Where a script is, as a word for sh.</summary>
-    public string PathOf(string script) => ShellWord.Of(Path.Combine(Scripts, script));
+    public string PathOf(string script) => $"'{_quoted}/bin/{script}'";
 
     /// <summary>A command that removes what is left when every node is gone.</summary>
     public string RemoveAll =>

@@ -61,7 +61,7 @@ internal sealed class LocalResources(
         {
             [EngineHints.Probe] = layout.Script("formed", LocalLayout.Form),
             // Whatever changes in any node is followed by a look at the whole.
-            ["REDISINFRA_PLAN"] = plan.Fingerprint,
+            ["REDISINFRA_PLAN"] = ReferenceEquals(plan, request.Args.Plan) ? request.Args.Fingerprint! : plan.Fingerprint,
         },
     }, request.Child(after));
 
