@@ -83,6 +83,7 @@ heed() {
     master/*) had=yes alone=0 ;;
     *) had='' alone=0 led='' ;;
   esac
+  read_failover 2>/dev/null <"$CONF_DIR/node.env" || :
   [ "$FAILOVER" != manual ] || note_lead "$1"
   ! may_be_replaced "$1" || (load node && follow_successor) || :
   case $1 in
@@ -97,6 +98,13 @@ heed() {
       ;;
   esac
   settled=
+}
+
+# Replicas and sentinels come and go while a server runs. Of the facts only this one: others, such as its port, hold from its next start.
+read_failover() {
+  while IFS="'" read -r fact planned _; do
+    [ "$fact" != FAILOVER= ] || { FAILOVER=$planned && return; }
+  done
 }
 
 # note_lead ROLE/ASKS/ONLINE: whoever promoted it, by hand perhaps, its configuration says whom it followed until that is written anew.

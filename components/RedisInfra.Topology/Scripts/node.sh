@@ -89,7 +89,7 @@ case ${1-} in
     if [ -n "${STANDS_BACK-}" ]; then stand_for_election "$2" & fi
     # One after the other: a server that starts on a slow host needs what it has for itself.
     keep "${2:?takes the process id of the server}"
-    [ "$FAILOVER" = none ] || guard "$2"
+    guard "$2" # a standalone, too: it gets replicas without a restart
     ;;
   handover)
     load deployment

@@ -68,7 +68,7 @@ stop() {
     # In time matters more than graceful.
     { relieve_dropped_leaders && hand_over; } || say "stops without having handed over"
     [ -z "${STAYING-}" ] || [ "$FAILOVER" != sentinel ] || have_sentinels_wait
-    [ "$FAILOVER" = none ] || note_place_now
+    note_place_now
   fi
   shut_down
 }
