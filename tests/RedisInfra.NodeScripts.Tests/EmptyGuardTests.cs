@@ -74,4 +74,26 @@ public sealed class EmptyGuardTests
         await lab.Form();
         Assert.Equal("OK", lab.Primary().Ask("SET", "{b}", "anew"));
     }
+
+    /// <summary>Chaos, seed 480013.</summary>
+    [RedisFact]
+    public async Task A_replica_that_comes_back_empty_before_the_sentinels_is_not_promoted_while_the_last_copy_is_silent()
+    {
+        using var lab = await Lab.Sentinel().Keep("none").Up();
+        lab.Write(300);
+        var (empty, last) = (lab.Nodes[1], lab.Nodes[2]);
+        await Eventually.Equal("300", () => last.Ask("DBSIZE"));
+        foreach (var node in lab.Sentinels.Append(lab.First).Append(empty))
+            node.Kill();
+        empty.LoseDataset();
+        last.Freeze();
+        empty.Start();
+        await Eventually.Equal("slave", () => empty.Role);
+        lab.Sentinels.ForEach(sentinel => sentinel.Start());
+        await Eventually.Equal(true, () => empty.Role is "master" || lab.Sentinels.Exists(sentinel => sentinel.Said("no-good-slave") || sentinel.Said("not-elected")));
+        last.Thaw();
+        lab.First.Start();
+        await lab.Form();
+        Assert.Equal(300, lab.Count());
+    }
 }

@@ -25,10 +25,10 @@ take_writes() {
   ask_for_replicas 0 || : # it follows another, and may lead again before anybody looks
 }
 
-# stand_for_election PID: of a replica that started, once it has what its primary has; with data of its own, also once that had time to come back.
+# stand_for_election PID: of a replica that started, once it has what its primary has, or nobody with more comes back.
 stand_for_election() {
   BEGAN=$(now)
-  until linked "$(info "$ME" || :)" || { [ "$EMPTY" = no ] && waited "$COMEBACK_SECONDS"; }; do
+  until linked "$(info "$ME" || :)" || best_that_is_left; do
     kill -0 "$1" 2>/dev/null || return 0
     sleep 1
     read_operator || :
@@ -39,6 +39,14 @@ stand_for_election() {
     sleep 1
     read_operator || :
   done
+}
+
+# An empty one only where no disk keeps anything, and no peer has anything.
+best_that_is_left() {
+  waited "$COMEBACK_SECONDS" || return 1
+  [ "$EMPTY" = yes ] || return 0
+  [ "$KEEPS" = none ] || return 1
+  for peer in $PEERS; do ! holds_data "$(info "$peer" || :)" || return 1; done
 }
 
 # guard PID: until that process has ended.

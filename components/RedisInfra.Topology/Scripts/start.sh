@@ -88,14 +88,14 @@ holds_writes() {
   esac
 }
 
-# Sentinels promote a replica, too, that never had its primary's data, or was away, and the primary would follow it when it is back. One that they watch
-# and that is silent has what it kept.
+# Sentinels promote a replica, too, that never had its primary's data, or was away, and those who have more would follow it. Who is silent may have anything,
+# unless the deployment just begins.
 stands_back() {
   [ "$FAILOVER" = sentinel ] && [ "$ROLE" != primary ] || return 1
   if reply=$(info "$ROLE"); then
     [ "$EMPTY" = yes ] && holds_data "$reply"
   else
-    [ -n "$NAMED" ] && [ "$KEEPS" != none ] && { [ "$EMPTY" = yes ] || within "$ROLE" "$PEERS"; }
+    { [ -n "$NAMED$AHEAD" ] || [ -f "$DATA_DIR/redis.conf" ]; } && { [ "$EMPTY" = yes ] || within "$ROLE" "$PEERS"; }
   fi
 }
 

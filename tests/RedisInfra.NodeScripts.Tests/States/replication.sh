@@ -43,13 +43,23 @@ state_holds_writes() {
 }
 
 state_stands_back() {
-  FAILOVER=sentinel ROLE=a:1 NAMED=a:1 KEEPS=aof; holds stands_back
+  FAILOVER=sentinel ROLE=a:1 NAMED=a:1 AHEAD=''; holds stands_back
   reports a:1 "$KEYS"; fails stands_back
   EMPTY=yes; holds stands_back
   reports a:1 role:master; fails stands_back
   ROLE=dropped:1; holds stands_back
   EMPTY=no; fails stands_back
-  ROLE=b:1 KEEPS=none; fails stands_back
+  ROLE=b:1 EMPTY=yes NAMED=''; fails stands_back
+  AHEAD=a:1; holds stands_back
+  AHEAD=''; touch redis.conf; holds stands_back
+}
+
+state_best_that_is_left() {
+  KEEPS=aof; fails best_that_is_left
+  CLOCK=$COMEBACK_SECONDS; holds best_that_is_left
+  EMPTY=yes; fails best_that_is_left
+  KEEPS=none; holds best_that_is_left
+  reports b:1 "$KEYS"; fails best_that_is_left
 }
 
 state_may_be_replaced() {
