@@ -23,7 +23,8 @@ internal sealed class Application(Func<ConfigurationOptions?> options, Ledger le
     {
         await _stop.CancelAsync();
         await _running;
-        using var connection = await ConnectionMultiplexer.ConnectAsync(options()!);
+        // With the writer's haste it would, on a busy host, ask before it knows who leads.
+        using var connection = await ConnectionMultiplexer.ConnectAsync(options()!.Apply(o => o.ConnectTimeout = (int)s_readTimeout.TotalMilliseconds));
         var missing = new List<(string, TimeSpan)>();
         foreach (var batch in ledger.Writes().Chunk(Batch))
         {
