@@ -134,7 +134,7 @@ internal sealed class Session
     public void CheckChange(StackConfig config, StackState state, IReadOnlyDictionary<string, KeyCensus> counts)
     {
         Services.Definition.CheckRoom(config, counts);
-        Refuse(AuthorityRules.Validate(config, state).Concat(PublishedPortRules.Validate(config, Targets(state))));
+        Refuse(AuthorityRules.Validate(config, state).Concat(PublishedPortRules.Validate(config, Targets(state))).Concat(DroppedShardRules.Validate(config, Targets(state))));
     }
 
     private static void Refuse(IEnumerable<SettingError> found)

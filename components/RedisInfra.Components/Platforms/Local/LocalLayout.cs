@@ -14,17 +14,13 @@ internal sealed record LocalLayout(string Root, string Deployment)
     /// <summary>What the scripts of processes share.</summary>
     public const string Process = "process.sh";
 
-    /// <summary>What tells how a node that runs differs from what is planned.</summary>
-    public const string Known = "known.sh";
-
-    /// <summary>What starts nodes that ended.</summary>
-    public const string Revival = "revive.sh";
-
     /// <summary>The directory from which the deployment forms.</summary>
     public const string Form = "form";
 
     /// <summary>The exporter's directory.</summary>
     public const string Exporter = "exporter";
+
+    private const string Bin = "bin";
 
     private readonly string _quoted = ShellWord.WithinQuotes(Path.Combine(Root, Deployment));
 
@@ -33,17 +29,17 @@ internal sealed record LocalLayout(string Root, string Deployment)
 
     public string Home(string node) => Path.Combine(Nodes, node);
 
-    public string Scripts => Path.Combine(Nodes, "bin");
+    public string Scripts => Path.Combine(Nodes, Bin);
 
     /// <summary>A command that runs a verb of a script on a node's directory.</summary>
     public string Script(string verb, string node, string script = Entry) =>
-        $"sh '{_quoted}/bin/{script}' {verb} '{_quoted}/{ShellWord.WithinQuotes(node)}'";
+        $"sh '{_quoted}/{Bin}/{script}' {verb} '{_quoted}/{ShellWord.WithinQuotes(node)}'";
 
     /// <summary>A command that runs a verb of the node scripts on a node's directory.</summary>
     public string Node(string verb, string node) => $"NODE_HOME={ShellWord.Of(Home(node))} sh {PathOf(NodeScripts.Entry)} {verb}";
 
     /// <summary>Where a script is, as a word for sh.</summary>
-    public string PathOf(string script) => $"'{_quoted}/bin/{script}'";
+    public string PathOf(string script) => $"'{_quoted}/{Bin}/{script}'";
 
     /// <summary>A command that removes what is left when every node is gone.</summary>
     public string RemoveAll =>

@@ -9,7 +9,7 @@ internal sealed class LocalResources(
     PlatformRequest request, RedisPlan plan, Credentials credentials, LocalLayout layout)
 {
     private static readonly string s_scripts = NodeScripts.All
-        .AddRange(NodeScripts.Read(typeof(LocalResources).Assembly).Where(s => s.Key is LocalLayout.Entry or LocalLayout.Partition or LocalLayout.Process or LocalLayout.Known or LocalLayout.Revival))
+        .AddRange(NodeScripts.Read(typeof(LocalResources).Assembly).Where(s => s.Key is LocalLayout.Entry or LocalLayout.Partition or LocalLayout.Process or "known.sh" or "revive.sh" or "dropped.sh"))
         .Aggregate(new FileBundle(), (bundle, script) => bundle.Add(script.Key, script.Value, script.Key == LocalLayout.Entry ? "700" : "600"))
         .ToString();
 

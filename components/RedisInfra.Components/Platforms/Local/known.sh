@@ -13,6 +13,9 @@ fact() {
   done <"$1"
 }
 
+# address_of HOME: as it was planned last.
+address_of() { echo "$(fact "$1/conf/node.env" HOST):$(fact "$1/conf/node.env" PORT)"; }
+
 # Of the nodes that the running one knows, by the addresses that it knows, those that are planned still. A place has its distance from
 # the first one's port, whatever that is.
 staying() {

@@ -17,6 +17,8 @@ deployment=${NODE_HOME%/*}
 . "$bin/known.sh"
 # shellcheck source-path=SCRIPTDIR source=revive.sh
 . "$bin/revive.sh"
+# shellcheck source-path=SCRIPTDIR source=dropped.sh
+. "$bin/dropped.sh"
 
 exporter() {
   # shellcheck source=/dev/null
@@ -158,7 +160,7 @@ case $verb in
   revive) revive ;;
   ready) as_it_was; exec sh "$bin/node.sh" ready ;;
   recall) running || launch resume ;;
-  form) rm -f "$deployment/dissolved"; revive_planned; sh "$bin/node.sh" form ;;
+  form) rm -f "$deployment/dissolved"; revive_planned; enlist_dropped; sh "$bin/node.sh" form ;;
   formed) exec sh "$bin/node.sh" formed ;;
   dissolve) touch "$deployment/dissolved"; rm -rf "$NODE_HOME" ;;
   *) say "unknown verb $verb"; exit 2 ;;

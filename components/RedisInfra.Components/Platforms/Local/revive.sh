@@ -15,10 +15,9 @@ the_dead() {
 
 # Whoever ended since it was started would be waited for in vain.
 revive_planned() {
-  planned=" $(fact "$NODE_HOME/conf/deployment.env" NODES) $(fact "$NODE_HOME/conf/deployment.env" SENTINELS) "
+  planned="$(fact "$NODE_HOME/conf/deployment.env" NODES) $(fact "$NODE_HOME/conf/deployment.env" SENTINELS)"
   for name in $(the_dead); do
-    facts=$deployment/$name/conf/node.env
-    case $planned in *" $(fact "$facts" HOST):$(fact "$facts" PORT) "*) sh "$bin/local.sh" revive "$deployment/$name" ;; esac
+    ! within "$(address_of "$deployment/$name")" "$planned" || sh "$bin/local.sh" revive "$deployment/$name"
   done
 }
 

@@ -1,0 +1,39 @@
+using System.Globalization;
+using RedisInfra.Cli.Commands;
+using RedisInfra.Stacks;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Cli.Tests.Commands;
+
+public sealed class DroppedShardTests
+{
+    [Theory]
+    [InlineData("docker", 3, "tls", "true", true)]
+    [InlineData("docker", 3, "auth", "false", true)]
+    [InlineData("docker", 3, "tls", "false", false)]
+    [InlineData("docker", 4, "tls", "true", false)]
+    [InlineData("docker", 5, "auth", "false", false)]
+    [InlineData("local", 3, "tls", "true", false)]
+    public void Containers_are_not_dropped_with_their_slots_while_the_others_change_how_they_speak(string platform, int shards, string setting, string enabled, bool refused)
+    {
+        var running = new RunningDeployment
+        {
+            Name = "cache",
+            Topology = "cluster",
+            Platform = platform,
+            Shape = new ClusterTopology { Shards = 4 }.Shape(new()),
+            Nodes = [],
+            OperatorPassword = "secret",
+        };
+        var deployments = string.Create(CultureInfo.InvariantCulture, $$"""
+            { "cache": { "topology": { "kind": "cluster", "shards": {{shards}} }, "platform": { "kind": "{{platform}}" }, "{{setting}}": { "enabled": {{enabled}} } } }
+            """);
+        var config = StackConfig.Read(new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = deployments }, "/", "test");
+
+        var found = DroppedShardRules.Validate(config, [running]);
+
+        var expected = $"redisinfra:deployments.cache.topology.shards: 3: drops shards while `{setting}.enabled` changes, "
+            + "and they couldn't give their keys to the others: keep 4 until that is in force";
+        Assert.Equal(refused ? [expected] : [], found.Select(e => e.ToString()));
+    }
+}

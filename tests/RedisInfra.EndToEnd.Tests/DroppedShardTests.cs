@@ -1,0 +1,81 @@
+using System.Globalization;
+
+namespace RedisInfra.EndToEnd.Tests;
+
+/// <summary>A shard that a change drops has keys that nobody else has.</summary>
+[Collection("real servers")]
+public sealed class DroppedShardTests
+{
+    private const string Encrypted = "tls: { enabled: true }";
+    private const string Open = "auth: { enabled: false }";
+
+    [RedisTheory(Effort.Ci)]
+    [Trait("Entry", "8d")]
+    [InlineData("", "", 0, true)]
+    [InlineData("", Encrypted, 40, true)]
+    [InlineData("", Open, 0, false)]
+    public async Task It_gives_its_keys_up_dead_or_alive_whatever_else_changes(string before, string after, int moves, bool dead)
+    {
+        await using var checkout = new Checkout(With(4, before));
+        await Fill(checkout);
+        if (dead)
+        {
+            foreach (var node in new[] { "cache-shard-3-0", "cache-shard-3-1" })
+                await Host.Run("sh", checkout.Home("cache", "bin/local.sh"), "crash", checkout.Home("cache", node));
+        }
+
+        checkout.WriteStack(With(3, after, moves));
+        await checkout.Up();
+        await HasAllKeys(checkout, shards: 3);
+    }
+
+    [RedisTheory(Effort.Thorough)]
+    [Trait("Entry", "8d")]
+    [InlineData("", Encrypted)]
+    [InlineData(Encrypted, "")]
+    [InlineData(Open, "")]
+    [InlineData("", "auth: { rotation: 1 }")]
+    public Task So_it_does_with_each_change_of_passwords_and_encryption(string before, string after) =>
+        It_gives_its_keys_up_dead_or_alive_whatever_else_changes(before, after, moves: 0, dead: false);
+
+    [RedisFact(Effort.Thorough)]
+    [Trait("Entry", "8d")]
+    public async Task It_speaks_as_before_when_a_change_that_was_killed_is_taken_back()
+    {
+        await using var checkout = new Checkout(With(4, ""));
+        await Fill(checkout);
+        checkout.WriteStack(With(3, Encrypted));
+        using (var run = checkout.Start("up", "--skip-drills"))
+        {
+            while (await run.StandardOutput.ReadLineAsync() is { } line && !line.Contains("updated Command cache-shard-0-0", StringComparison.Ordinal))
+            {
+            }
+
+            await Eventually.TrueAsync(() => File.Exists(checkout.Home("cache", "cache-shard-3-0/enlisted")));
+            run.Kill();
+            await run.WaitForExitAsync();
+        }
+
+        checkout.WriteStack(With(4, ""));
+        await checkout.Up();
+        await HasAllKeys(checkout, shards: 4);
+    }
+
+    private static async Task Fill(Checkout checkout)
+    {
+        await checkout.Up();
+        await checkout.Ask("cache-shard-3-0", "cache", "EVAL", "for i = 1, 1000 do redis.call('SET', '{x}' .. i, i) end", "1", "{x}");
+        await Eventually.TrueAsync(async () => await Size(checkout, "cache-shard-3-1") == 1000);
+    }
+
+    private static async Task HasAllKeys(Checkout checkout, int shards)
+    {
+        Assert.Equal(1000, (await Task.WhenAll(Enumerable.Range(0, shards).Select(shard => Size(checkout, $"cache-shard-{shard}-0")))).Sum());
+        Assert.Equal(2 * shards, checkout.ServerIds().Count);
+    }
+
+    private static async Task<int> Size(Checkout checkout, string node) => int.Parse(await checkout.Ask(node, "cache", "DBSIZE"), CultureInfo.InvariantCulture);
+
+    private static string With(int shards, string more, int moves = 0) =>
+        Checkout.Cache($"{{ kind: cluster, shards: {shards}, replicasPerShard: 1 }}", $"persistence: {{ mode: aof }}\n      {more}", 12100 + moves);
+}
