@@ -8,7 +8,7 @@ settle_the_gone() {
     lines=$(lines_of "$id")
     case $lines in *noaddr*) ;; *) continue ;; esac
     # Who still has its address with anybody, and doesn't fail, may serve yet.
-    ! echo "$lines" | grep -qv 'noaddr\|fail' || continue
+    ! echo "$lines" | grep -qv 'noaddr\|,fail[?, ]' || continue
     [ -n "$(echo "$lines" | slots)" ] || continue
     heirs=$(followers_of "$id")
     if [ -n "$heirs" ]; then
@@ -27,7 +27,7 @@ succeed_the_dropped() {
   heir=''
   for id in $(strangers); do
     lines=$(lines_of "$id")
-    case $lines in *noaddr* | *fail*) continue ;; esac
+    ! unreached "$lines" || continue
     [ -n "$(echo "$lines" | slots)" ] || continue
     heirs=$(followers_of "$id")
     [ -n "$heirs" ] || continue
@@ -46,7 +46,7 @@ followers_of() {
 # unmet_dead: nodes that the plan dropped and that died with slots. Nobody else has the keys: they must serve to give them up.
 unmet_dead() {
   for id in $(strangers); do
-    line=$(lines_of "$id" | grep fail | sed 1q)
+    line=$(lines_of "$id" | grep ',fail[?, ]' | sed 1q)
     owned=$(echo "$line" | slots)
     [ -n "$owned" ] || continue
     set -- $line

@@ -87,13 +87,13 @@ forget_strangers() {
     ! within "$id" "$(values "$LEADERS")" || continue
     ! serves_a_stranger "$lines" || continue
     case $lines in
-      *handshake*) continue ;;
+      *handshake[,\ ]*) continue ;;
       *noaddr*) ;; # its address has a new owner: it can't come back, nor can slots that nobody took over
       *) [ -z "$(echo "$lines" | slots)" ] || continue ;;
     esac
     forget "$id"
     address=$(address_in "$lines")
-    case $lines in *noaddr* | *fail*) ;; *) call "$address" CLUSTER RESET >/dev/null || : ;; esac
+    unreached "$lines" || call "$address" CLUSTER RESET >/dev/null || :
   done
 }
 

@@ -85,8 +85,8 @@ move_slots() {
     lines=$(lines_of "$id")
     if [ -n "$(echo "$lines" | slots)" ]; then
       weights="$weights $id=0"
-    else
-      case $lines in *noaddr* | *fail* | *handshake*) ;; *master*) idle="$idle $id=0" ;; esac
+    elif ! unreached "$lines"; then
+      case $lines in *handshake[,\ ]*) ;; *' master'*) idle="$idle $id=0" ;; esac
     fi
   done
   [ -n "$uneven$weights" ] || return 0
@@ -109,7 +109,7 @@ move() {
 relax_strangers() {
   for id in $(strangers); do
     lines=$(lines_of "$id")
-    case $lines in *noaddr* | *fail*) continue ;; esac
+    ! unreached "$lines" || continue
     [ -z "$(echo "$lines" | slots)" ] || relax "$(address_in "$lines")"
   done
 }

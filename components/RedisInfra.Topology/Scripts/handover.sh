@@ -40,7 +40,7 @@ expected() {
   else
     # Who has just stopped is there for the others for a while yet.
     table=$(call "$ME" CLUSTER NODES) || return 1
-    [ -n "$(answering "$(echo "$table" | grep " slave $(echo "$table" | sed -n 's/ .* myself,.*//p') " | grep -v fail | cut -d ' ' -f 2 | by_name)")" ]
+    [ -n "$(answering "$(echo "$table" | grep " slave $(echo "$table" | sed -n 's/ .* myself,.*//p') " | cut -d ' ' -f 2 | by_name)")" ]
   fi
 }
 
@@ -68,7 +68,7 @@ dropped_leaders() {
   fi
   call "$ME" CLUSTER NODES | while read -r _ node flags state; do
     node=$(echo "$node" | by_name)
-    case $flags in myself* | *fail* | *noaddr*) continue ;; esac
+    case $flags in myself* | *,fail* | *nofailover | *noaddr*) continue ;; esac
     ! within "$node" "$STAYING" || continue
     # Nor does it take the lead again from those who restart, and whom it doesn't hear afterwards.
     call "$node" CONFIG SET cluster-replica-no-failover yes >/dev/null || :

@@ -76,11 +76,14 @@ addresses() { tr -d '\r' | sed -n '/^ip$/{n;h;};/^port$/{n;H;x;s/\n/:/p;}'; }
 
 role_of() { field "$(info "$1" || :)" role; }
 
+# unreached LINES: whether CLUSTER NODES has a node as failing, or without an address. "fail" is part of the flag nofailover, too, and of names.
+unreached() { case "$1 " in *,fail[?,\ ]* | *noaddr[,\ ]*) ;; *) return 1 ;; esac }
+
 # lost LINE: whether a line of CLUSTER NODES is of a node never heard of, or not any more. That a link is "connected" only says that
 # somebody tries.
 lost() {
   # shellcheck disable=SC2086
   set -- $1
-  case $3/$6/$8 in *myself*) return 1 ;; *fail* | *noaddr* | */0/* | *disconnected) return 0 ;; esac
-  return 1
+  case $3/$6/$8 in *myself*) return 1 ;; */0/* | *disconnected) return 0 ;; esac
+  unreached "$3"
 }

@@ -47,7 +47,7 @@ foreign() {
 recall() {
   UNKNOWN=yes
   for peer in $PEERS; do
-    table=$(call "$peer" CLUSTER NODES | grep -v 'handshake\|noaddr') || { UNKNOWN=no && continue; }
+    table=$(call "$peer" CLUSTER NODES | grep -v 'handshake[, ]\|noaddr') || { UNKNOWN=no && continue; }
     my_id=$(echo "$table" | sed -n "s/^\([0-9a-f]*\) $ME@.*/\1/p; s/^\([0-9a-f]*\) [^ ]*:$PORT@[0-9]*,${HOST}[, ].*/\1/p" | sed 1q)
     [ -n "$my_id" ] || continue
     epoch=$(field "$(call "$peer" CLUSTER INFO)" cluster_current_epoch)

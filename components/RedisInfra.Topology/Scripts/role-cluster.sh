@@ -110,7 +110,7 @@ majority_votes() {
   primaries=$(call "$1" CLUSTER NODES | sed -n 's/^[0-9a-f]* [^ ]* \([^ ]*master[^ ]*\) - [0-9]* [0-9]* [0-9]* [a-z]* [0-9].*/\1/p')
   # shellcheck disable=SC2086
   all=$(count $primaries)
-  lost=$(echo "$primaries" | grep -c 'fail\|noaddr') || :
+  lost=$(echo "$primaries" | grep -c ',fail\|noaddr') || :
   [ $(((all - lost) * 2)) -gt "$all" ]
 }
 

@@ -50,7 +50,8 @@ find_each_other() {
 }
 
 seems_well() {
-  case $table in *,fail[\ ,?]* | *noaddr* | *handshake* | *disconnected*) return 1 ;; esac
+  ! unreached "$table" || return 1
+  case $table in *handshake[,\ ]* | *disconnected*) return 1 ;; esac
   for peer in $PEERS; do
     case $table in *",${peer%:*}"[,\ ]* | *" $peer@"*) ;; *) return 1 ;; esac
   done
@@ -86,7 +87,7 @@ follow_moved_primary() {
 join_shard() {
   case $table in *myself,master*) ;; *) return 0 ;; esac
   [ -z "$(echo "$table" | grep ' myself,' | slots)" ] || return 0
-  leader=$(echo "$table" | grep "@[0-9]*,${NODE_NAME%-*}-" | grep -v ' [a-z,]*fail' | slots)
+  leader=$(echo "$table" | grep "@[0-9]*,${NODE_NAME%-*}-" | grep -v ',fail[?, ]' | slots)
   [ -n "$leader" ] || return 0
   say "follows who leads its shard"
   call "$ME" CLUSTER REPLICATE "${leader%% *}" >/dev/null || :
@@ -95,7 +96,7 @@ join_shard() {
 # A host with half of a cluster's primaries takes the vote on their successors along when it goes. No scheduler
 # knows who leads: so a replica elsewhere takes over, of one primary after the other, and only while all is quiet.
 spread_primaries() {
-  ! echo "$table" | grep -q ' [a-z,]*\(fail\|handshake\|noaddr\|disconnected\)' || return 0
+  ! echo "$table" | grep -q ' [a-z,]*\(,fail\|handshake\|noaddr\|disconnected\)' || return 0
   primary=$(followed_primary "$table")
   [ -n "$primary" ] && linked "$(info "$ME")" || return 0
   hosts=$(hosts_of_primaries) || return 0

@@ -6,7 +6,14 @@ leads_a_shard() { { member "$A" "$ME" myself,master - 0-99 && member "$B" a:1 sl
 # sees NODE FLAGS FLAGS: three primaries; this node is the first.
 sees() { tells "$1" "$(member "$A" "$ME" "$2" - 0)" "$(member "$B" b:1 "$3" - 1)" "$(member "$C" a:1 myself,master - 2)"; }
 
+state_unreached() {
+  for flags in master,fail 'slave,fail?' master,fail,nofailover master,noaddr; do holds unreached "$(member "$A" a:1 "$flags" -)"; done
+  fails unreached "$(member "$A" a:1 master,nofailover -)"
+  fails unreached "$A a:1@2,failover-shard-0-0 master - 0 1 1 connected"
+}
+
 state_lost() {
+  fails lost "$(member "$A" a:1 master,nofailover -)"
   fails lost "$(member "$A" a:1 master -)"
   fails lost "$A a:1@2 myself,master - 0 0 1 connected"
   for seen in 'master,fail - 0 1 1 connected' 'master - 0 0 1 connected' 'master - 0 1 1 disconnected'; do holds lost "$A a:1@2 $seen"; done
@@ -31,6 +38,7 @@ state_has_successor() {
 }
 
 state_majority_votes() {
+  sees a:1 master,fail master,nofailover; holds majority_votes a:1
   sees a:1 master,fail master; holds majority_votes a:1
   sees a:1 master,fail 'master,fail?'; fails majority_votes a:1
 }

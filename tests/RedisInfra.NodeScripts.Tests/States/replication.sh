@@ -77,7 +77,12 @@ state_streaming() {
   HEIRS=b:1; fails streaming "$online"
 }
 
-state_expected() { fails expected; tells a:1 PONG; holds expected; HEIRS=''; fails expected; }
+state_expected() {
+  fails expected; tells a:1 PONG; holds expected
+  FAILOVER=cluster; fails expected
+  tells "$ME" "$(member "$A" "$ME" myself,master - 0)" "$B a:1@2,failover-0 slave $A 0 1 1 connected"; tells failover-0:1 PONG; holds expected
+  HEIRS=''; fails expected
+}
 
 state_failed_over() {
   ENDS=3
