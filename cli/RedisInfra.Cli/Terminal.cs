@@ -23,6 +23,24 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error, Func<string?> 
             Error.WriteLine(OnGitHub ? $"::error::{line.Replace("%", "%25", StringComparison.Ordinal)}" : $"error: {line}");
     }
 
+    /// <summary>Asks, where a person is there to answer, who is told what a no comes to; else goes on.</summary>
+    public bool Agrees(string question)
+    {
+        if (!Interactive || Wants(question))
+            return true;
+        Fail("not confirmed: nothing was changed");
+        return false;
+    }
+
+    /// <summary>Asks, where a person is there to answer; else the answer is no.</summary>
+    public bool Wants(string question)
+    {
+        if (!Interactive)
+            return false;
+        Out.Write($"{question} [y/N] ");
+        return ReadLine()?.Trim() is "y" or "Y" or "yes";
+    }
+
     public static Terminal Of(Func<string, string?> environment)
     {
         var interactive = !Console.IsInputRedirected && !Console.IsOutputRedirected

@@ -34,9 +34,9 @@ internal static class DestroyCommand
         await engine.CheckReachableAsync(store.State);
         var plan = engine.PlanDestroy(store.State);
         PlanText.Write(session.Console, plan);
-        if (!yes && !session.Agrees(plan.LosesData ? "This deletes data. Go on?" : "Go on?"))
+        if (!yes && !session.Services.Terminal.Agrees(plan.LosesData ? "This deletes data. Go on?" : "Go on?"))
             return ExitCodes.Failed;
-        if (plan.Count(OperationKind.Keep) > 0 && !yes && session.Wants(DataOption.Question))
+        if (plan.Count(OperationKind.Keep) > 0 && !yes && session.Services.Terminal.Wants(DataOption.Question))
         {
             engine.DeletesData = true;
             plan = engine.PlanDestroy(store.State);

@@ -28,7 +28,7 @@ internal sealed class RefillOptions
     public async Task<int> RunAsync(ParseResult parsed, Session session, string doing, string done, long? all, Func<bool, Action<long>, IRunView, Task<KeyTally>> write)
     {
         var overwrite = parsed.GetValue(Overwrite);
-        if (overwrite && !parsed.GetValue(Yes) && !session.Agrees($"This deletes what {parsed.GetValue(Deployment)} holds. Go on?"))
+        if (overwrite && !parsed.GetValue(Yes) && !session.Services.Terminal.Agrees($"This deletes what {parsed.GetValue(Deployment)} holds. Go on?"))
             return ExitCodes.Failed;
 
         using var held = StackLock.Take(session.Paths);

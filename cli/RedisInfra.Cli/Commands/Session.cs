@@ -134,7 +134,8 @@ internal sealed class Session
     public void CheckChange(StackConfig config, StackState state, IReadOnlyDictionary<string, KeyCensus> counts)
     {
         Services.Definition.CheckRoom(config, counts);
-        Refuse(AuthorityRules.Validate(config, state).Concat(PublishedPortRules.Validate(config, Targets(state))).Concat(DroppedShardRules.Validate(config, Targets(state))));
+        var running = Targets(state);
+        Refuse([.. AuthorityRules.Validate(config, state), .. PublishedPortRules.Validate(config, running), .. DroppedShardRules.Validate(config, running)]);
     }
 
     private static void Refuse(IEnumerable<SettingError> found)
@@ -187,23 +188,5 @@ internal sealed class Session
         var plan = await View(json: false).WhileAsync("planning", () => engine.PlanAsync(Run, store.State));
         if (plan.Changes.Any())
             throw CliException.Failed($"not everything in the stack file is in force{why}: run `redisinfra up --stack {Stack}` first");
-    }
-
-    /// <summary>Asks, where a person is there to answer, who is told what a no comes to; else goes on.</summary>
-    public bool Agrees(string question)
-    {
-        if (!Services.Terminal.Interactive || Wants(question))
-            return true;
-        Error("not confirmed: nothing was changed");
-        return false;
-    }
-
-    /// <summary>Asks, where a person is there to answer; else the answer is no.</summary>
-    public bool Wants(string question)
-    {
-        if (!Services.Terminal.Interactive)
-            return false;
-        Services.Terminal.Out.Write($"{question} [y/N] ");
-        return Services.Terminal.ReadLine()?.Trim() is "y" or "Y" or "yes";
     }
 }

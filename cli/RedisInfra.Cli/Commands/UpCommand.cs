@@ -135,7 +135,7 @@ internal static class UpCommand
         }
 
         var question = plan.LosesData ? "This deletes data. Go on?" : !emptied.IsEmpty ? $"What {names} holds stays where it is kept, and nobody serves it. Go on?" : null;
-        return question is null || session.Agrees(question);
+        return question is null || session.Services.Terminal.Agrees(question);
     }
 
     private static int Failed(Session session, Outcome outcome, bool json)

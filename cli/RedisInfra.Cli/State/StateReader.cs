@@ -22,7 +22,7 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
             }
             catch (UnauthorizedAccessException e)
             {
-                throw CliException.Failed($"{paths.Snapshot}: {e.Message}");
+                throw CliException.Failed($"the state can't be read: {e.Message}");
             }
             catch (Exception e) when (again > 0 && e is IOException or CliException { ExitCode: ExitCodes.Failed })
             {

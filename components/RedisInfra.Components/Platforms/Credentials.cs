@@ -44,7 +44,7 @@ internal sealed class Credentials
         Accepted = Output.CreateSecret(Output.All(users.Select(u => (Input<ImmutableArray<string>>)u.Accepted)).Apply(accepted =>
             users.Zip(accepted).ToImmutableSortedDictionary(p => p.First.Name, p => p.Second, StringComparer.Ordinal)));
         _certificates = Certificates.Of(request, hosts);
-        Secrets = Output.Tuple(Accepted, _certificates).Apply(t => new NodeSecrets(t.Item1, t.Item2));
+        Secrets = Output.Tuple(Accepted, _certificates).Apply(t => new NodeSecrets(t.Item1, t.Item2, auth));
     }
 
     /// <summary>By user name (<see cref="AclUsers"/>) the password to use, then the others that nodes accept; empty with auth off. Secret.</summary>

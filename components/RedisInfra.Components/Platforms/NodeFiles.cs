@@ -15,14 +15,14 @@ internal static class NodeFiles
         [$"-tls-ca-cert-file={directory}/ca.crt", $"-tls-client-cert-file={directory}/tls.crt", $"-tls-client-key-file={directory}/tls.key"];
 
     /// <summary>A node's files.</summary>
-    public static IEnumerable<NodeFile> Of(NodePlan node, AuthSettings auth, NodeSecrets secrets)
+    public static IEnumerable<NodeFile> Of(NodePlan node, NodeSecrets secrets)
     {
         var passwords = secrets.Passwords;
         yield return new(ConfigurationOf(node.Kind), node.Configuration, Secret: false);
         yield return new("conf/node.env", node.Facts, Secret: false);
         if (!passwords.IsEmpty)
         {
-            yield return new("secrets/users.acl", secrets.AclOf(node.Kind, auth), Secret: true);
+            yield return new("secrets/users.acl", secrets.AclOf(node.Kind), Secret: true);
             yield return new("secrets/operator", passwords[AclUsers.Operator], Secret: true);
             yield return new("secrets/replication", passwords[AclUsers.Replication], Secret: true);
         }
@@ -34,7 +34,7 @@ internal static class NodeFiles
     }
 
     /// <summary>The files from which the deployment forms, and by which it is seen whether somebody changed a running node.</summary>
-    public static IEnumerable<NodeFile> OfForm(RedisPlan plan, AuthSettings auth, NodeSecrets secrets)
+    public static IEnumerable<NodeFile> OfForm(RedisPlan plan, NodeSecrets secrets)
     {
         yield return new("conf/deployment.env", plan.Facts, Secret: false);
         foreach (var kind in plan.Nodes.Select(n => n.Kind).Distinct())
@@ -42,7 +42,7 @@ internal static class NodeFiles
             yield return new(ConfigurationOf(kind), LiveSettings.Of(plan, kind), Secret: false);
             if (!secrets.Passwords.IsEmpty)
             {
-                yield return new($"secrets/{WireName.Of(kind)}.acl", secrets.AclOf(kind, auth), Secret: true);
+                yield return new($"secrets/{WireName.Of(kind)}.acl", secrets.AclOf(kind), Secret: true);
             }
         }
 
@@ -74,5 +74,6 @@ internal static class NodeFiles
             .SelectMany(address => new[] { $"{scheme}://{address}", $"{scheme}://{AclUsers.Monitor}@{address}" })
             .ToImmutableSortedDictionary(uri => uri, _ => password, StringComparer.Ordinal));
     }
+
     private static string ConfigurationOf(NodeKind kind) => kind == NodeKind.Data ? "conf/redis.conf" : "conf/sentinel.conf";
 }

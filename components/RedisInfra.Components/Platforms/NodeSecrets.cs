@@ -6,8 +6,9 @@ namespace RedisInfra.Components;
 /// <summary>What nodes are given that nobody else may read.</summary>
 /// <param name="Accepted">By user (<see cref="AclUsers"/>) the password to use, then the others that nodes accept; empty with auth off.</param>
 /// <param name="Certificates">By node, and one for <see cref="Client"/>; empty with TLS off, and where the platform has them from elsewhere.</param>
+/// <param name="Auth">Who the users are.</param>
 internal sealed record NodeSecrets(
-    ImmutableSortedDictionary<string, ImmutableArray<string>> Accepted, ImmutableSortedDictionary<string, CertifiedKey> Certificates)
+    ImmutableSortedDictionary<string, ImmutableArray<string>> Accepted, ImmutableSortedDictionary<string, CertifiedKey> Certificates, AuthSettings Auth)
 {
     private readonly string?[] _acls = new string?[2];
 
@@ -22,6 +23,5 @@ internal sealed record NodeSecrets(
     public IEnumerable<NodeFile> CertificateOf(string name) => Certificates.GetValueOrDefault(name)?.Files ?? [];
 
     /// <summary>The users' file, which all nodes of a kind share.</summary>
-    /// <param name="auth">Of the deployment whose secrets these are.</param>
-    public string AclOf(NodeKind kind, AuthSettings auth) => _acls[(int)kind] ??= AclUsers.Render(kind, Accepted, auth);
+    public string AclOf(NodeKind kind) => _acls[(int)kind] ??= AclUsers.Render(kind, Accepted, Auth);
 }

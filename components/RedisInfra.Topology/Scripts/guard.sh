@@ -45,8 +45,7 @@ stand_for_election() {
 best_that_is_left() {
   waited "$COMEBACK_SECONDS" || return 1
   [ "$EMPTY" = yes ] || return 0
-  [ "$KEEPS" = none ] || return 1
-  for peer in $PEERS; do ! holds_data "$(info "$peer" || :)" || return 1; done
+  [ "$KEEPS" = none ] && all_empty "$PEERS"
 }
 
 # guard PID: until that process has ended.

@@ -27,6 +27,11 @@ holds_data() {
   return 1
 }
 
+# all_empty NODES: whether none of them says that it holds data.
+all_empty() {
+  for each in $1; do ! holds_data "$(info "$each" || :)" || return 1; done
+}
+
 # offset INFO: how far the node has come in the replication stream.
 offset() {
   case $1 in

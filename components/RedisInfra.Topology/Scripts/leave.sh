@@ -44,8 +44,7 @@ outlived() {
   [ "$(role_of "$ME")" = master ] || return 0
   (
     as_the_others
-    for peer in $PEERS; do ! holds_data "$(info "$peer" || :)" || exit 0; done
-    exit 1
+    ! all_empty "$PEERS"
   )
 }
 

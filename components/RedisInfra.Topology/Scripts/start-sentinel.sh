@@ -38,7 +38,7 @@ find_primary() {
       [ "$(field "$reply" connected_slaves)" -lt "$(($(count $(data_nodes)) - 1))" ] 2>/dev/null || return 0
     fi
     if waited $((5 * PATIENCE)); then # the primary's host may be as slow
-      if waited "$BEGINNING_SECONDS" || ! all_empty; then break; fi
+      if waited "$BEGINNING_SECONDS" || ! all_empty "$(data_nodes)"; then break; fi
       [ -n "$told" ] || say "waits for the deployment to begin"
       told=yes
     fi
@@ -48,10 +48,6 @@ find_primary() {
 }
 
 BEGINNING_SECONDS=45
-
-all_empty() {
-  for node in $(data_nodes); do ! holds_data "$(info "$node" || :)" || return 1; done
-}
 
 known_primary() {
   for sentinel in $SENTINELS; do

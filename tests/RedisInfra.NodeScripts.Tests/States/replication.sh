@@ -34,7 +34,7 @@ state_may_be_outdone() {
   LOADING=b:1; holds may_be_outdone a:1
 }
 
-state_all_empty() { FIRST=a:1; reports a:1 role:master; holds all_empty; reports b:1 "$KEYS"; fails all_empty; }
+state_all_empty() { reports a:1 role:master; holds all_empty "$PEERS"; reports b:1 "$KEYS"; fails all_empty "$PEERS"; }
 
 state_holds_writes() {
   ROLE=primary; fails holds_writes

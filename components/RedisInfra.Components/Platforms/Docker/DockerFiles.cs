@@ -72,6 +72,6 @@ internal sealed class DockerFiles(PlatformRequest request, RedisPlan plan, Crede
 
     private IEnumerable<ContainerUploadArgs> Uploads(NodeSecrets secrets) =>
         NodeScripts.All.Select(s => new ContainerUploadArgs { File = $"{DockerNames.Root}/bin/{s.Key}", Content = s.Value, Permissions = "0444" })
-            .Concat(NodeFiles.OfForm(plan, request.Args.Settings.Auth, secrets).Select(f => Upload(DockerNames.FormHome, f)))
-            .Concat(plan.Nodes.SelectMany(n => NodeFiles.Of(n, request.Args.Settings.Auth, secrets).Select(f => Upload(DockerNames.NodeHome(n.Name), f))));
+            .Concat(NodeFiles.OfForm(plan, secrets).Select(f => Upload(DockerNames.FormHome, f)))
+            .Concat(plan.Nodes.SelectMany(n => NodeFiles.Of(n, secrets).Select(f => Upload(DockerNames.NodeHome(n.Name), f))));
 }

@@ -43,7 +43,7 @@ internal sealed class LocalResources(
         {
             commands.Add(Process(
                 node.Name,
-                credentials.Secrets.Apply(secrets => FilesFor(node.Name, NodeFiles.Of(node, request.Args.Settings.Auth, secrets))),
+                credentials.Secrets.Apply(secrets => FilesFor(node.Name, NodeFiles.Of(node, secrets))),
                 holdsData: node.Kind == NodeKind.Data,
                 commands[^1]));
         }
@@ -56,7 +56,7 @@ internal sealed class LocalResources(
         Create = LocalLayout.Unpack(layout.Home(LocalLayout.Form), "form"),
         Update = LocalLayout.Unpack(layout.Home(LocalLayout.Form), "form"),
         Delete = layout.Script("dissolve", LocalLayout.Form),
-        Stdin = credentials.Secrets.Apply(secrets => FilesFor(LocalLayout.Form, NodeFiles.OfForm(plan, request.Args.Settings.Auth, secrets))),
+        Stdin = credentials.Secrets.Apply(secrets => FilesFor(LocalLayout.Form, NodeFiles.OfForm(plan, secrets))),
         Environment =
         {
             [EngineHints.Probe] = layout.Script("formed", LocalLayout.Form),
