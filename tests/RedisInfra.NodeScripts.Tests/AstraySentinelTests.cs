@@ -54,7 +54,28 @@ public sealed class AstraySentinelTests
     }
 
     [RedisFact]
-    public async Task A_sentinel_that_lost_its_connection_before_its_clock_was_set_back_finds_the_primary_again()
+    public Task A_sentinel_that_lost_its_connection_before_its_clock_was_set_back_finds_the_primary_again() => FormsWithClocksSetBack(lab =>
+    {
+        lab.First.Kill();
+        lab.First.Start();
+        return Task.CompletedTask;
+    });
+
+    // A reset is what it does when it hears of another primary.
+    [RedisFact]
+    public Task So_does_one_that_takes_the_primary_for_down_since() => FormsWithClocksSetBack(lab =>
+    {
+        var sentinel = lab.Sentinels[0];
+        sentinel.Ask("SENTINEL", "DEBUG", "tilt-period", "100");
+        sentinel.Ask("SENTINEL", "RESET", "mymaster");
+        return Eventually.Equal(true, () => sentinel.Ask("SENTINEL", "MASTER", "mymaster")?.Contains("s_down,master,disconnected", StringComparison.Ordinal));
+    });
+
+    [RedisFact]
+    public Task Sentinels_that_ask_nobody_since_their_clock_was_set_back_are_not_formed() => FormsWithClocksSetBack(async lab =>
+        Assert.Contains("its clock was set back", (await lab.Formed()).Output, StringComparison.Ordinal));
+
+    private static async Task FormsWithClocksSetBack(Func<Lab, Task> then)
     {
         var directory = Directory.CreateTempSubdirectory("redisinfra-clock-");
         var (library, offset) = (Path.Combine(directory.FullName, "clock.so"), Path.Combine(directory.FullName, "offset"));
@@ -64,8 +85,8 @@ public sealed class AstraySentinelTests
             (sentinel.Environment["LD_PRELOAD"], sentinel.Environment["CLOCK_OFFSET"]) = (library, offset);
         await lab.Up();
         await File.WriteAllTextAsync(offset, "-3600");
-        lab.First.Kill();
-        lab.First.Start();
+        await Eventually.Equal(true, () => lab.Sentinels[0].Ask("INFO", "sentinel")?.Contains("sentinel_tilt:1", StringComparison.Ordinal));
+        await then(lab);
 
         await lab.Form();
 

@@ -42,14 +42,18 @@ unmet_sentinels() {
   for sentinel in $SENTINELS; do
     reply=$(said "$sentinel")
     [ -n "$reply" ] || { echo "sentinel $sentinel doesn't answer or doesn't watch $MASTER_NAME" && continue; }
-    set -- $(pair "$reply" ip port flags num-slaves num-other-sentinels quorum)
+    set -- $(pair "$reply" ip port flags last-ping-reply num-slaves num-other-sentinels quorum)
     expect "$sentinel" "names the primary" "$1:$2" "$PRIMARIES"
     expect "$sentinel" "sees the primary as" "$3" master
-    expect_count "$sentinel" "counts replicas" "$4" "$replicas" REPLICAS
-    expect_count "$sentinel" "counts other sentinels" "$5" "$others" SENTINELS
-    expect "$sentinel" "has the quorum" "$6" "$QUORUM"
+    ! set_back "$4" || echo "sentinel $sentinel sees the primary no more: its clock was set back"
+    expect_count "$sentinel" "counts replicas" "$5" "$replicas" REPLICAS
+    expect_count "$sentinel" "counts other sentinels" "$6" "$others" SENTINELS
+    expect "$sentinel" "has the quorum" "$7" "$QUORUM"
   done
 }
+
+# set_back MILLISECONDS: since a sentinel's last answer, which lies a second or more ahead. Until then it asks nobody, greets nobody, and misses nobody.
+set_back() { [ "${1:-0}" -le -1000 ]; }
 
 expect() {
   [ "$3" = "$4" ] || echo "sentinel $1 $2 $3, not $4"
@@ -109,10 +113,7 @@ SETTLE_SECONDS=5
 convince_astray() {
   [ $(($(now) - ${TOLD:-$BEGAN})) -ge "$SETTLE_SECONDS" ] || return 0
   TOLD=$(now)
-  for sentinel in $(without_link); do
-    ANEW="${ANEW-} $sentinel"
-    watch_anew "$sentinel" "$PRIMARIES"
-  done
+  reconnect_sentinels
   case $UNMET in
     *"doesn't answer"*) tell_astray "$PRIMARIES" ;;
     *'instead of'* | *'no link to its primary'*)
@@ -122,11 +123,27 @@ convince_astray() {
   esac
 }
 
-# Who is cut off from a primary finds it down; whose clock was set back finds nothing, since no time has gone by. Once each: it costs what the
-# sentinel knows.
-without_link() {
+# One whose clock was set back connects no more, and finds nothing wrong, since no time has gone by; or, once it has switched to another
+# primary, finds that down. So does any for a moment after a restart: that counts the second time. Once each: it costs what the sentinel knows.
+reconnect_sentinels() {
+  doubted=${DOUBTING-} DOUBTING=''
   for sentinel in $SENTINELS; do
-    case $(pair "$(said "$sentinel")" flags) in master,disconnected) within "$sentinel" "${ANEW-}" || echo "$sentinel" ;; esac
+    reply=$(said "$sentinel")
+    if set_back "$(pair "$reply" last-ping-reply)"; then
+      watch_anew "$sentinel" "$PRIMARIES"
+      continue
+    fi
+    ! within "$sentinel" "${ANEW-}" || continue
+    case $(named_by "$reply")/$(pair "$reply" flags) in
+      */master,disconnected) ;;
+      "$PRIMARIES"/*down,master,disconnected)
+        DOUBTING="$DOUBTING $sentinel"
+        within "$sentinel" "$doubted" || continue
+        ;;
+      *) continue ;;
+    esac
+    ANEW="${ANEW-} $sentinel"
+    watch_anew "$sentinel" "$PRIMARIES"
   done
 }
 

@@ -4,7 +4,7 @@
 # watch_anew SENTINEL PRIMARY: a sentinel tries again a second after its last try, by the time of day: where that was set back it connects
 # to nobody until then, an hour perhaps. Only what it watches anew it connects to at once.
 watch_anew() {
-  say "$1 has no connection to the primary: it watches $2 anew"
+  say "$1 has lost sight of the primary: it watches $2 anew"
   before=$(call "$1" SENTINEL MASTER "$MASTER_NAME") || return 0
   {
     printf 'SENTINEL %s\n' "REMOVE $MASTER_NAME" "MONITOR $MASTER_NAME ${2%:*} ${2##*:} $QUORUM"

@@ -36,6 +36,8 @@ state_may_be_outdone() {
 
 state_all_empty() { reports a:1 role:master; holds all_empty "$PEERS"; reports b:1 "$KEYS"; fails all_empty "$PEERS"; }
 
+state_set_back() { holds set_back -3600000; fails set_back -3; fails set_back 900; fails set_back ''; }
+
 state_holds_writes() {
   ROLE=primary; fails holds_writes
   FAILOVER=sentinel; holds holds_writes
