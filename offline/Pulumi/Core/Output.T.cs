@@ -5,6 +5,9 @@ namespace Pulumi;
 /// <summary>A value that is known once what it depends on has been registered.</summary>
 public sealed class Output<T> : IOutput
 {
+    private readonly OutputSource? _source;
+    private readonly int _place;
+
     internal Output(Task<OutputData<T>> data)
     {
         Data = data;
@@ -14,9 +17,9 @@ public sealed class Output<T> : IOutput
     internal Output(OutputData<T> data) => Data = Task.FromResult(data);
 
     /// <summary>Of a resource, whose registration is what the deployment waits for.</summary>
-    internal Output(TaskCompletionSource<OutputData<T>> completion) => Data = completion.Task;
+    internal Output(OutputSource source, int place) => (_source, _place) = (source, place);
 
-    internal Task<OutputData<T>> Data { get; }
+    internal Task<OutputData<T>> Data => field ??= _source!.ReadAsync<T>(_place);
 
     public static Output<T> Create(Task<T> value) => Create(value, isSecret: false);
 

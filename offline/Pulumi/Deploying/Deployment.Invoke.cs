@@ -48,7 +48,7 @@ public sealed partial class Deployment
         var state = await ToStateAsync(result).ConfigureAwait(false);
         var all = Together(state);
         var values = state.ToImmutableDictionary(value => value.Key, value => value.Value.Value);
-        return new(resources, WireConverter.Convert<T>(values, $"{token} result"), all.IsKnown, all.IsSecret);
+        return new(resources, WireConverter.Convert<T>(values), all.IsKnown, all.IsSecret);
     }
 
     private static WireValue Together(Dictionary<string, WireValue> values) =>

@@ -8,32 +8,24 @@ public sealed partial class Deployment
     private readonly List<Resource> _resources = [];
     private readonly HashSet<(string Path, string Name)> _urns = [];
 
-    internal async Task RegisterAsync(Registration registration, ImmutableArray<(string Name, OutputSource Source)> outputs)
+    internal async Task RegisterAsync(Registration registration, OutputSource outputs)
     {
         try
         {
             var (id, state) = await RegisterWithMocksAsync(registration).ConfigureAwait(false);
-            var context = registration.Resource.GetType().FullName;
-            foreach (var (name, output) in outputs)
+            outputs.Complete(name => name switch
             {
-                if (string.Equals(name, "urn", StringComparison.Ordinal))
-                    output.Set(WireValue.Plain(UrnOf(registration)), name);
-                else if (string.Equals(name, "id", StringComparison.Ordinal) && registration.Resource is CustomResource)
-                    output.Set(WireValue.Plain(id) with { IsKnown = !string.IsNullOrEmpty(id) }, name);
-                else if (state.TryGetValue(name, out var value))
-                    output.Set(value, $"{context}.{name}");
-                else
-                    output.SetMissing(isKnown: !_isDryRun);
-            }
+                "urn" => WireValue.Plain(UrnOf(registration)),
+                "id" when registration.Resource is CustomResource => WireValue.Plain(id) with { IsKnown = !string.IsNullOrEmpty(id) },
+                _ => state.GetValueOrDefault(name, WireValue.Plain(null) with { IsKnown = !_isDryRun }),
+            });
         }
         catch (Exception exception)
         {
             // Each output of the resource fails too, and each failure counts.
-            foreach (var (_, output) in outputs)
-            {
-                output.Fail(exception);
+            outputs.Fail(exception);
+            foreach (var _ in outputs.Properties)
                 Work.Fail(exception);
-            }
 
             throw;
         }

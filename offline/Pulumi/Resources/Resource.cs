@@ -20,7 +20,7 @@ public class Resource
         _type = type;
         _name = name;
         Remote = remote;
-        var outputs = OutputSource.Initialize(this);
+        var outputs = new OutputSource(this);
 
         var deployment = Deployment.Instance.Deployment;
         var parent = this is Stack ? null : options.Parent ?? deployment.Stack;

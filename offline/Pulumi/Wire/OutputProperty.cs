@@ -10,7 +10,7 @@ internal sealed class OutputProperty
     private static readonly ConcurrentDictionary<Type, ImmutableArray<OutputProperty>> s_properties = new();
 
     private readonly PropertyInfo _property;
-    private readonly Func<ImmutableHashSet<Resource>, OutputSource> _newSource;
+    private readonly Func<OutputSource, int, object> _newOutput;
 
     private OutputProperty(PropertyInfo property, string name)
     {
@@ -24,8 +24,8 @@ internal sealed class OutputProperty
         if (!_property.CanWrite)
             throw new InvalidOperationException($"[Output] {property.ReflectedType}.{property.Name} did not have a 'set' method");
 
-        _newSource = typeof(OutputProperty).GetMethod(nameof(NewSource), BindingFlags.NonPublic | BindingFlags.Static)!
-            .MakeGenericMethod(_property.PropertyType.GenericTypeArguments[0]).CreateDelegate<Func<ImmutableHashSet<Resource>, OutputSource>>();
+        _newOutput = typeof(OutputProperty).GetMethod(nameof(NewOutput), BindingFlags.NonPublic | BindingFlags.Static)!
+            .MakeGenericMethod(_property.PropertyType.GenericTypeArguments[0]).CreateDelegate<Func<OutputSource, int, object>>();
     }
 
     /// <summary>On the wire.</summary>
@@ -39,14 +39,9 @@ internal sealed class OutputProperty
 
     public object? Get(Resource resource) => _property.GetValue(resource);
 
-    public OutputSource Initialize(Resource resource, ImmutableHashSet<Resource> itself)
-    {
-        var source = _newSource(itself);
-        _property.SetValue(resource, source.Output);
-        return source;
-    }
+    public void Initialize(Resource resource, OutputSource source, int place) => _property.SetValue(resource, _newOutput(source, place));
 
-    private static OutputSource<T> NewSource<T>(ImmutableHashSet<Resource> resources) => new(resources);
+    private static Output<T> NewOutput<T>(OutputSource source, int place) => new(source, place);
 
     private static ImmutableArray<OutputProperty> Find(Type type) =>
     [

@@ -2,26 +2,44 @@ using System.Collections.Immutable;
 
 namespace Pulumi;
 
-/// <summary>Completes an output of a resource once the resource is registered.</summary>
-internal abstract class OutputSource
+/// <summary>What a resource's registration brings, for all its outputs. Most of them nobody reads, so each is converted when it is asked for.</summary>
+internal sealed class OutputSource
 {
-    public abstract object Output { get; }
+    // Nothing that waits for an output runs inside the registration that completes it.
+    private readonly TaskCompletionSource _registered = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ImmutableHashSet<Resource> _itself;
+    private readonly (object? Value, bool IsKnown, bool IsSecret)[] _values;
 
-    public static ImmutableArray<(string Name, OutputSource Source)> Initialize(Resource resource)
+    /// <summary>Gives the resource its outputs.</summary>
+    public OutputSource(Resource resource)
     {
-        var properties = OutputProperty.Of(resource.GetType());
-        var sources = ImmutableArray.CreateBuilder<(string Name, OutputSource Source)>(properties.Length);
-        ImmutableHashSet<Resource> itself = [resource];
-        foreach (var property in properties)
-            sources.Add((property.Name, property.Initialize(resource, itself)));
-
-        return sources.MoveToImmutable();
+        _itself = [resource];
+        Properties = OutputProperty.Of(resource.GetType());
+        _values = new (object?, bool, bool)[Properties.Length];
+        for (var place = 0; place < Properties.Length; place++)
+            Properties[place].Initialize(resource, this, place);
     }
 
-    /// <summary>Converts what the wire brought.</summary>
-    public abstract void Set(WireValue value, string context);
+    public ImmutableArray<OutputProperty> Properties { get; }
 
-    public abstract void SetMissing(bool isKnown);
+    public async Task<OutputData<T>> ReadAsync<T>(int place)
+    {
+        await _registered.Task.ConfigureAwait(false);
+        var (value, isKnown, isSecret) = _values[place];
+        return new(_itself, WireConverter.Convert<T>(value), isKnown, isSecret);
+    }
 
-    public abstract void Fail(Exception exception);
+    /// <param name="valueOf">By an output's name on the wire.</param>
+    public void Complete(Func<string, WireValue> valueOf)
+    {
+        for (var place = 0; place < Properties.Length; place++)
+        {
+            var wire = valueOf(Properties[place].Name);
+            _values[place] = (wire.Value, wire.IsKnown, wire.IsSecret);
+        }
+
+        _registered.SetResult();
+    }
+
+    public void Fail(Exception exception) => _registered.SetException(exception);
 }
