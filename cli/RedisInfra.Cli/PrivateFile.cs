@@ -27,6 +27,19 @@ internal static class PrivateFile
         File.Delete(path + Unfinished);
     }
 
+    /// <summary>Deletes a directory unless something is in it.</summary>
+    public static void DeleteEmpty(string directory)
+    {
+        try
+        {
+            Directory.Delete(directory);
+        }
+        catch (IOException)
+        {
+            // Another stack has something in it.
+        }
+    }
+
     /// <summary>Writes all or nothing: whoever reads, now or after a crash, finds the old content or the new.</summary>
     public static void Replace(string path, ReadOnlySpan<byte> content)
     {

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Project;
@@ -12,6 +13,13 @@ internal sealed class StateFormat(Cipher cipher)
 
     /// <summary>Decrypts to itself with the right key only.</summary>
     private const string KeyCheck = "redisinfra";
+
+    /// <summary>A command has its input among its outputs again, which would double a state: it is kept once, and marked by <see cref="Echoes"/>.</summary>
+    private const string Stdin = "stdin";
+    private const string Echoes = "echoes";
+
+    /// <summary>Scripts are most of a state, and by default each of their quotes takes six characters.</summary>
+    private static readonly JsonSerializerOptions s_compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>What was read is written as it was: most of a state is the same after a run.</summary>
     private readonly ConditionalWeakTable<ResourceState, JsonNode> _sealed = [];
@@ -29,13 +37,7 @@ internal sealed class StateFormat(Cipher cipher)
         ["status"] = JsonNamingPolicy.CamelCase.ConvertName(resource.Status.ToString()),
         ["pid"] = resource.Process?.Pid,
         ["started"] = resource.Process?.Started,
-        ["body"] = AsRead(resource) ?? Seal(new JsonObject
-        {
-            ["id"] = resource.Id,
-            ["inputs"] = resource.Inputs.DeepClone(),
-            ["outputs"] = resource.Outputs.DeepClone(),
-            ["provider"] = resource.Provider.DeepClone(),
-        }),
+        ["body"] = AsRead(resource) ?? Seal(BodyOf(resource)),
     };
 
     /// <exception cref="JsonException">Not what <see cref="Write(ResourceState)"/> wrote.</exception>
@@ -56,6 +58,8 @@ internal sealed class StateFormat(Cipher cipher)
             Outputs = Required(body, "outputs"),
             Provider = body["provider"] is null ? [] : Required(body, "provider"),
         };
+        if (body[Echoes] is not null)
+            resource.Outputs[Stdin] = resource.Inputs[Stdin]?.DeepClone();
         _sealed.Add(resource, node["body"]!);
         return resource;
     }
@@ -77,12 +81,27 @@ internal sealed class StateFormat(Cipher cipher)
             ? result
             : throw new JsonException($"'{name}' is missing or of another type");
 
+    private static JsonObject BodyOf(ResourceState resource)
+    {
+        var outputs = (JsonObject)resource.Outputs.DeepClone();
+        var body = new JsonObject
+        {
+            ["id"] = resource.Id,
+            ["inputs"] = resource.Inputs.DeepClone(),
+            ["outputs"] = outputs,
+            ["provider"] = resource.Provider.DeepClone(),
+        };
+        if (JsonNode.DeepEquals(outputs[Stdin], resource.Inputs[Stdin]) && outputs.Remove(Stdin))
+            body[Echoes] = true;
+        return body;
+    }
+
     private static JsonObject Required(JsonNode body, string name) =>
         body[name] is JsonObject found ? (JsonObject)found.DeepClone() : throw new JsonException($"'{name}' is missing");
 
     private JsonNode? AsRead(ResourceState resource) => _sealed.TryGetValue(resource, out var body) ? body.DeepClone() : null;
 
-    private JsonValue Seal(JsonNode node) => JsonValue.Create(cipher.Encrypt(node.ToJsonString()));
+    private JsonValue Seal(JsonNode node) => JsonValue.Create(cipher.Encrypt(node.ToJsonString(s_compact)));
 
     private JsonObject Unseal(JsonNode? node) =>
         node is JsonValue value && value.TryGetValue<string>(out var text) && cipher.DecryptBytes(text) is { } plain

@@ -150,19 +150,7 @@ internal sealed class StateStore : IDisposable
         PrivateFile.Delete(_paths.Handovers);
         _lock.Delete();
         foreach (var directory in Directory.EnumerateDirectories(_paths.Directory).Append(_paths.Directory).ToList())
-            DeleteEmpty(directory);
-    }
-
-    private static void DeleteEmpty(string directory)
-    {
-        try
-        {
-            Directory.Delete(directory);
-        }
-        catch (IOException)
-        {
-            // Another stack has something in it.
-        }
+            PrivateFile.DeleteEmpty(directory);
     }
 
     public void Dispose()

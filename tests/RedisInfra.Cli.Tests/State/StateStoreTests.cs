@@ -28,6 +28,34 @@ public sealed class StateStoreTests : IDisposable
     }
 
     [Theory]
+    [InlineData("new", "new")]
+    [InlineData("new", "old")] // in the middle of an update
+    [InlineData("new", null)]
+    [InlineData(null, "old")]
+    [InlineData(null, null)]
+    public void The_input_of_a_command_and_its_echo_are_read_as_they_were_put(string? input, string? echo)
+    {
+        var put = Command(input, echo);
+        using (var store = Open())
+            store.Put(put);
+
+        using var again = Open();
+        var read = Assert.Single(again.State.Resources);
+        Assert.Equal((put.Inputs.ToJsonString(), put.Outputs.ToJsonString()), (read.Inputs.ToJsonString(), read.Outputs.ToJsonString()));
+    }
+
+    [Fact]
+    public void A_script_is_kept_once_and_its_quotes_as_they_are()
+    {
+        var script = new string('\'', 30_000);
+        using var store = Open();
+        store.Put(Command(script, script));
+        store.Close();
+
+        Assert.InRange(new FileInfo(_paths.Snapshot).Length, 40_000, 42_000); // in base64
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public void What_was_read_before_the_lock_counts_only_where_no_other_run_came_between(bool folds)
@@ -340,6 +368,12 @@ public sealed class StateStoreTests : IDisposable
         for (var seen = most; value > seen; seen = most)
             Interlocked.CompareExchange(ref most, value, seen);
     }
+
+    private static ResourceState Command(string? input, string? echo) => Resource(1, "command") with
+    {
+        Inputs = input is null ? [] : new() { ["stdin"] = input },
+        Outputs = echo is null ? [] : new() { ["stdin"] = echo },
+    };
 
     private static ResourceState Resource(long number, string name) => new()
     {
