@@ -6,8 +6,8 @@ built=$root/artifacts/command/redisinfra.dll
 
 current() {
   [ -f "$built" ] && [ -z "$(find "$root/cli" "$root/components" "$root/stacks" "$root/offline" "$root"/Directory.*.props \
-    "$root/Directory.Build.targets" "$root/packages.props" -newer "$built" -type f \
-    ! -path '*/bin/*' ! -path '*/obj/*' -print 2>/dev/null | head -n 1)" ]
+    "$root/Directory.Build.targets" "$root/packages.props" \( -name bin -o -name obj \) -prune \
+    -o -type f -newer "$built" -print 2>/dev/null)" ]
 }
 
 ! current || exit 0

@@ -38,6 +38,7 @@ return await App.RunAsync(
         {
             StayConnected = verifier.StayConnected,
         },
+        Idled = () => warmup?.Idled(),
         Terminal = Terminal.Of(Environment.GetEnvironmentVariable),
         Environment = Environment.GetEnvironmentVariable,
         WorkingDirectory = Environment.CurrentDirectory,

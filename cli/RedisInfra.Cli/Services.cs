@@ -18,6 +18,9 @@ internal sealed record Services
     /// <summary>Has the planned primary lead again where clients write to it; what went wrong.</summary>
     public Func<RunningDeployment, Task<string?>> HandBack { get; init; } = new Verifier(TimeProvider.System).HandBackAsync;
 
+    /// <summary>Told when an <c>up</c> had nothing to change, and found all well.</summary>
+    public Action? Idled { get; init; }
+
     public required Terminal Terminal { get; init; }
 
     public required Func<string, string?> Environment { get; init; }

@@ -112,6 +112,8 @@ internal static class UpCommand
         store.SetCounts(KeyRecords.Write(report.Passed ? whole : recorded.SetItems(whole)));
         if (report.Passed)
             store.Close();
+        if (report.Passed && !outcome.ChangedAnything)
+            session.Services.Idled?.Invoke();
 
         if (options.Json)
             Print(session, outcome, report);

@@ -74,7 +74,9 @@ internal static class OutputTree
         {
             case null:
                 return (null, null);
-            case string or bool or int or long or double:
+            case string text:
+                return (text, text);
+            case bool or int or long or double:
                 return (JsonSerializer.SerializeToNode(value), JsonSerializer.SerializeToNode(value));
             case IDictionary map:
                 return await MapAsync(Ordered(map).Select(key => (key, map[key])));

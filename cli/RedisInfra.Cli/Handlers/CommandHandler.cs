@@ -40,7 +40,7 @@ internal sealed class CommandHandler(Shell shell) : ResourceHandler
     {
         if (Hint(resource, EngineHints.Probe) is not { } probe)
             return null;
-        var result = await shell.RunAsync(Request(resource, probe) with { Interpreter = ["/bin/sh", "-c"], Input = default });
+        var result = await shell.RunAsync(Request(resource, probe) with { Interpreter = ["/bin/sh", "-c"] });
         return result.ExitCode == 0 ? null : (result.Error + result.Output).Trim() is { Length: > 0 } told ? told : "isn't as it was made";
     }
 
@@ -58,7 +58,7 @@ internal sealed class CommandHandler(Shell shell) : ResourceHandler
             return new(id, outputs);
         }
 
-        var request = Request(resource, command);
+        var request = Request(resource, command) with { Input = Encoding.UTF8.GetBytes((string?)resource.Inputs["stdin"] ?? "") };
         if (context.DeletesData)
             request = request with { Environment = request.Environment.SetItem(EngineHints.DeletesData, "true") };
         var result = await shell.RunAsync(request, context.Running);
@@ -86,7 +86,6 @@ internal sealed class CommandHandler(Shell shell) : ResourceHandler
         {
             Environment = environment,
             Directory = (string?)resource.Inputs["dir"],
-            Input = Encoding.UTF8.GetBytes((string?)resource.Inputs["stdin"] ?? ""),
         };
         return resource.Inputs["interpreter"] is JsonArray { Count: > 0 } interpreter
             ? request with { Interpreter = [.. interpreter.Select(word => (string)word!)] }

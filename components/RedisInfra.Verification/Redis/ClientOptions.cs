@@ -8,7 +8,7 @@ internal static class ClientOptions
 {
     /// <summary>
     /// One node, to ask it whatever a check or a drill wants to know. The library greets with ECHO, which sentinels lack, or else with PING, which a
-    /// server refuses that can't save; without subscriptions it needs one connection and not two.
+    /// server refuses that can't save; without subscriptions it needs one connection and not two. Sentinels lack QUIT, too, and nobody needs it.
     /// </summary>
     public static ConfigurationOptions SingleNode(RunningNode node, RunningDeployment deployment, Login login, TimeSpan connectTimeout)
     {
@@ -18,7 +18,7 @@ internal static class ClientOptions
             AsyncTimeout = (int)connectTimeout.TotalMilliseconds,
             BacklogPolicy = BacklogPolicy.FailFast,
             ClientName = "redisinfra",
-            CommandMap = CommandMap.Create(["SUBSCRIBE", "PSUBSCRIBE", .. node.Kind == NodeKind.Sentinel ? ["ECHO"] : Array.Empty<string>()], available: false),
+            CommandMap = CommandMap.Create(["SUBSCRIBE", "PSUBSCRIBE", "QUIT", .. node.Kind == NodeKind.Sentinel ? ["ECHO"] : Array.Empty<string>()], available: false),
             ConfigurationChannel = "",
             ConnectRetry = 1,
             ConnectTimeout = (int)connectTimeout.TotalMilliseconds,

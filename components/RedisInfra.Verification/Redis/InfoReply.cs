@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Globalization;
 
 namespace RedisInfra.Verification;
@@ -6,10 +5,7 @@ namespace RedisInfra.Verification;
 /// <summary>The fields of an <c>INFO</c> or <c>CLUSTER INFO</c> answer.</summary>
 internal sealed class InfoReply
 {
-    private readonly FrozenDictionary<string, string> _fields;
-
-    private InfoReply(IEnumerable<KeyValuePair<string, string>> fields) =>
-        _fields = fields.DistinctBy(f => f.Key, StringComparer.Ordinal).ToFrozenDictionary(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _fields = new(StringComparer.Ordinal);
 
     /// <summary>The field's value; empty where the server doesn't print it.</summary>
     public string this[string field] => _fields.GetValueOrDefault(field, "");
@@ -20,9 +16,15 @@ internal sealed class InfoReply
     public long? Number(string field) =>
         long.TryParse(this[field], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    public static InfoReply Parse(string text) => new(
-        from line in text.Split('\n')
-        let colon = line.IndexOf(':', StringComparison.Ordinal)
-        where colon > 0 && line[0] != '#'
-        select KeyValuePair.Create(line[..colon], line[(colon + 1)..].TrimEnd('\r')));
+    public static InfoReply Parse(string text)
+    {
+        var reply = new InfoReply();
+        foreach (var line in text.Split('\n'))
+        {
+            if (line.IndexOf(':', StringComparison.Ordinal) is > 0 and var colon && line[0] != '#')
+                reply._fields.TryAdd(line[..colon], line[(colon + 1)..].TrimEnd('\r'));
+        }
+
+        return reply;
+    }
 }
