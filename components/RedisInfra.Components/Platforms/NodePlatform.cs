@@ -69,7 +69,7 @@ public abstract record NodePlatform : RedisPlatform
     internal override PlatformDeployment Deploy(PlatformRequest request)
     {
         var plan = request.Args.Plan!;
-        var credentials = new Credentials(request, HostsOf(plan));
+        var credentials = new Credentials(request, request.Args.Settings.Tls.Enabled ? HostsOf(plan) : ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty);
         var nodes = plan.Nodes.Select(n => RunningNode.Of(n, ControlOf(plan, n)) with { Data = n.Kind == NodeKind.Data ? DataOf(plan, n) : null }).ToImmutableArray();
         var (formed, network) = DeployNodes(request, plan, credentials);
         var running = Output.Tuple(formed, credentials.Secrets).Apply(t => new RunningDeployment

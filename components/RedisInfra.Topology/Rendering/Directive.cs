@@ -11,7 +11,7 @@ public sealed record Directive(string Name, string Value, bool Verifiable = true
     /// <summary>Whether white space is part of the value; else it parts several.</summary>
     public bool IsOneWord { get; init; }
 
-    public override string ToString() => $"{Name} {Quote}{Value}{Quote}";
+    public override string ToString() => Render([this])[..^1];
 
     public static string Render(IEnumerable<Directive> directives)
     {

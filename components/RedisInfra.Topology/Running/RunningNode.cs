@@ -49,7 +49,15 @@ public sealed record RunningNode
         Port = plan.Address.Port,
         Shard = plan.Shard,
         Control = control,
-        Configuration = plan.Directives.Where(d => d.Verifiable && plan.Kind == NodeKind.Data)
-            .ToImmutableSortedDictionary(d => d.Name, d => d.Value, StringComparer.Ordinal),
+        Configuration = Verifiable(plan.Kind == NodeKind.Data ? plan.Directives : []),
     };
+
+    // ToImmutableSortedDictionary builds another tree first, and copies that.
+    private static ImmutableSortedDictionary<string, string> Verifiable(ImmutableArray<Directive> directives)
+    {
+        var values = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
+        foreach (var directive in directives.Where(d => d.Verifiable))
+            values.Add(directive.Name, directive.Value);
+        return values.ToImmutable();
+    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -7,6 +8,8 @@ namespace RedisInfra.Topology;
 /// <summary>How a setting's name or value is written in a stack file and in redis.conf.</summary>
 public static class WireName
 {
+    private static readonly ConcurrentDictionary<PropertyInfo, string> s_keys = new();
+
     /// <summary>A value of a setting, such as <c>allkeys-lru</c>.</summary>
     public static string Of<T>(T value)
         where T : struct, Enum => Of(typeof(T), value.ToString());
@@ -17,7 +20,6 @@ public static class WireName
         ?? member.ToLowerInvariant();
 
     /// <summary>A key of a setting, such as <c>replicasPerShard</c>.</summary>
-    public static string OfKey(PropertyInfo property) =>
-        property.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name
-        ?? JsonNamingPolicy.CamelCase.ConvertName(property.Name);
+    public static string OfKey(PropertyInfo property) => s_keys.GetOrAdd(
+        property, p => p.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name ?? JsonNamingPolicy.CamelCase.ConvertName(p.Name));
 }

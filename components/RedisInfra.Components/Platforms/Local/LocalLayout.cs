@@ -36,7 +36,8 @@ internal sealed record LocalLayout(string Root, string Deployment)
         $"sh '{_quoted}/{Bin}/{script}' {verb} '{_quoted}/{ShellWord.WithinQuotes(node)}'";
 
     /// <summary>A command that runs a verb of the node scripts on a node's directory.</summary>
-    public string Node(string verb, string node) => $"NODE_HOME={ShellWord.Of(Home(node))} sh {PathOf(NodeScripts.Entry)} {verb}";
+    public string Node(string verb, string node) =>
+        $"NODE_HOME='{_quoted}/{ShellWord.WithinQuotes(node)}' sh '{_quoted}/{Bin}/{NodeScripts.Entry}' {verb}";
 
     /// <summary>Where a script is, as a word for sh.</summary>
     public string PathOf(string script) => $"'{_quoted}/{Bin}/{script}'";
@@ -49,6 +50,9 @@ internal sealed record LocalLayout(string Root, string Deployment)
     /// <summary>A command that unpacks a <see cref="FileBundle"/> from its standard input, in a directory.</summary>
     /// <param name="directory">Made when missing, for the owner alone, whatever a default ACL above it says.</param>
     /// <param name="verb">What the bundle's last line does.</param>
-    public static string Unpack(string directory, string verb) =>
-        $"umask 077 && mkdir -p -m 700 {ShellWord.Of(directory)} && cd {ShellWord.Of(directory)} && exec sh -s {verb}";
+    public static string Unpack(string directory, string verb)
+    {
+        var quoted = ShellWord.WithinQuotes(directory);
+        return $"umask 077 && mkdir -p -m 700 '{quoted}' && cd '{quoted}' && exec sh -s {verb}";
+    }
 }

@@ -100,5 +100,5 @@ internal sealed class LocalResources(
 
     private string FilesFor(string name, IEnumerable<NodeFile> files) =>
         files.Aggregate(new FileBundle(), (bundle, file) => bundle.Add(file.Path, file.Text)).EndWith(
-            $"exec sh {layout.PathOf(LocalLayout.Entry)} \"$1\" {ShellWord.Of(layout.Home(name))}");
+            $"exec {layout.Script("\"$1\"", name)}");
 }
