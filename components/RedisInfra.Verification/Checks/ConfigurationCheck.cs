@@ -13,15 +13,13 @@ internal sealed class ConfigurationCheck() : Check("configuration")
         var nodes = subject.Deployment.DataNodes.ToArray();
         var problems = await EachAsync(nodes, async node =>
         {
-            var differences = await Task.WhenAll(node.Configuration.Select(async directive =>
-            {
-                var reply = await subject.Nodes.ListAsync(node, Login.Operator, "CONFIG", "GET", directive.Key);
-                var found = reply is [_, var value] ? $"\"{value}\"" : "nothing";
-                return string.Equals(found, $"\"{directive.Value}\"", StringComparison.Ordinal)
-                    ? null
-                    : $"{node.Name}: {directive.Key} planned \"{directive.Value}\", found {found}";
-            }));
-            return differences.OfType<string>();
+            var reply = node.Configuration.IsEmpty ? [] : await subject.Nodes.ListAsync(node, Login.Operator, ["CONFIG", "GET", .. node.Configuration.Keys]);
+            var inForce = reply.Chunk(2).ToDictionary(pair => pair[0], pair => $"\"{pair[1]}\"", StringComparer.Ordinal);
+            return from name in node.Configuration.Keys
+                   let planned = $"\"{node.Configuration[name]}\""
+                   let found = inForce.GetValueOrDefault(name, "nothing")
+                   where !string.Equals(found, planned, StringComparison.Ordinal)
+                   select $"{node.Name}: {name} planned {planned}, found {found}";
         });
         return new Finding(problems, $"{Count(nodes.Sum(n => n.Configuration.Count), "directive")} in force on {Count(nodes.Length, "node")}");
     }

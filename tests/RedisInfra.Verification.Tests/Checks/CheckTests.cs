@@ -202,8 +202,8 @@ public sealed class CheckTests
     public async Task Every_directive_that_is_not_in_force_is_told_with_node_and_values() => Assert.Equal(
         "d-0: maxmemory planned \"1024\", found \"0\"; d-1: appendonly planned \"yes\", found nothing",
         await ProblemAsync(new ConfigurationCheck(), Deployments.Sentinel, n => n
-            .Answer("d-0 CONFIG GET maxmemory", new[] { "maxmemory", "0" })
-            .Answer("d-1 CONFIG GET appendonly", Array.Empty<string>())));
+            .Answer("d-0 CONFIG GET appendonly maxmemory save", new[] { "maxmemory", "0", "save", "", "appendonly", "yes" })
+            .Answer("d-1 CONFIG GET appendonly maxmemory save", new[] { "maxmemory", "1024", "save", "" })));
 
     [Theory]
     [InlineData("loading:1\r\naof_enabled:1\r\n", "d-0 still loads its data")]

@@ -150,7 +150,8 @@ public sealed class DrillTests : IDisposable
         {
             Nodes = [.. forgets.Nodes.Select(n => n with { Configuration = n.Configuration.SetItem("appendonly", "no") })],
         };
-        var nodes = Deployments.Healthy().Answer("* CONFIG GET appendonly", new[] { "appendonly", "no" });
+        var nodes = Deployments.Healthy().Answer("* CONFIG GET appendonly", new[] { "appendonly", "no" })
+            .Answer("* CONFIG GET appendonly maxmemory save", new[] { "appendonly", "no", "maxmemory", "1024", "save", "" });
         var result = await RunAsync(forgets, nodes, DrillKind.Restart);
         Assert.Equal((VerificationStatus.NotApplicable, "without persistence nothing outlives a restart"), (result.Status, result.Detail));
         Assert.Empty(await RestartsAsync());

@@ -83,7 +83,7 @@ internal static class Deployments
         .Answer("* CONFIG GET appendonly", new[] { "appendonly", "yes" })
         .Answer("* CONFIG GET save", new[] { "save", "" })
         .Answer("* CONFIG GET proc-title-template", new[] { "proc-title-template", "{title} {config-file}" })
-        .Answer("* CONFIG GET maxmemory", new[] { "maxmemory", "1024" })
+        .Answer("* CONFIG GET appendonly maxmemory save", new[] { "save", "", "maxmemory", "1024", "appendonly", "yes" })
         .Answer("* SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", new[] { "127.0.0.1", "7000" })
         .Answer("* SENTINEL MASTER mymaster", SentinelMaster)
         .Answer("* SENTINEL REPLICAS mymaster", new[] { new[] { "name", "127.0.0.1:7001", "flags", "slave" } })
