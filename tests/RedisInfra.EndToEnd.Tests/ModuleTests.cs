@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.Versioning;
 
 namespace RedisInfra.EndToEnd.Tests;
@@ -28,7 +27,7 @@ public sealed class ModuleTests
         Assert.Contains("the server here wouldn't start", refused.Output + refused.Error, StringComparison.Ordinal);
         Assert.Equal(before, checkout.ServerIds());
 
-        checkout.WriteStack(With($"[{await Built(checkout.Root)}]"));
+        checkout.WriteStack(With($"[{await NotesModule.BuildIn(checkout.Root)}]"));
         Assert.Contains("restart, one after the other", (await checkout.Run("preview")).Output, StringComparison.Ordinal);
         await checkout.Up();
         var (primary, replica) = ("cache-node-0", "cache-node-1"); // though both have restarted
@@ -46,14 +45,35 @@ public sealed class ModuleTests
         Assert.Equal("text", await checkout.Ask(primary, "cache", "NOTE.GET", "note"));
     }
 
-    private static string With(string modules) => Checkout.Cache("{ kind: replication, replicas: 1 }", $"modules: {modules}\n      backup: {{ to: {{ directory: backups }} }}");
-
-    private static async Task<string> Built(string directory)
+    [RedisTheory(Effort.Ci, "gcc")]
+    [InlineData("aof")]
+    [InlineData("rdb")]
+    [InlineData("none")]
+    public async Task A_module_may_move_with_its_keys_and_goes_only_after_them(string mode)
     {
-        var module = Path.Combine(directory, "notes.so");
-        using var compiler = Process.Start("gcc", ["-shared", "-fPIC", "-nostdlib", "-o", module, Path.Combine(AppContext.BaseDirectory, "notes.c")]);
-        await compiler.WaitForExitAsync();
-        Assert.Equal(0, compiler.ExitCode);
-        return module;
+        const string Node = "cache-node-0";
+        string Loading(string module) => Checkout.Cache("{ kind: standalone }", $"modules: [{module}]\n      persistence: {{ mode: {mode} }}");
+        await using var checkout = new Checkout(Loading(""));
+        var module = await NotesModule.BuildIn(checkout.Root);
+        checkout.WriteStack(Loading(module));
+        await checkout.Up();
+        await checkout.Ask(Node, "cache", "EVAL", Fill, "0");
+        await checkout.Ask(Node, "cache", "NOTE.SET", "note", "text");
+        var servers = checkout.ServerIds();
+
+        checkout.WriteStack(Loading(""));
+        Assert.Contains("delete the keys of what goes", (await checkout.Run("up")).Error, StringComparison.Ordinal);
+        Assert.Equal(servers, checkout.ServerIds());
+
+        File.Move(module, $"{module}.2.so");
+        checkout.WriteStack(Loading($"{module}.2.so"));
+        await checkout.Up();
+        Assert.Equal("1", await checkout.Ask(Node, "cache", "DEL", "note"));
+
+        checkout.WriteStack(Loading(""));
+        await checkout.Up();
+        Assert.Equal(("1000", ""), (await checkout.Ask(Node, "cache", "DBSIZE"), await checkout.Ask(Node, "cache", "MODULE", "LIST")));
     }
+
+    private static string With(string modules) => Checkout.Cache("{ kind: replication, replicas: 1 }", $"modules: {modules}\n      backup: {{ to: {{ directory: backups }} }}");
 }

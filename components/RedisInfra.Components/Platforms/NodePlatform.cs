@@ -53,7 +53,9 @@ public abstract record NodePlatform : RedisPlatform
     private protected virtual string? RehearsalOf(RedisPlan plan, RedisSettings settings) => null;
 
     /// <summary>What such a server needs beside it, as words that follow the command.</summary>
-    private protected static string ModulesOf(RedisSettings settings) => string.Concat(settings.Modules.Select(module => $" --loadmodule {module}"));
+    private protected static string RehearsalOptions(RedisSettings settings) =>
+        (settings.Directives.TryGetValue("databases", out var databases) ? $" --databases {ShellWord.Of(databases.Text)}" : "")
+        + string.Concat(settings.Modules.Select(module => $" --loadmodule {module}"));
 
     /// <summary>Where a node's data is kept, for people.</summary>
     private protected virtual string? DataOf(RedisPlan plan, NodePlan node) => null;

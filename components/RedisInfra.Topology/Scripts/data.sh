@@ -89,6 +89,7 @@ keep() {
   rm -f "$UNSERVED"
   remember_format
   as_loaded
+  ! drops_databases || call "$ME" BGREWRITEAOF >/dev/null || : # for the next start: see write_conf
   if ! keep_as_planned; then keep_trying "$1" & fi
 }
 

@@ -8,6 +8,9 @@
 #   node.sh leave           as stop, for a node that will not return: the others forget it
 #   node.sh handover NODE   have another node (HOST:PORT) hand its lead over to a planned one
 #   node.sh readable PATH.. exit 0 when the server here reads what nodes keep in these directories, and takes these configuration files; else say why not
+#   node.sh narrows         exit 0 when the node serves, and would start again without one of its modules, or with fewer databases
+#   node.sh snapshot        write what the node holds to the standard output, and leave no more than that in its files
+#   node.sh loadable CONF   exit 0 when the server here reads the snapshot on the standard input with that file's modules and databases
 #   node.sh damage          say what of its data can't be read, if anything
 #   node.sh accept-loss     of a node that waits because its data are damaged: go on with what can be read
 #   node.sh attend PID      beside a server: have its data kept as planned, then what it asks for a write follow its role (runs on)
@@ -30,6 +33,7 @@ case $0 in */*) SCRIPTS=${0%/*} ;; *) SCRIPTS=. ;; esac
 . "$SCRIPTS/replicate.sh"
 . "$SCRIPTS/data.sh"
 . "$SCRIPTS/format.sh"
+. "$SCRIPTS/narrow.sh"
 
 case ${1-} in
   start)
@@ -70,6 +74,14 @@ case ${1-} in
   readable)
     shift
     readable "$@"
+    ;;
+  narrows | snapshot)
+    load node
+    . "$SCRIPTS/stop.sh"
+    if [ "$1" = snapshot ]; then snapshot; else narrows && as_it_started; fi
+    ;;
+  loadable)
+    loadable "${2:?takes a configuration file}"
     ;;
   damage | accept-loss)
     load node

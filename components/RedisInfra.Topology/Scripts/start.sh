@@ -54,6 +54,10 @@ write_conf() {
   {
     case ${form:-$PLANNED_FORM} in aof) appendonly=yes ;; *) appendonly=no ;; esac
     sed "s/^appendonly .*/appendonly $appendonly/" "$CONF_DIR/redis.conf"
+    if logs_dropped_database; then
+      say "keeps its databases until its next start: its append-only file names one that goes"
+      echo "databases $(databases_of "$DATA_DIR/redis.conf")"
+    fi
     echo "dir \"$DATA_DIR\""
     if [ "$AUTH" = yes ]; then
       echo "aclfile \"$SECRETS_DIR/users.acl\""

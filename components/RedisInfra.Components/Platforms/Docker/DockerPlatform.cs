@@ -169,7 +169,7 @@ public sealed record DockerPlatform : NodePlatform
     // With the memory that a node has, since it holds the same.
     private protected override string RehearsalOf(RedisPlan plan, RedisSettings settings) => Docker(string.Create(CultureInfo.InvariantCulture,
         $"run --rm -i --network none --cap-drop ALL --user {DockerSandbox.NodeUser} --memory {settings.Memory.Limit.Bytes} --entrypoint sh {Image} ")
-        + $"-c {ShellWord.Of(NodeScripts.All[NodeScripts.Rehearsal])} {NodeScripts.Rehearsal}{ModulesOf(settings)}");
+        + $"-c {ShellWord.Of(NodeScripts.All[NodeScripts.Rehearsal])} {NodeScripts.Rehearsal}{RehearsalOptions(settings)}");
 
     // By a container of the same image and user: the engine's host may be another machine.
     private string Emptied(string container) =>

@@ -18,12 +18,14 @@ internal sealed class DockerResources
     private readonly DockerNames _names;
     private readonly DockerLabels _labels;
     private readonly DockerSubnet _subnet;
+    private readonly DockerTrials _trials;
 
     public DockerResources(PlatformRequest request, RedisPlan plan, Credentials credentials, DockerPlatform platform)
     {
         (_request, _plan, _credentials, _platform) = (request, plan, credentials, platform);
         _names = platform.NamesOf(plan.Deployment);
         _labels = new(_names);
+        _trials = new(plan, platform, _names);
         _subnet = platform.SubnetOf(plan.Deployment);
     }
 
@@ -100,22 +102,12 @@ internal sealed class DockerResources
     // Before any node stops: it would come back without its data, or not at all; and the engine kills who doesn't stop in time.
     private Command Readable(RemoteImage image, Container files)
     {
-        var sample = _plan.DataNodes.First(); // all differ in their addresses only
-        var check = _platform.Command(
-            $"run --rm --network none --cap-drop ALL --user {DockerSandbox.NodeUser} --volume {_names.Configuration}:{DockerNames.Root}:ro "
-            + $"{string.Concat(_plan.DataNodes.Select(n => $"--volume {_names.Data(n.Name)}:{DockerFiles.DataOf(n.Name)}:ro "))}{DockerSandbox.Options(_platform)}--entrypoint sh {_platform.Image} "
-            + $"{DockerNames.Script} readable {string.Join(' ', _plan.DataNodes.Select(n => DockerFiles.DataOf(n.Name)))} {DockerNames.NodeHome(sample.Name)}/conf/redis.conf");
-        check += $" && {Savable()}";
+        var sample = _plan.DataNodes.First();
+        var check = $"{_trials.Readable} && {_trials.Savable} && {_trials.Loadable}";
         return new Command(
             $"{_request.Name}-readable",
             new CommandArgs { Create = check, Update = check, Environment = { ["REDISINFRA_IMAGE"] = image.ImageId, ["REDISINFRA_CONFIGURATION"] = Digest.Of($"{sample.Configuration} {_platform.Containers} {DockerPlatform.GraceSeconds(_plan, sample)}") } },
             _request.Child(files));
-    }
-
-    private string Savable()
-    {
-        var running = _platform.Docker($"ps --quiet {string.Join(' ', _plan.DataNodes.Select(n => $"--filter name=^/{_names.Node(n.Name)}$"))}");
-        return $"for node in $({running}); do {_platform.Savable("$node")} || exit 1; done";
     }
 
     // Nodes run on while users come, change and go, passwords are changed, and certificates are renewed.
@@ -151,7 +143,7 @@ internal sealed class DockerResources
                 Create = Verb("form"),
                 Update = Verb("form"),
                 // Before its nodes go: the engine kills one that can't save, and its volume stays.
-                Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({Savable()}) "
+                Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_trials.Savable}) "
                     + $"|| {{ echo 'see to that, or give its data up: --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
                 Environment =
                 {

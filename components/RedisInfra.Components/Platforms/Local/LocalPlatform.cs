@@ -97,7 +97,7 @@ public sealed record LocalPlatform : NodePlatform
     private protected override string DataOf(RedisPlan plan, NodePlan node) => Path.Combine(LayoutOf(plan).Home(node.Name), "data");
 
     private protected override string RehearsalOf(RedisPlan plan, RedisSettings settings) =>
-        $"{ServerFact?.TrimEnd()} sh {LayoutOf(plan).PathOf(NodeScripts.Rehearsal)}{ModulesOf(settings)}".TrimStart();
+        $"{ServerFact?.TrimEnd()} sh {LayoutOf(plan).PathOf(NodeScripts.Rehearsal)}{RehearsalOptions(settings)}".TrimStart();
 
     private string? ServerFact => Server is null ? null : $"SERVER_PROGRAM='{Server}'\n";
 

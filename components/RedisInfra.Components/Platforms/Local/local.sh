@@ -67,13 +67,22 @@ halt() {
 # would_serve PATH...: asked before a node is stopped or started, with the data that it is to have.
 would_serve() {
   conf=$NODE_HOME/conf/redis.conf
-  [ ! -f "$conf" ] || SERVER_PROGRAM=$(fact "$NODE_HOME/conf/node.env" SERVER_PROGRAM) sh "$bin/node.sh" readable "$conf" "$@"
+  [ ! -f "$conf" ] || as_planned readable "$conf" "$@"
 }
+
+# would_load: the same of the keys that a running one has, where a module or a database goes.
+would_load() {
+  conf=$NODE_HOME/conf/redis.conf
+  [ ! -f "$conf" ] || ! sh "$bin/node.sh" narrows || sh "$bin/node.sh" snapshot | as_planned loadable "$conf"
+}
+
+# as_planned VERB...: by the server that it is to run.
+as_planned() { SERVER_PROGRAM=$(fact "$NODE_HOME/conf/node.env" SERVER_PROGRAM) sh "$bin/node.sh" "$@"; }
 
 # Where others know the node differently from now on, those who changed and those who are still to can't reach each other: then
 # all start again, one after the other, and forming waits until they serve together.
 restart() {
-  would_serve "$NODE_HOME/data" || return 1
+  would_serve "$NODE_HOME/data" && would_load || return 1
   apart=no
   if known_differently; then
     apart=yes

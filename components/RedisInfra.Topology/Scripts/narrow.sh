@@ -1,0 +1,62 @@
+# shellcheck shell=sh disable=SC2154
+# A configuration without a module, or with fewer databases, than a server has had. Its keys may need them; and its append-only file does even after these
+# are deleted, until it is rewritten.
+
+# databases_of FILE
+databases_of() {
+  databases=$(sed -n 's/^databases //p' "$1" | tail -n 1)
+  echo "${databases:-16}"
+}
+
+# modules_of FILE: their paths.
+modules_of() { sed -n 's/^loadmodule \([^ ]*\).*/\1/p' "$1" | tr '\n' ' '; }
+
+drops_databases() {
+  grep -qs '^databases ' "$DATA_DIR/redis.conf" "$CONF_DIR/redis.conf" && [ -f "$DATA_DIR/redis.conf" ] &&
+    [ "$(databases_of "$CONF_DIR/redis.conf")" -lt "$(databases_of "$DATA_DIR/redis.conf")" ]
+}
+
+# narrows: whether the next server lacks something of the last one. A module at another path may be the same, or not.
+narrows() {
+  [ -f "$DATA_DIR/redis.conf" ] || return 1
+  for module in $(modules_of "$DATA_DIR/redis.conf"); do within "$module" "$(modules_of "$CONF_DIR/redis.conf")" || return 0; done
+  drops_databases
+}
+
+# logs_dropped_database: a server that reads such a log fails to select it, and carries what follows out in another: a FLUSHDB, too.
+logs_dropped_database() {
+  drops_databases || return 1
+  highest=$(cat "$DATA_DIR"/appendonlydir/*.aof 2>/dev/null | grep -a -A 2 "^SELECT$CR" | sed -n "s/^\([0-9]\{1,9\}\)$CR/\1/p" | sort -nu | tail -n 1)
+  [ "${highest:-0}" -ge "$(databases_of "$CONF_DIR/redis.conf")" ]
+}
+
+# snapshot: writes what the server here holds now; its own files have no more afterwards.
+snapshot() {
+  as_it_started
+  save_now "$ME"
+  case $reply in *aof_enabled:1*) rewrite_log ;; esac
+  cat "$DATA_DIR/dump.rdb"
+  [ "$KEEPS" != none ] || rm -f "$DATA_DIR/dump.rdb"
+}
+
+# One that is under way may have begun too early.
+rewrite_log() {
+  await_rewrite
+  call "$ME" BGREWRITEAOF >/dev/null || : # it has just begun one itself, or says below that it can't
+  await_rewrite
+  logged "$reply" || { say "can't rewrite its append-only file: its log says why" && return 1; }
+}
+
+await_rewrite() {
+  while heard || return 1; do
+    case $reply in *aof_rewrite_in_progress:1* | *aof_rewrite_scheduled:1*aof_last_bgrewrite_status:ok*) sleep 0.1 ;; *) return 0 ;; esac
+  done
+}
+
+# loadable FILE: fails where a server with the modules and databases of this configuration doesn't start with the snapshot on the standard input.
+loadable() {
+  # shellcheck disable=SC2046
+  sh "$SCRIPTS/rehearse.sh" --databases "$(databases_of "$1")" $(sed -n 's/^loadmodule /--&/p' "$1") >/dev/null && return
+  echo "with these modules and databases a node wouldn't read its data again, so it runs on: delete the keys of what goes, or keep that" >&2
+  return 1
+}

@@ -1,0 +1,43 @@
+namespace RedisInfra.EndToEnd.Tests;
+
+/// <summary>More databases than a server has by default, and fewer again.</summary>
+[Collection("real servers")]
+public sealed class DatabasesTests
+{
+    [RedisFact(Effort.Ci)]
+    public async Task A_backup_with_keys_in_any_of_them_passes_the_restore_drill()
+    {
+        await using var checkout = new Checkout(With(32));
+        await checkout.Up();
+        await Ask(checkout, "-n 30 SET kept 1");
+
+        await checkout.Succeeds("verify", "--drill", "restore");
+    }
+
+    [RedisTheory(Effort.Ci)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task What_emptied_one_that_goes_empties_no_other_when_the_log_is_read_again(bool runs)
+    {
+        await using var checkout = new Checkout(With(32));
+        await checkout.Up();
+        foreach (var command in new[] { "SET kept 1", "-n 30 SET gone 1", "-n 30 FLUSHDB" })
+            await Ask(checkout, command);
+
+        checkout.WriteStack(With(16));
+        if (!runs)
+        {
+            await Ask(checkout, "SHUTDOWN");
+            await Eventually.TrueAsync(() => !checkout.Servers().Any());
+            Assert.Contains("databases", (await checkout.Run("up", "--skip-drills")).Output, StringComparison.Ordinal);
+            await checkout.Succeeds("restart");
+        }
+
+        await checkout.Up();
+        Assert.Equal(("1", "databases\n16"), (await Ask(checkout, "GET kept"), await Ask(checkout, "CONFIG GET databases")));
+    }
+
+    private static Task<string> Ask(Checkout checkout, string command) => checkout.Ask("cache-node-0", "cache", command.Split(' '));
+
+    private static string With(int databases) => Checkout.Cache("{ kind: standalone }", $"redis: {{ databases: {databases} }}\n      persistence: {{ mode: aof }}");
+}
