@@ -35,8 +35,9 @@ public class RegistrationBenchmark
         return nodes;
     }
 
+    // Awaited: its task has all resources, and would keep them through the next iteration.
     [Benchmark]
-    public Task Register() => Deployment.TestAsync(new SilentMocks(), new TestOptions { IsPreview = false }, () =>
+    public async Task Register() => await Deployment.TestAsync(new SilentMocks(), new TestOptions { IsPreview = false }, () =>
     {
         for (var i = 0; i < Deployments; i++)
             _ = new Redis(NameOf(i), ArgsOf(i));
@@ -47,7 +48,7 @@ public class RegistrationBenchmark
     private static RedisArgs ArgsOf(int deployment) => new()
     {
         Topology = s_topologies[deployment % s_topologies.Length],
-        Platform = new LocalPlatform(),
+        Platform = new LocalPlatform { Directory = "/home/user/project/.redisinfra/nodes" }, // in every command: by default the harness' own, of any length
         Settings = new RedisSettings { Networking = new() { Port = FirstPort(deployment), SentinelPort = Beside(deployment) + 7 } },
     };
 
