@@ -18,7 +18,13 @@ internal static class Dependencies
     /// Waits until each of <paramref name="resources"/> is registered. A component stands for the children that it has
     /// by now, through nested components; a custom resource's children are never waited for, since they may depend on it.
     /// </summary>
-    public static async Task WhenRegisteredAsync(IEnumerable<Resource> resources)
+    public static async Task WhenRegisteredAsync(IReadOnlyList<Resource> resources)
+    {
+        foreach (var leaf in resources.All(resource => resource is CustomResource) ? resources : LeavesOf(resources))
+            await leaf.Urn.Data.ConfigureAwait(false);
+    }
+
+    private static List<Resource> LeavesOf(IEnumerable<Resource> resources)
     {
         var pending = new Stack<Resource>(resources);
         var seen = new HashSet<Resource>();
@@ -35,7 +41,6 @@ internal static class Dependencies
                 resource.Children.ForEach(pending.Push);
         }
 
-        foreach (var leaf in leaves)
-            await leaf.Urn.Data.ConfigureAwait(false);
+        return leaves;
     }
 }

@@ -22,13 +22,13 @@ internal sealed record Registration(
         var dependsOn = Options.HasDependsOn ? (Output<ImmutableArray<Resource>>)Options.DependsOn : null;
         var properties = Args.ToInputs().Where(input => input is { Key: not ("id" or "urn"), Value: not null }).ToArray();
 
-        var dependencies = new HashSet<Resource>();
+        var dependencies = new List<Resource>();
         if (dependsOn is not null && await dependsOn.Data.ConfigureAwait(false) is { IsKnown: true } explicitly)
-            dependencies.UnionWith(explicitly.Value);
+            dependencies.AddRange(explicitly.Value);
 
         var wire = await WireSerializer.SerializeEachAsync(properties, $"resource:{Name}[{Type}]").ConfigureAwait(false);
         foreach (var value in wire.Values.Where(value => !value.Resources.IsEmpty))
-            dependencies.UnionWith(value.Resources);
+            dependencies.AddRange(value.Resources);
 
         if (Parent is not null)
             await Parent.Urn.Data.ConfigureAwait(false);
@@ -37,7 +37,15 @@ internal sealed record Registration(
         return ToInputs(wire);
     }
 
-    public static ImmutableDictionary<string, object> ToInputs(Dictionary<string, WireValue> wire) =>
-        wire.Where(property => property.Value.IsKnown)
-            .ToImmutableDictionary(property => property.Key, property => property.Value.Value!);
+    public static ImmutableDictionary<string, object> ToInputs(Dictionary<string, WireValue> wire)
+    {
+        var inputs = ImmutableDictionary.CreateBuilder<string, object>();
+        foreach (var (name, value) in wire)
+        {
+            if (value.IsKnown)
+                inputs[name] = value.Value!;
+        }
+
+        return inputs.ToImmutable();
+    }
 }

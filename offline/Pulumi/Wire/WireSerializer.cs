@@ -15,11 +15,7 @@ internal static class WireSerializer
         var all = new Dictionary<string, WireValue>(properties.TryGetNonEnumeratedCount(out var count) ? count : 0, StringComparer.Ordinal);
         foreach (var (name, value) in properties)
         {
-            if (value is null)
-                continue;
-
-            var wire = PlainText(value) ?? await SerializeAsync(value, $"{context}.{name}").ConfigureAwait(false);
-            if (wire.Value is not null || !wire.IsKnown)
+            if (await SerializeMemberAsync(name, value, context).ConfigureAwait(false) is { IsThere: true } wire)
                 all[name] = wire;
         }
 
@@ -50,15 +46,19 @@ internal static class WireSerializer
         Task => throw new InvalidOperationException(
             $"Tasks are not allowed inside ResourceArgs. Please wrap your Task in an Output:\n\t{context}"),
         ValueTuple => WireValue.Plain(null),
+        ImmutableDictionary<string, object?> map when map.All(entry => entry.Value is string) => WireValue.Plain(map), // has that form
+        IList list and not IDictionary => await SerializeListAsync(list, context).ConfigureAwait(false),
         _ when PropertiesOf(value, context) is { } properties => await SerializeMapAsync(properties, context).ConfigureAwait(false),
-        IList list => await SerializeListAsync(list, context).ConfigureAwait(false),
         _ => SerializeEnum(value, context),
     };
 
+    private static ValueTask<WireValue> SerializeMemberAsync(string name, object? value, string context) =>
+        PlainText(value) is { } text ? new(text) : SerializeAsync(value, $"{context}.{name}");
+
     // Most values are, and need no words for where they stand.
-    private static WireValue? PlainText(object value) => (value is Input<string> input ? (Output<string>)input : value) switch
+    private static WireValue? PlainText(object? value) => (value is Input<string> input ? (Output<string>)input : value) switch
     {
-        string text => WireValue.Plain(text),
+        null or string => WireValue.Plain(value),
         Output<string> { Data: { IsCompletedSuccessfully: true, Result: { IsKnown: true } data } } => new(data.Value, IsKnown: true, data.IsSecret, data.Resources),
         _ => null,
     };
@@ -81,10 +81,10 @@ internal static class WireSerializer
     {
         var values = ImmutableDictionary.CreateBuilder<string, object?>();
         var all = WireValue.Plain(null);
-        foreach (var (name, value) in await SerializeEachAsync(entries, context).ConfigureAwait(false))
+        foreach (var (name, value) in entries)
         {
-            values[name] = value.Value;
-            all = all.Combine(value);
+            if (await SerializeMemberAsync(name, value, context).ConfigureAwait(false) is { IsThere: true } wire)
+                (values[name], all) = (wire.Value, all.Combine(wire));
         }
 
         return all with { Value = values.ToImmutable() };
@@ -99,7 +99,7 @@ internal static class WireSerializer
         var all = WireValue.Plain(null);
         for (var i = 0; i < list.Count; i++)
         {
-            var value = await SerializeAsync(list[i], $"{context}[{i}]").ConfigureAwait(false);
+            var value = PlainText(list[i]) ?? await SerializeAsync(list[i], $"{context}[{i}]").ConfigureAwait(false);
             values.Add(value.Value);
             all = all.Combine(value);
         }

@@ -13,6 +13,9 @@ namespace Pulumi;
 internal readonly record struct WireValue(
     object? Value, bool IsKnown, bool IsSecret, ImmutableHashSet<Resource> Resources)
 {
+    /// <summary>What is known to be null isn't sent.</summary>
+    public bool IsThere => Value is not null || !IsKnown;
+
     public static WireValue Plain(object? value) => new(value, IsKnown: true, IsSecret: false, Dependencies.None);
 
     public WireValue Combine(WireValue other) => this with
