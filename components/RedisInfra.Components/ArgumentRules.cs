@@ -47,6 +47,7 @@ internal static class ArgumentRules
         _ when IsPlain(value) => [],
         Enum one => [new(path, one.ToString(), $"must be one of {string.Join(", ", Enum.GetNames(one.GetType()))}")],
         _ when IsList(value) && value.Equals(Activator.CreateInstance(value.GetType())) => Value(path, null),
+        ICollection { Count: 0 } => [],
         IDictionary map => map.Keys.Cast<object>().SelectMany(key => Value($"{path}.{(key is Enum one ? WireName.Of(one.GetType(), one.ToString()) : key)}", map[key])),
         IEnumerable list => list.Cast<object?>().SelectMany((item, i) => Value($"{path}[{i}]", item)),
         _ => Record(path, value),

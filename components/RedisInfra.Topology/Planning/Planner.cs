@@ -14,6 +14,7 @@ internal sealed class Planner(RedisTopology topology, string deployment, RedisSe
             .Select(n => (Node: n, Address: addressing.DataNode(NameOf(n.Suffix), n.Place))).ToImmutableArray();
         var sentinels = Enumerable.Range(0, _layout.Sentinels)
             .Select(i => addressing.Sentinel(NameOf($"sentinel-{i}"), i)).ToImmutableArray();
+        var conf = new RedisConf(settings, _shape, addressing);
         var facts = new Facts(deployment, settings, _shape, topology.MasterName)
         {
             DataNodes = [.. data.Select(d => d.Address)],
@@ -22,7 +23,7 @@ internal sealed class Planner(RedisTopology topology, string deployment, RedisSe
         };
         ImmutableArray<NodePlan> nodes =
         [
-            .. data.Select(d => DataNode(d.Node, d.Address, facts)),
+            .. data.Select(d => DataNode(d.Node, d.Address, conf, facts)),
             .. sentinels.Select((address, i) => Sentinel(i, address, facts)),
         ];
 
@@ -42,7 +43,7 @@ internal sealed class Planner(RedisTopology topology, string deployment, RedisSe
         };
     }
 
-    private NodePlan DataNode(LayoutNode node, NodeAddress address, Facts facts)
+    private NodePlan DataNode(LayoutNode node, NodeAddress address, RedisConf conf, Facts facts)
     {
         var clustered = _shape.Failover == FailoverMode.Cluster;
         return new NodePlan
@@ -54,7 +55,7 @@ internal sealed class Planner(RedisTopology topology, string deployment, RedisSe
             Place = node.Place,
             Address = address,
             FurtherPorts = clustered ? [address.Port + RedisConf.BusPortOffset] : [],
-            Directives = RedisConf.Directives(settings, _shape, address, addressing),
+            Directives = conf.Directives(address),
             Facts = facts.OfNode(NameOf(node.Suffix), NodeKind.Data, address),
         };
     }

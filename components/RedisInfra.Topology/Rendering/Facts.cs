@@ -33,7 +33,9 @@ internal sealed record Facts(string Deployment, RedisSettings Settings, Expected
         ("NODE_KIND", WireName.Of(kind)),
         ("FAILOVER", WireName.Of(Shape.Failover)),
         ("HOST", address.Host),
-        ("PORT", address.Port.ToString(CultureInfo.InvariantCulture)),
+        ("PORT", address.Port.ToString(CultureInfo.InvariantCulture))) + OfAllNodes + StopSeconds(kind);
+
+    private string OfAllNodes => field ??= Render(
         ("FIRST", DataNodes[0].ToString()),
         ("PEERS", Join(DataNodes)),
         ("SENTINELS", Join(Sentinels)),
@@ -42,7 +44,7 @@ internal sealed record Facts(string Deployment, RedisSettings Settings, Expected
         ("HANDOVER_SECONDS", HandoverSeconds),
         ("LEAST_REPLICAS", Shape.LeastReplicas.ToString(CultureInfo.InvariantCulture)),
         ("KEEPS", WireName.Of(Settings.Persistence.Mode)),
-        ("AUTH", Settings.Auth.Enabled ? "yes" : "no")) + Tls + StopSeconds(kind);
+        ("AUTH", Settings.Auth.Enabled ? "yes" : "no")) + Tls;
 
     /// <summary><c>deployment.env</c></summary>
     public string OfDeployment() => Render(

@@ -3,23 +3,31 @@ using System.Globalization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>The redis.conf of a data node, without passwords and paths: the node script adds those.</summary>
-internal static class RedisConf
+/// <summary>The redis.conf of a deployment's data nodes, without passwords and paths: the node script adds those.</summary>
+internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Addressing addressing)
 {
     /// <summary>A cluster node's bus listens this far above its port, as clients and nodes assume.</summary>
     public const int BusPortOffset = 10000;
 
-    public static ImmutableArray<Directive> Directives(
-        RedisSettings settings, ExpectedShape shape, NodeAddress address, Addressing addressing)
+    private readonly MemoryBudget _budget = MemoryBudget.For(settings, shape);
+
+    // What doesn't name a node all of them share.
+    private Directive[] Common => field ??= [.. Process(), .. Memory(), .. Persistence(settings.Persistence), .. Synchronization()];
+
+    private Directive[] OfReplicas => field ??= [.. Replication()];
+
+    public ImmutableArray<Directive> Directives(NodeAddress address)
     {
         var asked = DirectiveRules.Written(settings.Directives);
         ImmutableArray<Directive> planned =
         [
-            .. Process(settings, address, addressing),
-            .. Memory(settings, shape),
-            .. Persistence(settings.Persistence),
-            .. Replication(settings, shape, address),
-            .. shape.Failover == FailoverMode.Cluster ? Cluster(settings, address, addressing) : [],
+            new("bind", addressing.Bind),
+            .. TlsConf.Directives(settings.Tls, address),
+            .. Common,
+            new("replica-announce-ip", address.Host),
+            new("replica-announce-port", Text(address.Port)),
+            .. OfReplicas,
+            .. shape.Failover == FailoverMode.Cluster ? Cluster(address) : [],
         ];
         return asked.Count == 0 && settings.Modules.IsEmpty ? planned :
         [
@@ -29,11 +37,8 @@ internal static class RedisConf
         ];
     }
 
-    private static IEnumerable<Directive> Process(
-        RedisSettings settings, NodeAddress address, Addressing addressing) =>
+    private IEnumerable<Directive> Process() =>
     [
-        new("bind", addressing.Bind),
-        .. TlsConf.Directives(settings.Tls, address),
         ProtectedMode(settings, addressing.Bind),
         new("daemonize", "no"),
         new("tcp-keepalive", "60"),
@@ -51,9 +56,9 @@ internal static class RedisConf
     public static Directive ProtectedMode(RedisSettings settings, string bind) => new(
         "protected-mode", settings.Auth.Enabled || bind.StartsWith("127.", StringComparison.Ordinal) ? "yes" : "no");
 
-    private static IEnumerable<Directive> Memory(RedisSettings settings, ExpectedShape shape) =>
+    private IEnumerable<Directive> Memory() =>
     [
-        new("maxmemory", Text(MemoryBudget.For(settings, shape).MaxMemory.Bytes)),
+        new("maxmemory", Text(_budget.MaxMemory.Bytes)),
         new("maxmemory-policy", WireName.Of(settings.Memory.Policy)),
         new("lazyfree-lazy-eviction", "yes"),
         new("lazyfree-lazy-expire", "yes"),
@@ -72,22 +77,23 @@ internal static class RedisConf
         yield return new("rdb-del-sync-files", "yes");
     }
 
-    private static IEnumerable<Directive> Replication(RedisSettings settings, ExpectedShape shape, NodeAddress address)
+    private IEnumerable<Directive> Synchronization()
     {
-        var budget = MemoryBudget.For(settings, shape);
-        yield return new("repl-backlog-size", Text(budget.Backlog.Bytes));
+        yield return new("repl-backlog-size", Text(_budget.Backlog.Bytes));
         yield return new("repl-diskless-sync", "yes");
         // One that waits for a third holds up the first two; with more, each would wait until those before it are served.
         yield return new("repl-diskless-sync-delay", shape.ReplicasPerPrimary > 2 ? "1" : "0");
-        yield return new("replica-announce-ip", address.Host);
-        yield return new("replica-announce-port", Text(address.Port));
+    }
+
+    private IEnumerable<Directive> Replication()
+    {
         // A cluster's nodes have them without replicas, too: these may come and go, and a line that goes takes a restart.
         if (shape.ReplicasPerPrimary > 0 || shape.Failover == FailoverMode.Cluster)
         {
             // Once all of them ask, there is nobody to wait for.
             yield return new("repl-diskless-sync-max-replicas", Text(shape.ReplicasPerPrimary));
             var buffers = settings.Directives.TryGetValue(OutputBuffers.Name, out var asked) ? OutputBuffers.Parse(asked.Text)! : OutputBuffers.Default;
-            yield return new(OutputBuffers.Name, (shape.ReplicasPerPrimary > 0 ? buffers.ForReplicas(budget.ReplicaBuffer) : buffers).ToString());
+            yield return new(OutputBuffers.Name, (shape.ReplicasPerPrimary > 0 ? buffers.ForReplicas(_budget.ReplicaBuffer) : buffers).ToString());
         }
 
         // What a node starts with. While it runs it follows the role: see guard.sh.
@@ -95,7 +101,7 @@ internal static class RedisConf
         yield return new("min-replicas-max-lag", "10");
     }
 
-    private static IEnumerable<Directive> Cluster(RedisSettings settings, NodeAddress address, Addressing addressing)
+    private IEnumerable<Directive> Cluster(NodeAddress address)
     {
         var cache = settings.Memory.IsCache;
         yield return new("cluster-enabled", "yes");

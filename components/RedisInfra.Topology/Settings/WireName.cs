@@ -8,18 +8,18 @@ namespace RedisInfra.Topology;
 /// <summary>How a setting's name or value is written in a stack file and in redis.conf.</summary>
 public static class WireName
 {
-    private static readonly ConcurrentDictionary<PropertyInfo, string> s_keys = new();
+    private static readonly ConcurrentDictionary<MemberInfo, string> s_names = new();
 
     /// <summary>A value of a setting, such as <c>allkeys-lru</c>.</summary>
     public static string Of<T>(T value)
         where T : struct, Enum => Of(typeof(T), value.ToString());
 
     /// <summary>A value of a setting, by its name in code.</summary>
-    public static string Of(Type type, string member) =>
-        type.GetField(member)?.GetCustomAttribute<JsonStringEnumMemberNameAttribute>()?.Name
-        ?? member.ToLowerInvariant();
+    public static string Of(Type type, string member) => type.GetField(member) is { } field
+        ? s_names.GetOrAdd(field, f => f.GetCustomAttribute<JsonStringEnumMemberNameAttribute>()?.Name ?? f.Name.ToLowerInvariant())
+        : member.ToLowerInvariant();
 
     /// <summary>A key of a setting, such as <c>replicasPerShard</c>.</summary>
-    public static string OfKey(PropertyInfo property) => s_keys.GetOrAdd(
+    public static string OfKey(PropertyInfo property) => s_names.GetOrAdd(
         property, p => p.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name ?? JsonNamingPolicy.CamelCase.ConvertName(p.Name));
 }
