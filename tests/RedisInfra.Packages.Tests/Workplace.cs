@@ -12,6 +12,11 @@ public sealed class Workplace : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
+        // The SDK notes in its home where a tool's version was unpacked, and goes on looking there when that place is gone. The feeds stay the user's.
+        var home = Environment.GetEnvironmentVariable("DOTNET_CLI_HOME") ?? Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
+        Directory.CreateDirectory(PathOf("home"));
+        Directory.CreateSymbolicLink(PathOf("home/.nuget"), Directory.CreateDirectory(Path.Combine(home, ".nuget")).FullName);
+
         await Succeeds("", "sh", Repository.Path("build/pack.sh"), Path.Combine(_root, "feed"));
         Version = Path.GetFileNameWithoutExtension(PackageOf("RedisInfra.Stacks"))["RedisInfra.Stacks.".Length..];
         // What is unpacked here has the version of what others of this machine may have unpacked before.
@@ -55,6 +60,7 @@ public sealed class Workplace : IAsyncLifetime
                 // Servers of the compiler would outlive the build, and hold what it prints to.
                 ["MSBUILDDISABLENODEREUSE"] = "1",
                 ["UseSharedCompilation"] = "false",
+                ["DOTNET_CLI_HOME"] = PathOf("home"),
                 ["DOTNET_CLI_UI_LANGUAGE"] = "en",
                 ["DOTNET_NOLOGO"] = "1",
             },
