@@ -24,6 +24,8 @@ internal static class ClientOptions
             ConnectTimeout = (int)connectTimeout.TotalMilliseconds,
             // With the newer protocol a reply of INFO's kind, cast to a text, keeps its `txt:`.
             Protocol = RedisProtocol.Resp2,
+            // Behind a proxy the library looks for nobody else. Otherwise each connection to a cluster's node opens one to every other.
+            Proxy = Proxy.Envoyproxy,
             Ssl = deployment.Tls,
             TieBreaker = "",
         };

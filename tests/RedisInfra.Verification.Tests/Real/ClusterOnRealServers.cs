@@ -8,6 +8,17 @@ public sealed class ClusterOnRealServers(ClusterOnRealServers.Fixture fixture) :
     public async Task Every_check_passes() => Expect.Passed(await fixture.CheckAsync(), "tls", "sentinels", "users", "exporter");
 
     [RedisFact]
+    public async Task Who_asks_every_node_has_one_connection_to_each()
+    {
+        var deployment = await fixture.RunningAsync();
+        using var nodes = new RedisNodes(deployment, TimeProvider.System);
+        await Task.WhenAll(deployment.Nodes.Select(node => nodes.TextAsync(node, Login.Operator, "CLUSTER", "NODES")));
+
+        // Those of other tests may still be closing.
+        await TestEventually.TrueAsync(async () => (await nodes.TextAsync(deployment.Nodes[0], Login.Operator, "CLIENT", "LIST")).Split(" name=redisinfra ").Length == 2);
+    }
+
+    [RedisFact]
     public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
 
     [RedisFact]
