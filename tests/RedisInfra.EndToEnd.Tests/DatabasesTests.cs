@@ -15,13 +15,14 @@ public sealed class DatabasesTests
     }
 
     [RedisTheory(Effort.Ci)]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task What_emptied_one_that_goes_empties_no_other_when_the_log_is_read_again(bool runs)
+    [InlineData(true, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
+    [InlineData(false, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
+    [InlineData(false, "swapdb 0 30", "SET gone 1", "FLUSHDB", "swapdb 0 30")]
+    public async Task What_emptied_one_that_goes_empties_no_other_when_the_log_is_read_again(bool runs, params string[] commands)
     {
         await using var checkout = new Checkout(With(32));
         await checkout.Up();
-        foreach (var command in new[] { "SET kept 1", "-n 30 SET gone 1", "-n 30 FLUSHDB" })
+        foreach (var command in commands.Prepend("SET kept 1"))
             await Ask(checkout, command);
 
         checkout.WriteStack(With(16));

@@ -23,11 +23,20 @@ narrows() {
   drops_databases
 }
 
-# logs_dropped_database: a server that reads such a log fails to select it, and carries what follows out in another: a FLUSHDB, too.
+# logs_dropped_database: a server that reads such a log skips the command that names it, and carries what follows out on other keys: a FLUSHDB, too.
 logs_dropped_database() {
   drops_databases || return 1
-  highest=$(cat "$DATA_DIR"/appendonlydir/*.aof 2>/dev/null | grep -a -A 2 "^SELECT$CR" | sed -n "s/^\([0-9]\{1,9\}\)$CR/\1/p" | sort -nu | tail -n 1)
+  highest=$(logged_databases | sort -nu | tail -n 1)
   [ "${highest:-0}" -ge "$(databases_of "$CONF_DIR/redis.conf")" ]
+}
+
+# logged_databases: the numbers that the log's commands name, a line each. A command is logged as its client spelled it: *WORDS, then $LENGTH and
+# a word in turn, each a line.
+logged_databases() {
+  number='[$][0-9]+ ([0-9]{1,9})'
+  cat "$DATA_DIR"/appendonlydir/*.aof 2>/dev/null | grep -a -i -E -B 2 -A 10 "^(SELECT|SWAPDB|MOVE|COPY)$CR" |
+    tr -cd '\n -~' | tr '[:lower:]' '[:upper:]' | sed "s/^[*][0-9]*\$/$CR/" | tr '\n\r' ' \n' |
+    sed -n -E -e "s/^ .6 SWAPDB $number $number .*/\1 \2/p" -e "s/^ (.6 SELECT|.4 MOVE .*|.4 COPY .* DB) $number .*/\2/p" | tr ' ' '\n'
 }
 
 # snapshot: writes what the server here holds now; its own files have no more afterwards.
