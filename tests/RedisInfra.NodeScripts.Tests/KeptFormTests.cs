@@ -45,6 +45,7 @@ public sealed class KeptFormTests
     public async Task Of_a_log_whose_increment_is_gone_its_base_can_still_be_read(string shell) => Assert.Equal("file appendonly.aof.1.base.rdb seq 1 type b", await Functions.Run(shell, "data", Log + """
 
         . "$SCRIPTS/damage.sh"
+        . "$SCRIPTS/log.sh"
         rm "$log/appendonly.aof.1.incr.aof"
         read_to_the_damage
         cat "$READABLE/appendonly.aof.manifest"

@@ -44,6 +44,7 @@ case ${1-} in
     . "$SCRIPTS/role-cluster.sh"
     . "$SCRIPTS/role-cluster-identity.sh"
     . "$SCRIPTS/damage.sh"
+    . "$SCRIPTS/log.sh"
     . "$SCRIPTS/place.sh"
     . "$SCRIPTS/start.sh"
     . "$SCRIPTS/start-sentinel.sh"
@@ -67,6 +68,7 @@ case ${1-} in
     . "$SCRIPTS/sentinel-word.sh"
     . "$SCRIPTS/stop.sh"
     . "$SCRIPTS/damage.sh"
+    . "$SCRIPTS/log.sh"
     . "$SCRIPTS/place.sh"
     . "$SCRIPTS/leave.sh"
     "$1"
@@ -86,11 +88,13 @@ case ${1-} in
   damage | accept-loss)
     load node
     . "$SCRIPTS/damage.sh"
+    . "$SCRIPTS/log.sh"
     if [ "$1" = damage ]; then damage; else accept_loss; fi
     ;;
   attend)
     load node
     . "$SCRIPTS/damage.sh"
+    . "$SCRIPTS/log.sh"
     . "$SCRIPTS/role-sentinel.sh"
     . "$SCRIPTS/role-cluster.sh"
     . "$SCRIPTS/role-cluster-identity.sh"
