@@ -19,7 +19,9 @@ remember_format() {
 reads() {
   check=$(installed check-rdb) && [ -n "$1" ] || return 0
   if [ "$1" -lt 80 ]; then magic=REDIS$(printf %04d "$1"); else magic=VALKEY$(printf %03d "$1"); fi
-  printf '%s\377\0\0\0\0\0\0\0\0' "$magic" | "$check" /dev/stdin >/dev/null 2>&1
+  verdict=$(printf '%s\377\0\0\0\0\0\0\0\0' "$magic" | "$check" /dev/stdin 2>&1) || return 1
+  # Valkey 9's checker reads on where its server refuses (valkey-io/valkey#2543).
+  case $verdict in *'RDB version '*' detected'*) return 1 ;; esac
 }
 
 # reads_data DIRECTORY: whether it can take up what a node has kept there. A replica's data may go: its primary has them.
@@ -39,11 +41,12 @@ readable() {
 }
 
 # takes FILE: whether the server here would start with this configuration. It reads one until it finds what it doesn't know: here that comes last.
+# Without a value: with one Redis 8 takes it for a module's, and starts.
 takes() {
   server=$(installed server) || return 0
-  objection=$("$server" "$1" --end-of-file x 2>&1 | sed -n '/^>>> /,$p') || :
+  objection=$("$server" "$1" --end-of-file 2>&1 | sed -n '/^>>> /,$p') || :
   case $objection in
-    ">>> 'end-of-file "* | '') ;;
+    ">>> 'end-of-file"* | '') ;;
     *) say "the server here wouldn't start: $(echo "$objection" | sed 's/^>>> //' | tr '\n' ' ')" && return 1 ;;
   esac
   loads_modules "$1"

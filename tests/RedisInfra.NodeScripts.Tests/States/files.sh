@@ -111,6 +111,8 @@ state_followed() {
 state_takes() {
   echo 'timeout 1' >redis.conf; holds takes ./redis.conf
   echo 'timeout never' >redis.conf; fails takes ./redis.conf
+  printf '%s\n' 'port 1' 'cluster-enabled yes' >redis.conf; holds takes ./redis.conf
+  [ ! -e nodes.conf ] || echo 'a server has started'
 }
 
 state_loads_modules() {
