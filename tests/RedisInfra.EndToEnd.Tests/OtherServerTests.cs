@@ -26,6 +26,13 @@ public sealed class OtherServerTests
         Assert.Equal(before, checkout.ServerIds());
 
         checkout.WriteStack(With("server: other/house-server"));
+        var format = Path.Combine(checkout.Home("cache", "cache-node-0"), "data", "format");
+        var written = await File.ReadAllTextAsync(format);
+        await File.WriteAllTextAsync(format, "79");
+        Assert.Contains("go back to that version", (await checkout.Run("up")).Error, StringComparison.Ordinal);
+        Assert.Equal(before, checkout.ServerIds());
+
+        await File.WriteAllTextAsync(format, written);
         Assert.Contains("restart, one after the other", (await checkout.Run("preview")).Output, StringComparison.Ordinal);
         await checkout.Up();
         Assert.Empty(before.Intersect(checkout.ServerIds()));

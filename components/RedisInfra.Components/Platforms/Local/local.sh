@@ -128,6 +128,8 @@ update() {
     restart
     return 0
   fi
+  # A replica has to read what its primary writes, too.
+  ! differs SERVER_PROGRAM || would_serve "$deployment"/*/data || return
   status=0
   for old in "$run"/applied/*.conf; do sh "$bin/node.sh" apply "$old" || status=$?; done
   [ "$status" != 0 ] || ! differs SERVER_PROGRAM || status=3
