@@ -65,7 +65,7 @@ public sealed class UnsavedTests
         using var lab = await Lab.Small("manual").Keep("rdb").Up();
         lab.Write(Keys);
         Obstruct(lab.First);
-        lab.First.Ask("BGSAVE");
+        await Eventually.Equal("Background saving started", () => lab.First.Ask("BGSAVE")); // the one for its replica may not have ended
         await Eventually.Equal(true, () => lab.First.Ask("PING")!.Contains("MISCONF", StringComparison.Ordinal));
         var (exitCode, output) = await lab.First.Run("stop");
         Assert.True(exitCode == 0, output);
