@@ -1,0 +1,19 @@
+#!/bin/sh
+# usage: server.sh PACKAGE=VERSION COMMAND...
+# Runs a command with another server first on the PATH, from conda-forge: its redis-server and valkey-server are later than Debian's. Needs micromamba.
+set -eu
+root=$(cd "$(dirname "$0")/.." && pwd)
+package=${1:?names a package, such as valkey-server=9.1.0}
+shift
+home=$root/artifacts/servers/$(echo "$package" | tr = -)
+
+if [ ! -d "$home/path" ]; then
+  command -v micromamba >/dev/null || { echo "server: micromamba is missing, which installs $package" >&2; exit 1; }
+  echo "server: installing $package"
+  rm -rf "$home"
+  micromamba create --quiet --yes --prefix "$home" --override-channels --channel conda-forge "$package" >/dev/null
+  # Its own programs alone, not those of what it depends on. Valkey's have these names, too.
+  mkdir "$home/path"
+  ln -s "$home"/bin/redis-* "$home/path"
+fi
+PATH=$home/path:$PATH exec "$@"
