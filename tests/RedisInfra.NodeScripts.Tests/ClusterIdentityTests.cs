@@ -35,6 +35,20 @@ public sealed partial class ClusterIdentityTests
     }
 
     [RedisFact]
+    public async Task A_primary_that_lost_its_disk_follows_its_successor_though_nobody_forms()
+    {
+        using var lab = await Lab.Cluster().Up();
+        lab.Write(Keys);
+        var primary = lab.Primary();
+        primary.Kill();
+        primary.LoseDataset();
+        Spoil(Path.Combine(primary.DataDirectory, "nodes.conf"), Flaw.Missing);
+        primary.Start();
+        await Eventually.Equal("slave", () => primary.Role);
+        Assert.Equal(Keys, lab.Count());
+    }
+
+    [RedisFact]
     public async Task A_primary_that_lost_its_data_before_it_heard_of_its_replica_lets_that_one_lead()
     {
         using var lab = await Lab.Cluster().Up();

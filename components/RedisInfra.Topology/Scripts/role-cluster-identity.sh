@@ -58,11 +58,23 @@ recall() {
       echo "vars currentEpoch ${epoch:-0} lastVoteEpoch ${epoch:-0}"
     } >"$IDENTITY.new"
     mv "$IDENTITY.new" "$IDENTITY"
+    recall_shard
     say "is again who it was, as $peer remembers"
     leave_to_successor
     return 0
   done
   return 1
+}
+
+# CLUSTER NODES doesn't tell the ids of shards, which Redis 7.0 lacks. To Valkey a successor in another shard has taken the slots away, and isn't followed.
+recall_shard() {
+  has_successor || return 0
+  for follower in $(kin); do
+    shard=$(call "$follower" CLUSTER MYSHARDID) || continue
+    # After the address, and the name or the place of one.
+    sed "/$FORMER/{s/^\([^ ]* [^ ,]*\) /\1, /; s/^[^ ]* [^ ]*/&,shard-id=$shard/;}" "$IDENTITY" >"$IDENTITY.new" && mv "$IDENTITY.new" "$IDENTITY"
+    return
+  done
 }
 
 # kin: the other nodes of the same shard, as the last state that this one wrote has them: where they are planned now, or where they still answer.
