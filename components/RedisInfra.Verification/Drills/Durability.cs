@@ -24,10 +24,10 @@ internal static class Durability
 
     /// <summary>
     /// Whether a write that was acknowledged may be gone after all processes were killed, the first of them at
-    /// <paramref name="fault"/>, the last dead at <paramref name="dead"/>.
+    /// <paramref name="fault"/>, the last dead at <paramref name="dead"/>. A busy client may read an answer after who gave it has died.
     /// </summary>
     public static bool MayLose(RunningDeployment deployment, Write write, long fault, long dead, TimeProvider time) =>
-        write.Ended <= dead && (Window(deployment) is not { } window || time.GetElapsedTime(write.Ended, fault) <= window);
+        write.Began <= dead && (Window(deployment) is not { } window || time.GetElapsedTime(write.Ended, fault) <= window);
 
     private static bool Says(RunningNode node, string directive, string value) =>
         string.Equals(node.Configuration.GetValueOrDefault(directive), value, StringComparison.Ordinal);

@@ -14,13 +14,14 @@ public sealed class DurabilityTests
     [InlineData("yes", "always", 0.5, true)]
     [InlineData("yes", "no", -3600.0, true)]
     [InlineData("no", "everysec", -3600.0, true)]
+    [InlineData("no", "everysec", 1.01, true)] // its answer was on its way
     [InlineData("no", "everysec", 1.1, false)]
     public void A_write_may_be_lost_when_it_is_younger_than_persistence_promises_and_older_than_the_death_of_the_last_node(
         string appendonly, string appendfsync, double secondsAfterFault, bool mayBeLost)
     {
         var time = new JumpingTime();
         long At(double seconds) => TimeSpan.FromHours(2).Ticks + TimeSpan.FromSeconds(seconds).Ticks;
-        var write = new Write("k", WriteOutcome.Acknowledged, Began: 0, At(secondsAfterFault), Failure: null);
+        var write = new Write("k", WriteOutcome.Acknowledged, At(secondsAfterFault - 0.05), At(secondsAfterFault), Failure: null);
 
         Assert.Equal(mayBeLost, Durability.MayLose(Persisting(appendonly, appendfsync, save: "3600 1"), write, At(0), At(1), time));
     }
