@@ -47,7 +47,7 @@ internal static class Detector
     {
         try
         {
-            await subject.Nodes.TextAsync(primary, Login.Operator, "PING");
+            await subject.Nodes.TextAsync(primary, Login.Operator, "ECHO", "there");
             return false;
         }
         catch (RedisNodeException e)

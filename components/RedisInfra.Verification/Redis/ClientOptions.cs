@@ -7,8 +7,8 @@ namespace RedisInfra.Verification;
 internal static class ClientOptions
 {
     /// <summary>
-    /// One node, to ask it whatever a check or a drill wants to know. The library greets with ECHO, which sentinels lack, or else with PING, which a
-    /// server refuses that can't save; without subscriptions it needs one connection and not two. Sentinels lack QUIT, too, and nobody needs it.
+    /// One node, to ask it whatever a check or a drill wants to know. Without subscriptions the library needs one connection and not two. Sentinels lack
+    /// QUIT, and nobody needs it.
     /// </summary>
     public static ConfigurationOptions SingleNode(RunningNode node, RunningDeployment deployment, Login login, TimeSpan connectTimeout)
     {
@@ -18,7 +18,7 @@ internal static class ClientOptions
             AsyncTimeout = (int)connectTimeout.TotalMilliseconds,
             BacklogPolicy = BacklogPolicy.FailFast,
             ClientName = "redisinfra",
-            CommandMap = CommandMap.Create(["SUBSCRIBE", "PSUBSCRIBE", "QUIT", .. node.Kind == NodeKind.Sentinel ? ["ECHO"] : Array.Empty<string>()], available: false),
+            CommandMap = CommandMap.Create(["SUBSCRIBE", "PSUBSCRIBE", "QUIT", .. Unanswered(node, login)], available: false),
             ConfigurationChannel = "",
             ConnectRetry = 1,
             ConnectTimeout = (int)connectTimeout.TotalMilliseconds,
@@ -35,4 +35,9 @@ internal static class ClientOptions
         options.EndPoints.Add(node.Host, node.Port);
         return options.Trusting(deployment.Certificates);
     }
+
+    // The library greets with ECHO, which sentinels lack, and now and then with PING, or else TIME. It drops a connection on which that is refused, as a
+    // PING is by a server that can't save: the operator still has to ask such a one.
+    private static string[] Unanswered(RunningNode node, Login login) =>
+        node.Kind == NodeKind.Sentinel ? ["ECHO"] : login == Login.Operator ? ["PING"] : [];
 }

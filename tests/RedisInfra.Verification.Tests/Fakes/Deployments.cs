@@ -72,6 +72,7 @@ internal static class Deployments
 
     public static FakeNodes Healthy() => Clustered(new FakeNodes()
         .Answer("* PING", "PONG")
+        .Answer("* ECHO there", "there")
         .Answer("* INFO replication", ReplicaInfo)
         .Answer("d-0 INFO replication", PrimaryInfo)
         .Answer("d-2 INFO replication", PrimaryInfo)

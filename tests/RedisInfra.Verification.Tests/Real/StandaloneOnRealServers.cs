@@ -66,15 +66,15 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
         var deployment = await fixture.RunningAsync();
         var node = deployment.Nodes.Single();
         using var nodes = new RedisNodes(deployment, TimeProvider.System);
-        Assert.Equal("PONG", await nodes.TextAsync(node, Login.Operator, "PING"));
+        Assert.Equal("PONG", await nodes.TextAsync(node, Login.Application, "PING"));
         await RealDeployment.ShAsync(node.Control!.Crash);
 
-        var gone = await Assert.ThrowsAsync<RedisNodeException>(() => nodes.TextAsync(node, Login.Operator, "PING"));
+        var gone = await Assert.ThrowsAsync<RedisNodeException>(() => nodes.TextAsync(node, Login.Application, "PING"));
         Assert.False(gone.Refused);
         Assert.StartsWith($"{node.Name}: {node.Address} can't be reached", gone.Message, StringComparison.Ordinal);
 
         await RealDeployment.ShAsync(node.Control.Restart);
-        Assert.Equal("PONG", await nodes.TextAsync(node, Login.Operator, "PING"));
+        Assert.Equal("PONG", await nodes.TextAsync(node, Login.Application, "PING"));
     }
 
     [RedisFact]

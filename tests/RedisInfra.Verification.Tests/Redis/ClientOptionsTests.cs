@@ -19,6 +19,10 @@ public sealed class ClientOptionsTests
         Assert.Equal("127.0.0.1:7001", Assert.Single(options.EndPoints).ToString());
     }
 
+    [Fact]
+    public void The_library_never_pings_on_the_operators_connection_for_a_server_that_cannot_save_would_end_it() => Assert.Contains(
+        "$PING=", ClientOptions.SingleNode(Deployments.Replication.Nodes[0], Deployments.Replication, Login.Operator, s_timeout).ToString().Split(','));
+
     [Fact, Trait("Entry", "19")]
     public void Without_authentication_the_operator_is_nobody_in_particular()
     {
