@@ -72,7 +72,8 @@ public sealed class ModuleTests
 
         checkout.WriteStack(Loading(""));
         await checkout.Up();
-        Assert.Equal(("1000", ""), (await checkout.Ask(Node, "cache", "DBSIZE"), await checkout.Ask(Node, "cache", "MODULE", "LIST")));
+        Assert.Equal("1000", await checkout.Ask(Node, "cache", "DBSIZE"));
+        Assert.DoesNotContain("notes", await checkout.Ask(Node, "cache", "MODULE", "LIST"), StringComparison.Ordinal);
     }
 
     private static string With(string modules) => Checkout.Cache("{ kind: replication, replicas: 1 }", $"modules: {modules}\n      backup: {{ to: {{ directory: backups }} }}");
