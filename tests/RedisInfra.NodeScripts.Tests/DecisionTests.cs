@@ -16,6 +16,14 @@ public sealed class DecisionTests
 
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
+    public async Task An_address_has_the_port_that_is_open_however_a_version_writes_it_down(string shell) => Assert.Equal(
+        "10.0.0.1:7\n10.0.0.1:7\n10.0.0.1:7\nname:7",
+        await Functions.Run(shell, "", """
+            printf '10.0.0.1:%s\n' 7@9 7@9,,tls-port=0,shard-id=a 0@9,,tls-port=7,shard-id=a 0@9,name,tls-port=7,shard-id=a | by_name
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
     public async Task A_renewed_certificate_is_offered_until_it_is_taken_and_then_no_more(string shell) => Assert.Equal(
         "restart for another certificate\nrefuses its new certificate: its log says why\nfailed\ntls-cert-file",
         await Functions.Run(shell, "renew", Files + """

@@ -66,8 +66,9 @@ ip_of() {
   esac
 }
 
-# by_name: of addresses as CLUSTER NODES has them, a HOST:PORT each; by name where they have one, for addresses may be old.
-by_name() { sed 's/^[^ ]*:\([0-9]*\)@[0-9]*,\([^ ,]\{1,\}\).*/\2:\1/; s/@.*//'; }
+# by_name: of addresses as CLUSTER NODES has them, a HOST:PORT each; by name where they have one, for addresses may be old. From Redis 7.2 on a
+# nodes.conf has the plain port in the address, which with TLS is 0, and the other after it.
+by_name() { sed 's/:0\(@[^ ]*,tls-port=\([0-9]*\)\)/:\2\1/; s/^[^ ]*:\([0-9]*\)@[0-9]*,\([^ ,]\{1,\}\).*/\2:\1/; s/@.*//'; }
 
 # named_by REPLY: the primary that a SENTINEL MASTER reply names.
 named_by() {

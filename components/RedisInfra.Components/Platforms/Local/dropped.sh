@@ -18,10 +18,11 @@ enlist_dropped() {
   done
 }
 
-# still_needed: the dropped owners of slots that a planned node knows of, after their dropped replicas.
+# still_needed: the dropped owners of slots that a planned node knows of, after their dropped replicas. By the port of their bus: with TLS, servers
+# from Redis 7.2 on write 0 for the other.
 still_needed() {
   [ ! -f "$model/data/nodes.conf" ] || awk -v planned=" $nodes " '
-    { sub(/@.*/, "", $2) }
+    { split($2, address, /[:@,]/); $2 = address[1] ":" (address[3] - 10000) }
     index(planned, " " $2 " ") { next }
     $9 ~ /^[0-9]/ { owner[$1] = $2 }
     { leader[$2] = $4 }
