@@ -5,7 +5,7 @@ set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 package=${1:?names a package, such as valkey-server=9.1.0}
 shift
-home=$root/artifacts/servers/$(echo "$package" | tr = -)
+home=$root/artifacts/servers/$(echo "$package" | tr '=' -)
 
 if [ ! -d "$home/path" ]; then
   command -v micromamba >/dev/null || { echo "server: micromamba is missing, which installs $package" >&2; exit 1; }
