@@ -12,10 +12,12 @@ namespace RedisInfra.Kubernetes.Tests;
 /// </summary>
 internal sealed class Cluster : IAsyncDisposable
 {
+    private static int s_nets;
+
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("redisinfra-k8s-");
     private readonly SortedDictionary<string, Pod> _pods = new(StringComparer.Ordinal);
     private readonly Lock _publishing = new();
-    private readonly int _net = RandomNumberGenerator.GetInt32(20, 250);
+    private byte _net;
     private int _addresses = 9;
 
     private Cluster()
@@ -54,8 +56,17 @@ internal sealed class Cluster : IAsyncDisposable
     public static async Task<Cluster> CreateAsync(Func<string, string>? hostOf = null, bool ipv6 = false)
     {
         var cluster = new Cluster { HostOf = hostOf ?? (pod => pod), IPv6 = ipv6 };
-        await Docker.RunAsync(["network", "create", "--internal", .. ipv6 ? ["--ipv6"] : Array.Empty<string>(), "--subnet", cluster.Subnet, cluster.Prefix]);
-        return cluster;
+        // The engine tells which subnet is free: another run may have one, or have left it behind.
+        for (var tried = 0; ; tried++)
+        {
+            cluster._net = (byte)Interlocked.Increment(ref s_nets);
+            var (code, output) = await Docker.TryAsync(
+                ["network", "create", "--internal", .. ipv6 ? ["--ipv6"] : Array.Empty<string>(), "--subnet", cluster.Subnet, cluster.Prefix]);
+            if (code == 0)
+                return cluster;
+            if (!output.Contains("overlap", StringComparison.Ordinal) || tried == byte.MaxValue)
+                throw new InvalidOperationException($"no network {cluster.Subnet}: {output}");
+        }
     }
 
     private string Subnet => $"{Address(0)}/{(IPv6 ? 64 : 24)}";
