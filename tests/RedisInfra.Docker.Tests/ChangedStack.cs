@@ -3,17 +3,16 @@ namespace RedisInfra.Docker.Tests;
 /// <summary>A stack of one deployment of containers, <c>cache</c>, that a test changes, and its thousand keys.</summary>
 internal static class ChangedStack
 {
-    public const string Redis7 = "redisinfra-test/redis:7.0";
     public const string Redis8 = "redisinfra-test/redis:8.0";
     public const string Stack = "change";
     private const string Fill = "EVAL \"for i = 1, 1000 do redis.call('SET', '{x}' .. i, i) end\" 1 {x}";
 
-    public static string With(string topology, string setting, string image = Redis7) => $$"""
+    public static string With(string topology, string setting, string? image = null) => $$"""
         config:
           redisinfra:deployments:
             cache:
               topology: {{topology}}
-              platform: { kind: docker, image: "{{image}}" }
+              platform: { kind: docker, image: "{{image ?? TestImage.Name}}" }
               memory: { limit: 128Mi }
               failover: { downAfter: 2s, nodeTimeout: 2s }
               {{setting}}

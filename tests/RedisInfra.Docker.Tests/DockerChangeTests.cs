@@ -9,7 +9,7 @@ namespace RedisInfra.Docker.Tests;
 [Trait("Entry", "9")]
 public sealed class DockerChangeTests
 {
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     [Trait("Entry", "1")]
     public async Task Another_way_to_keep_data_loses_none_though_all_containers_were_killed()
     {
@@ -26,7 +26,7 @@ public sealed class DockerChangeTests
         }
     }
 
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     [Trait("Entry", "1")]
     public async Task Another_container_goes_on_with_what_the_last_one_held_though_nothing_is_kept_on_disk()
     {
@@ -38,7 +38,7 @@ public sealed class DockerChangeTests
         HaveAll("cache-node-0");
     }
 
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     [Trait("Entry", "8a")]
     public async Task Another_port_and_other_addresses_lose_nothing_though_nothing_is_kept_on_disk()
     {
@@ -52,15 +52,15 @@ public sealed class DockerChangeTests
         checkout.WriteStack(With(Topology, Port));
         await checkout.Up();
         HaveAll(6400, "cache-node-0", "cache-node-1");
-        checkout.WriteStack(With(Topology, Port, $"{Redis7}\", subnet: \"10.64.0.0/10"));
+        checkout.WriteStack(With(Topology, Port, $"{TestImage.Name}\", subnet: \"10.64.0.0/10"));
         await checkout.Up();
         HaveAll(6400, "cache-node-0", "cache-node-1");
     }
 
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     public async Task Addresses_that_another_network_has_can_be_taken_back()
     {
-        static string In(string subnet) => With("{ kind: replication, replicas: 1 }", "", $"{Redis7}\", subnet: \"{subnet}");
+        static string In(string subnet) => With("{ kind: replication, replicas: 1 }", "", $"{TestImage.Name}\", subnet: \"{subnet}");
         await using var checkout = new Checkout(In("10.64.1.0/24"), Stack);
         await checkout.Up();
         Fills("cache-node-0");
@@ -80,14 +80,14 @@ public sealed class DockerChangeTests
         HaveAll("cache-node-0", "cache-node-1");
     }
 
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     public async Task Nodes_get_IPv6_addresses_beside_the_others_and_answer_there()
     {
         const string Topology = "{ kind: replication, replicas: 1 }";
         await using var checkout = new Checkout(With(Topology, ""), Stack);
         await checkout.Up();
         Fills("cache-node-0");
-        checkout.WriteStack(With(Topology, "", $"{Redis7}\", ipv6Subnet: \"fd12:3456:789a::/48"));
+        checkout.WriteStack(With(Topology, "", $"{TestImage.Name}\", ipv6Subnet: \"fd12:3456:789a::/48"));
         await checkout.Up();
         HaveAll("cache-node-0", "cache-node-1");
         foreach (var node in new[] { "change-cache-node-0", "change-cache-node-1" })
@@ -102,7 +102,7 @@ public sealed class DockerChangeTests
         }
     }
 
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     public async Task Who_cannot_save_what_only_it_has_is_not_stopped()
     {
         await using var checkout = new Checkout(With("{ kind: standalone }", "persistence: { mode: rdb }"), Stack);
@@ -122,7 +122,7 @@ public sealed class DockerChangeTests
         HaveAll("cache-node-0");
     }
 
-    [DockerFact(Redis7, Effort.Thorough)]
+    [DockerFact(Effort.Thorough)]
     [Trait("Entry", "7")]
     [Trait("Entry", "8b")]
     public async Task Sentinels_go_and_passwords_and_encryption_come_and_go_whoever_leads()
@@ -139,7 +139,7 @@ public sealed class DockerChangeTests
         }
     }
 
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     public async Task Passwords_and_certificates_are_changed_while_containers_run_on()
     {
         await using var checkout = new Checkout(With("{ kind: sentinel, replicas: 1, sentinels: 3 }", "tls: { enabled: true }"), Stack);
@@ -152,7 +152,7 @@ public sealed class DockerChangeTests
         HaveAll("cache-node-0", "cache-node-1");
     }
 
-    [DockerFact(Redis7, Effort.Thorough)]
+    [DockerFact(Effort.Thorough)]
     [Trait("Entry", "3")]
     [Trait("Entry", "8a")]
     public async Task Shards_get_replicas_and_lose_them_and_a_damaged_one_takes_its_data_from_its_peer()

@@ -4,6 +4,12 @@ namespace RedisInfra.Docker.Tests;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class DockerFactAttribute : FactAttribute
 {
+    /// <summary>On <see cref="TestImage"/>.</summary>
+    public DockerFactAttribute(Effort effort)
+        : this(TestImage.Name, effort)
+    {
+    }
+
     /// <param name="image">What the fact runs on.</param>
     /// <param name="mayLack">Whether the image takes more than CI has, so that the fact is skipped there, too, where it isn't built.</param>
     public DockerFactAttribute(string image, Effort effort = Effort.Everyday, bool mayLack = false)

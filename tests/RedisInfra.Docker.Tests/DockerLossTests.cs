@@ -7,7 +7,7 @@ namespace RedisInfra.Docker.Tests;
 [Trait("Entry", "9")]
 public sealed class DockerLossTests
 {
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     [Trait("Entry", "4")]
     [Trait("Entry", "5")]
     public async Task A_cluster_outlives_an_identity_that_was_cut_to_nothing_and_the_volumes_of_most_primaries()
@@ -25,7 +25,7 @@ public sealed class DockerLossTests
         HaveAll("cache-shard-2-0", "cache-shard-2-1");
     }
 
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     [Trait("Entry", "6")]
     public async Task Sentinels_that_lost_all_they_knew_amid_a_failover_settle_who_leads()
     {
@@ -46,6 +46,6 @@ public sealed class DockerLossTests
     private static void Spoil(string node, string script)
     {
         Engine.Do("kill", $"change-{node}");
-        Engine.Do("run", "--rm", "--network", "none", "--volumes-from", $"change-{node}", "--entrypoint", "sh", Redis7, "-c", script);
+        Engine.Do("run", "--rm", "--network", "none", "--volumes-from", $"change-{node}", "--entrypoint", "sh", TestImage.Name, "-c", script);
     }
 }

@@ -33,7 +33,7 @@ public sealed class DockerPrometheusTests
     private static string With(string another) => $$"""
         config:
           redisinfra:defaults:
-            platform: { kind: docker, image: "redisinfra-test/redis:7.0", exporterImage: "redisinfra-test/exporter:latest", prometheusImage: "{{Image}}" }
+            platform: { kind: docker, image: "{{TestImage.Name}}", exporterImage: "redisinfra-test/exporter:latest", prometheusImage: "{{Image}}" }
             monitoring: { enabled: true, prometheus: { enabled: true, port: 12803 } }
           redisinfra:deployments:
             cache: { topology: { kind: standalone } }

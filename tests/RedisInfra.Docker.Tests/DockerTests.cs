@@ -5,7 +5,6 @@ namespace RedisInfra.Docker.Tests;
 [Collection("real servers")]
 public sealed class DockerTests
 {
-    private const string Redis7 = "redisinfra-test/redis:7.0";
     private const string Redis8 = "redisinfra-test/redis:8.0";
     private const string Valkey8 = "redisinfra-test/valkey:8.1";
     private const string Stack = "e2e";
@@ -14,10 +13,10 @@ public sealed class DockerTests
 
     private static readonly string[] s_label = ["--filter", $"label=redisinfra.stack={Stack}"];
 
-    [DockerFact(Redis7, Effort.Ci)]
+    [DockerFact(Effort.Ci)]
     public async Task Four_topologies_are_deployed_drilled_killed_restarted_rescaled_and_destroyed()
     {
-        await using var checkout = new Checkout(StackOn(Redis7), Stack);
+        await using var checkout = new Checkout(StackOn(TestImage.Name), Stack);
         await DeployedAndDrilled(checkout, Efforts.Thorough ? ["cache", "catalog", "sessions", "events"] : ["sessions", "events"], "--drill", "restart", "--drill", "partition");
         Assert.Equal(Nodes + Exporters, Running().Length);
         await NoSecretIsToBeSeen(checkout);

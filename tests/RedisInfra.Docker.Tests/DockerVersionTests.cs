@@ -7,11 +7,13 @@ namespace RedisInfra.Docker.Tests;
 [Trait("Entry", "9")]
 public sealed class DockerVersionTests
 {
+    private const string Redis7 = "redisinfra-test/redis:7.0";
+
     [DockerFact(Redis8, Effort.Ci)]
     public async Task A_later_version_is_tried_on_a_replica_takes_the_data_over_and_an_earlier_one_is_refused()
     {
         const string Topology = "{ kind: sentinel, replicas: 1, sentinels: 3 }";
-        await using var checkout = new Checkout(With(Topology, ""), Stack);
+        await using var checkout = new Checkout(With(Topology, "", Redis7), Stack);
         await checkout.Up();
         Fills("cache-node-0");
 
@@ -19,7 +21,7 @@ public sealed class DockerVersionTests
         await checkout.Succeeds("up", "--canary");
         Assert.Equal([Redis7, Redis8], ImagesOf("cache-node-0", "cache-node-1"));
         HaveAll("cache-node-0", "cache-node-1");
-        checkout.WriteStack(With(Topology, ""));
+        checkout.WriteStack(With(Topology, "", Redis7));
         await checkout.Up();
         Assert.Equal([Redis7, Redis7], ImagesOf("cache-node-0", "cache-node-1"));
         HaveAll("cache-node-0", "cache-node-1");
@@ -32,7 +34,7 @@ public sealed class DockerVersionTests
         }
 
         var running = StartedAt("cache-node-0", "cache-node-1");
-        checkout.WriteStack(With(Topology, ""));
+        checkout.WriteStack(With(Topology, "", Redis7));
         var refused = await checkout.Run("up", "--skip-drills");
         Assert.Equal(1, refused.ExitCode);
         Assert.Contains("go back to that version", refused.Output + refused.Error, StringComparison.Ordinal);
@@ -46,7 +48,7 @@ public sealed class DockerVersionTests
         const string Topology = "{ kind: sentinel, replicas: 1, sentinels: 3 }";
         var seed = Environment.TickCount; // other moments in each run
         var random = new Random(seed);
-        await using var checkout = new Checkout(With(Topology, ""), Stack);
+        await using var checkout = new Checkout(With(Topology, "", Redis7), Stack);
         await checkout.Up();
         Fills("cache-node-0");
 

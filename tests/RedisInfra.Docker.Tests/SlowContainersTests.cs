@@ -5,13 +5,12 @@ namespace RedisInfra.Docker.Tests;
 [Trait("Entry", "22")]
 public sealed class SlowContainersTests
 {
-    private const string Redis7 = "redisinfra-test/redis:7.0";
     private const string Stack = "slow";
     private const int Nodes = 12;
 
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
 
-    [DockerFact(Redis7, Effort.Thorough)]
+    [DockerFact(Effort.Thorough)]
     public async Task Nodes_with_a_twentieth_of_a_core_form_and_hand_over_and_none_is_taken_for_dead()
     {
         using var turn = await SlowHostLock.TakeAsync();
@@ -19,7 +18,7 @@ public sealed class SlowContainersTests
             config:
               redisinfra:verification: { budgets: { writeGap: 60s } } # slower, and nothing lost
               redisinfra:defaults:
-                platform: { kind: docker, image: "{{Redis7}}" }
+                platform: { kind: docker, image: "{{TestImage.Name}}" }
                 memory: { limit: 128Mi }
               redisinfra:deployments:
                 sessions: { topology: { kind: sentinel, replicas: 2, sentinels: 3 } }

@@ -3,6 +3,7 @@
 #
 #   redisinfra-test/redis:7.0    redisinfra-test/redis:8.0    redisinfra-test/valkey:8.1    redisinfra-test/exporter:latest
 #   redisinfra-test/prometheus:2.42    redisinfra-test/commander:0.9    (this with npm)
+#   redisinfra-test/redis:8.8    redisinfra-test/valkey:9.1    (their servers from conda-forge, with micromamba)
 #
 # and redisinfra-test/verifier:1.0, what components/RedisInfra.Verification/Dockerfile makes, of this tree and the .NET that is here.
 #
@@ -41,6 +42,14 @@ image() {
 runs() {
   printf 'FROM redisinfra-test/%s\nENTRYPOINT ["%s"]\nCMD []\n' "$3" "$2" >"$work/Dockerfile"
   quietly docker build --tag "redisinfra-test/$1" --file "$work/Dockerfile" "$work"
+}
+
+# later NAME:TAG PACKAGE=VERSION: a server that Debian hasn't yet, where the official images have theirs.
+later() {
+  image "$1" trixie libc6
+  server=$(sh ../../build/server.sh "$2" sh -c 'readlink -f "$(command -v redis-server)"')
+  printf 'FROM redisinfra-test/%s\nCOPY bin /usr/local/bin\nCOPY lib /usr/local/lib\n' "$1" >"$work/Dockerfile"
+  quietly docker build --tag "redisinfra-test/$1" --file "$work/Dockerfile" "${server%/bin/*}"
 }
 
 # As redis-commander's own image has it.
@@ -84,6 +93,8 @@ for each in "$@"; do
     redis:7.0) image "$each" bookworm redis-server,redis-sentinel,redis-tools,prometheus-redis-exporter ;;
     redis:8.0) image "$each" trixie redis-server,redis-sentinel,redis-tools ;;
     valkey:8.1) image "$each" trixie valkey-server,valkey-sentinel,valkey-tools ;;
+    redis:8.8) later "$each" redis-server=8.8.0 ;;
+    valkey:9.1) later "$each" valkey-server=9.1.0 ;;
     exporter:latest) exporter ;;
     prometheus:2.42) image "$each" bookworm prometheus && runs "$each" /usr/bin/prometheus "$each" ;;
     commander:0.9) commander "$each" ;;

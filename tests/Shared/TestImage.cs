@@ -1,6 +1,6 @@
-namespace RedisInfra.Kubernetes.Tests;
+namespace RedisInfra.Tests;
 
-/// <summary>The image that pods run here.</summary>
+/// <summary>The image that containers and pods run, where a test isn't about a version.</summary>
 internal static class TestImage
 {
     /// <summary>One of tests/images/build.sh; REDISINFRA_TEST_IMAGE names another.</summary>
