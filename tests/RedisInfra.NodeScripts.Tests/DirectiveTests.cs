@@ -1,3 +1,4 @@
+using System.Globalization;
 using RedisInfra.NodeScripts.Tests.Support;
 using RedisInfra.Topology;
 
@@ -15,7 +16,9 @@ public sealed class DirectiveTests
         using var lab = await Lab.Standalone().Up();
         var names = lab.First.Ask("CONFIG", "GET", "*")!.Split('\n').Where((_, i) => i % 2 == 0).Except(["aof-disable-auto-gc"]).ToList(); // hidden: for Redis' own tests
         Assert.True(names.Count > 150);
-        Assert.Empty(names.Except(DirectiveCatalog.All.Keys));
+        Assert.Empty(DirectiveCatalog.Free.Select(d => d.Name).Except(names));
+        if (IsTheLeast(lab))
+            Assert.Empty(names.Except(DirectiveCatalog.All.Keys));
         Assert.All(DirectiveCatalog.All.Values, directive => Assert.NotEmpty(directive.Text));
     }
 
@@ -23,7 +26,8 @@ public sealed class DirectiveTests
     public async Task A_running_server_takes_what_needs_no_restart_and_prints_it_as_planned()
     {
         using var lab = await Lab.Standalone().Up();
-        foreach (var directive in DirectiveCatalog.Free.Where(d => d.Name != OfRedisAllocator))
+        var least = IsTheLeast(lab); // later ones take more while they run
+        foreach (var directive in DirectiveCatalog.Free.Where(d => d.Name != OfRedisAllocator && (d.IsLive || least)))
         {
             var value = directive.Form!.Write(directive.Example!.Value.Text);
             Assert.NotNull(value);
@@ -32,6 +36,20 @@ public sealed class DirectiveTests
             if (directive.IsLive)
                 Assert.Equal($"{directive.Name}\n{value}".TrimEnd('\n'), lab.First.Ask("CONFIG", "GET", directive.Name));
         }
+    }
+
+    [RedisFact]
+    public async Task The_server_reads_every_word_and_limit_that_a_stack_file_may_say()
+    {
+        using var lab = await Lab.Standalone().Up();
+        var configuration = Path.Combine(lab.First.Home, "conf", "redis.conf");
+        await File.AppendAllTextAsync(configuration, Directive.Render(
+            from directive in DirectiveCatalog.Free
+            where directive.Name != OfRedisAllocator
+            let limits = directive.Form!.Range is var (least, most) ? new[] { most, least } : []
+            from value in directive.Form!.Words.Concat(limits.Select(limit => limit.ToString(CultureInfo.InvariantCulture)))
+            select new Directive(directive.Name, value)));
+        Assert.Equal((0, ""), await lab.First.Run("readable", configuration));
     }
 
     [RedisFact]
@@ -58,9 +76,11 @@ public sealed class DirectiveTests
         await File.AppendAllLinesAsync(configuration, written);
         Assert.Equal((0, ""), await lab.First.Run("readable", configuration, lab.First.DataDirectory));
 
-        await File.AppendAllTextAsync(configuration, "not-yet-known yes\n");
+        await File.AppendAllTextAsync(configuration, "hz often\n");
         var (exitCode, output) = await lab.First.Run("readable", configuration);
         Assert.Equal(1, exitCode);
-        Assert.Contains("""the server here wouldn't start: 'not-yet-known yes'""", output, StringComparison.Ordinal);
+        Assert.Contains("""the server here wouldn't start: 'hz often'""", output, StringComparison.Ordinal);
     }
+
+    private static bool IsTheLeast(Lab lab) => lab.First.Ask("INFO", "server")!.Contains("redis_version:7.0.", StringComparison.Ordinal);
 }
