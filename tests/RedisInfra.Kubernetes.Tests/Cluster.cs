@@ -76,9 +76,10 @@ internal sealed class Cluster : IAsyncDisposable
 
     public string NextAddress() => Address(Interlocked.Increment(ref _addresses));
 
+    // Outside of 10.192.0.0/10 and 10.64.0.0/10, where Docker's tests deploy meanwhile.
     private string Address(int host) => IPv6
         ? string.Create(CultureInfo.InvariantCulture, $"fd00:214:{_net}::{host:x}")
-        : string.Create(CultureInfo.InvariantCulture, $"10.214.{_net}.{host}");
+        : string.Create(CultureInfo.InvariantCulture, $"10.160.{_net}.{host}");
 
     /// <summary>Applies what a stack renders: files reach running pods, StatefulSets grow, shrink and roll.</summary>
     /// <param name="ready">Until when the next pod of a rollout waits; default: until one is ready.</param>
