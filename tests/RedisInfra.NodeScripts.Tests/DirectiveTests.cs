@@ -76,10 +76,15 @@ public sealed class DirectiveTests
         await File.AppendAllLinesAsync(configuration, written);
         Assert.Equal((0, ""), await lab.First.Run("readable", configuration, lab.First.DataDirectory));
 
-        await File.AppendAllTextAsync(configuration, "hz often\n");
-        var (exitCode, output) = await lab.First.Run("readable", configuration);
-        Assert.Equal(1, exitCode);
-        Assert.Contains("""the server here wouldn't start: 'hz often'""", output, StringComparison.Ordinal);
+        var sound = await File.ReadAllTextAsync(configuration);
+        string[] wrong = IsTheLeast(lab) ? ["hz often", "not-yet-known yes"] : ["hz often"]; // Redis 8 reads past an unknown name
+        foreach (var line in wrong)
+        {
+            await File.WriteAllTextAsync(configuration, $"{sound}{line}\n");
+            var (exitCode, output) = await lab.First.Run("readable", configuration);
+            Assert.Equal(1, exitCode);
+            Assert.Contains($"the server here wouldn't start: '{line}'", output, StringComparison.Ordinal);
+        }
     }
 
     private static bool IsTheLeast(Lab lab) => lab.First.Ask("INFO", "server")!.Contains("redis_version:7.0.", StringComparison.Ordinal);
