@@ -6,7 +6,6 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>The component in somebody's own program: the same rules, with the same words, as in a stack file.</summary>
-[Trait("Entry", "10")]
 public sealed class OwnProgramTests
 {
     private static readonly DockerPlatform s_docker = (DockerPlatform)new DockerPlatform { HostPorts = true }.In("/", "dev");
@@ -183,7 +182,6 @@ public sealed class OwnProgramTests
         }).Select(e => e.ToString()));
 
     [Fact]
-    [Trait("Entry", "11")]
     public async Task A_port_whose_bus_no_host_could_listen_on_is_refused() => Assert.Contains(
         "orders.networking.port: 60000: must lie between 1024 and 55522",
         await Refused(() => New("orders", new LocalPlatform(), new ClusterTopology(), port: 60000)));

@@ -6,11 +6,9 @@ namespace RedisInfra.Docker.Tests;
 
 /// <summary>Changes of a deployment of containers, and damage to it: what holds on the local platform holds here.</summary>
 [Collection("real servers")]
-[Trait("Entry", "9")]
 public sealed class DockerChangeTests
 {
     [DockerFact(Effort.Ci)]
-    [Trait("Entry", "1")]
     public async Task Another_way_to_keep_data_loses_none_though_all_containers_were_killed()
     {
         await using var checkout = new Checkout(With("{ kind: replication, replicas: 1 }", "persistence: { mode: rdb }"), Stack);
@@ -27,7 +25,6 @@ public sealed class DockerChangeTests
     }
 
     [DockerFact(Effort.Ci)]
-    [Trait("Entry", "1")]
     public async Task Another_container_goes_on_with_what_the_last_one_held_though_nothing_is_kept_on_disk()
     {
         await using var checkout = new Checkout(With("{ kind: standalone }", "persistence: { mode: none }"), Stack);
@@ -39,7 +36,6 @@ public sealed class DockerChangeTests
     }
 
     [DockerFact(Effort.Ci)]
-    [Trait("Entry", "8a")]
     public async Task Another_port_and_other_addresses_lose_nothing_though_nothing_is_kept_on_disk()
     {
         const string Topology = "{ kind: sentinel, replicas: 1, sentinels: 3 }";
@@ -123,8 +119,6 @@ public sealed class DockerChangeTests
     }
 
     [DockerFact(Effort.Thorough)]
-    [Trait("Entry", "7")]
-    [Trait("Entry", "8b")]
     public async Task Sentinels_go_and_passwords_and_encryption_come_and_go_whoever_leads()
     {
         await using var checkout = new Checkout(With("{ kind: sentinel, replicas: 1, sentinels: 5 }", ""), Stack);
@@ -153,8 +147,6 @@ public sealed class DockerChangeTests
     }
 
     [DockerFact(Effort.Thorough)]
-    [Trait("Entry", "3")]
-    [Trait("Entry", "8a")]
     public async Task Shards_get_replicas_and_lose_them_and_a_damaged_one_takes_its_data_from_its_peer()
     {
         await using var checkout = new Checkout(With("{ kind: cluster, shards: 3, replicasPerShard: 1 }", ""), Stack);

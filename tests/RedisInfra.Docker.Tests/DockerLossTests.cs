@@ -4,12 +4,9 @@ namespace RedisInfra.Docker.Tests;
 
 /// <summary>Containers that lose who they were, or most of those who vote: what holds on the local platform holds here.</summary>
 [Collection("real servers")]
-[Trait("Entry", "9")]
 public sealed class DockerLossTests
 {
     [DockerFact(Effort.Ci)]
-    [Trait("Entry", "4")]
-    [Trait("Entry", "5")]
     public async Task A_cluster_outlives_an_identity_that_was_cut_to_nothing_and_the_volumes_of_most_primaries()
     {
         await using var checkout = new Checkout(With("{ kind: cluster, shards: 3, replicasPerShard: 1 }", ""), Stack);
@@ -26,7 +23,6 @@ public sealed class DockerLossTests
     }
 
     [DockerFact(Effort.Ci)]
-    [Trait("Entry", "6")]
     public async Task Sentinels_that_lost_all_they_knew_amid_a_failover_settle_who_leads()
     {
         await using var checkout = new Checkout(With("{ kind: sentinel, replicas: 1, sentinels: 3 }", ""), Stack);

@@ -4,7 +4,6 @@ namespace RedisInfra.Docker.Tests;
 
 /// <summary>Changes of the server's version under data.</summary>
 [Collection("real servers")]
-[Trait("Entry", "9")]
 public sealed class DockerVersionTests
 {
     private const string Redis7 = "redisinfra-test/redis:7.0";

@@ -2,7 +2,6 @@ namespace RedisInfra.Docker.Tests;
 
 /// <summary>Containers with a twentieth of a core each, from the moment they are made.</summary>
 [Collection("real servers")]
-[Trait("Entry", "22")]
 public sealed class SlowContainersTests
 {
     private const string Stack = "slow";

@@ -9,7 +9,6 @@ public sealed class ClusterShapeTests
     private const int Keys = 300;
 
     [RedisTheory(Effort.Thorough)]
-    [Trait("Entry", "8a")]
     [InlineData(1, 2)]
     [InlineData(2, 1)]
     [InlineData(1, 0)]

@@ -10,7 +10,6 @@ public sealed class DroppedShardTests
     private const string Open = "auth: { enabled: false }";
 
     [RedisTheory(Effort.Ci)]
-    [Trait("Entry", "8d")]
     [InlineData("", "", 0, true)]
     [InlineData("", Encrypted, 40, true)]
     [InlineData("", Open, 0, false)]
@@ -30,7 +29,6 @@ public sealed class DroppedShardTests
     }
 
     [RedisTheory(Effort.Thorough)]
-    [Trait("Entry", "8d")]
     [InlineData("", Encrypted)]
     [InlineData(Encrypted, "")]
     [InlineData(Open, "")]
@@ -39,7 +37,6 @@ public sealed class DroppedShardTests
         It_gives_its_keys_up_dead_or_alive_whatever_else_changes(before, after, moves: 0, dead: false);
 
     [RedisFact(Effort.Thorough)]
-    [Trait("Entry", "8d")]
     public async Task It_speaks_as_before_when_a_change_that_was_killed_is_taken_back()
     {
         await using var checkout = new Checkout(With(4, ""));

@@ -4,7 +4,6 @@ namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>The command where its surroundings aren't as usual: it works, or says what is in the way.</summary>
 [Collection("real servers")]
-[Trait("Entry", "15")]
 public sealed class EdgesTests
 {
     private static readonly string[] s_nobody = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"];
@@ -130,7 +129,6 @@ public sealed class EdgesTests
     }
 
     [RedisFact(Effort.Ci)]
-    [Trait("Entry", "8a")]
     public async Task Nodes_that_would_exchange_ports_are_told_before_anything_is_touched()
     {
         const string Stack = """

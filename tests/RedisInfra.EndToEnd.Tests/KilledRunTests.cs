@@ -48,7 +48,6 @@ public sealed class KilledRunTests
     }
 
     [RedisFact(Effort.Ci)]
-    [Trait("Entry", "15")]
     public async Task Two_runs_at_once_are_one_and_a_refusal()
     {
         await using var checkout = new Checkout(Checkout.One);
@@ -66,7 +65,6 @@ public sealed class KilledRunTests
     }
 
     [RedisFact(Effort.Ci)]
-    [Trait("Entry", "15")]
     public async Task A_run_killed_at_a_random_moment_is_followed_by_one_that_converges_and_keeps_the_data()
     {
         var seed = Environment.TickCount; // other moments in each run

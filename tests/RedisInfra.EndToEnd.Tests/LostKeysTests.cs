@@ -8,7 +8,6 @@ public sealed class LostKeysTests
     private const string Fill = "for i = 1, 10000 do redis.call('SET', 'key-' .. i, i) end";
 
     [RedisFact(Effort.Ci)]
-    [Trait("Entry", "2")]
     public async Task Data_that_went_while_its_node_was_dead_fails_up_and_verify_until_the_loss_is_accepted()
     {
         await using var checkout = new Checkout(Checkout.One);
@@ -31,7 +30,6 @@ public sealed class LostKeysTests
     }
 
     [RedisTheory(Effort.Ci)]
-    [Trait("Entry", "4")]
     [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-")]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-")]
     [InlineData("{ kind: replication, replicas: 1 }", "cache-node-")]
@@ -53,7 +51,6 @@ public sealed class LostKeysTests
     }
 
     [RedisTheory(Effort.Ci)]
-    [Trait("Entry", "4")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_cluster_that_was_half_destroyed_keeps_what_is_left(bool died)
@@ -73,7 +70,6 @@ public sealed class LostKeysTests
     }
 
     [RedisTheory(Effort.Ci)]
-    [Trait("Entry", "8")]
     [InlineData("2s", 2, "tls: { enabled: true }", 0)]
     [InlineData("2s", 1, "tls: { enabled: true }", 0)]
     [InlineData("30s", 2, "tls: { enabled: true }", 0)]
@@ -98,7 +94,6 @@ public sealed class LostKeysTests
     }
 
     [RedisFact(Effort.Ci)]
-    [Trait("Entry", "2")]
     public async Task A_change_that_loses_what_was_there_before_it_fails()
     {
         await using var checkout = new Checkout(Checkout.One);
@@ -113,7 +108,6 @@ public sealed class LostKeysTests
     }
 
     [RedisFact(Effort.Ci)]
-    [Trait("Entry", "1")]
     public async Task A_change_that_leaves_a_deployment_empty_is_refused_where_nobody_can_be_asked()
     {
         await using var checkout = new Checkout(Checkout.Cache("{ kind: replication, replicas: 1 }", ""));
@@ -132,7 +126,6 @@ public sealed class LostKeysTests
     }
 
     [RedisFact(Effort.Ci)]
-    [Trait("Entry", "8")]
     public async Task A_limit_below_what_is_in_use_is_refused_before_anything_is_touched()
     {
         await using var checkout = new Checkout(Checkout.One);

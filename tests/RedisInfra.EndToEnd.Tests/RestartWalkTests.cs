@@ -4,8 +4,6 @@ namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Changes that old and new nodes can't bridge, with the lead on every node in turn.</summary>
 [Collection("real servers")]
-[Trait("Entry", "8a")]
-[Trait("Entry", "8b")]
 public sealed class RestartWalkTests
 {
     private const int Keys = 1000;

@@ -9,7 +9,6 @@ public sealed class SentinelChangeTests
     private const string Fill = "for i = 1, 1000 do redis.call('SET', 'key-' .. i, i) end";
 
     [RedisFact(Effort.Ci)]
-    [Trait("Entry", "7")]
     public async Task Sentinels_that_are_dropped_are_forgotten_in_the_same_run()
     {
         await using var checkout = new Checkout(With("{ kind: sentinel, replicas: 2, sentinels: 5 }"));
@@ -19,7 +18,6 @@ public sealed class SentinelChangeTests
     }
 
     [RedisTheory(Effort.Ci)]
-    [Trait("Entry", "8c")]
     [ThoroughData(0)]
     [InlineData(2)]
     public async Task Replication_gets_sentinels_and_loses_them_again_whoever_leads(int leader)

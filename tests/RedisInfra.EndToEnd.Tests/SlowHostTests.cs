@@ -2,7 +2,6 @@ namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>A host on which all processes and the command share a fifth of a core.</summary>
 [Collection("real servers")]
-[Trait("Entry", "22")]
 public sealed class SlowHostTests
 {
     [CgroupFact]

@@ -8,7 +8,6 @@ namespace RedisInfra.NodeScripts.Tests;
 public sealed class AstraySentinelTests
 {
     [RedisFact]
-    [Trait("Entry", "7")]
     public async Task A_sentinel_that_names_another_primary_of_the_same_epoch_is_told_the_others_word()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -21,7 +20,6 @@ public sealed class AstraySentinelTests
     }
 
     [RedisTheory]
-    [Trait("Entry", "22")]
     [ThoroughData(2)]
     [InlineData(3)]
     public async Task Most_sentinels_may_have_begun_with_a_replica_where_all_data_nodes_follow_one_primary(int astray)
@@ -39,7 +37,6 @@ public sealed class AstraySentinelTests
     }
 
     [RedisFact]
-    [Trait("Entry", "7")]
     public async Task A_handover_is_known_to_a_sentinel_that_went_astray()
     {
         using var lab = await Lab.Sentinel().Up();

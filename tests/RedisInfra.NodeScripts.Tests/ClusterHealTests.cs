@@ -9,7 +9,6 @@ public sealed class ClusterHealTests
     private const int Keys = 600;
 
     [RedisTheory]
-    [Trait("Entry", "4")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Slots_of_an_identity_that_is_gone_go_to_whoever_has_their_data(bool hasReplica)
@@ -28,7 +27,6 @@ public sealed class ClusterHealTests
     }
 
     [RedisFact]
-    [Trait("Entry", "8d")]
     public async Task Of_dead_nodes_that_the_plan_dropped_it_is_told_that_they_own_slots_and_what_to_do()
     {
         using var lab = await Lab.Cluster(shards: 4).Up();

@@ -4,7 +4,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>A node whose nodes.conf is gone or of no use is again who it was, and no key is lost, whoever led and whoever has data.</summary>
-[Trait("Entry", "4")]
 public sealed partial class ClusterIdentityTests
 {
     private const int Keys = 600;

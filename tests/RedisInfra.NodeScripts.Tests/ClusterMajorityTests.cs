@@ -3,7 +3,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Most primaries go at once, so nobody is left to vote on their successors: the replicas have all data.</summary>
-[Trait("Entry", "5")]
 public sealed class ClusterMajorityTests
 {
     private const int Keys = 3000;

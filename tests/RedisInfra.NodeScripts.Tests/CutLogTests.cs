@@ -3,7 +3,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>A disk loses the end of a primary's log, whatever became of its replicas until it is back (chaos, seed 8203566).</summary>
-[Trait("Entry", "3")]
 public sealed class CutLogTests
 {
     private const int Keys = 300;

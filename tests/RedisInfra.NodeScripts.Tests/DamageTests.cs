@@ -3,7 +3,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Damaged data files are found before the server finds them, and set aside.</summary>
-[Trait("Entry", "3")]
 public sealed class DamageTests
 {
     private const int Keys = 2000;

@@ -33,7 +33,6 @@ public sealed class FirstStartTests
     }
 
     [RedisFact]
-    [Trait("Entry", "22")]
     public async Task Sentinels_of_a_deployment_that_begins_wait_for_its_primary_however_slow_its_host()
     {
         using var lab = Lab.Sentinel();

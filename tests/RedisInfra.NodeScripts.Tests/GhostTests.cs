@@ -3,7 +3,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Who isn't planned any more is forgotten by all sentinels, however it went.</summary>
-[Trait("Entry", "7")]
 public sealed class GhostTests
 {
     [RedisFact]

@@ -3,7 +3,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Which of the files that lie side by side hold the data, by the functions that decide it.</summary>
-[Trait("Entry", "3")]
 public sealed class KeptFormTests
 {
     public static TheoryData<string> Shells => Functions.Shells;

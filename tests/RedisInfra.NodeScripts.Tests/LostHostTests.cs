@@ -3,7 +3,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>A host goes with the primary and most of those who would replace it.</summary>
-[Trait("Entry", "5")]
 public sealed class LostHostTests
 {
     private const int Keys = 1000;

@@ -3,7 +3,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Whatever way a node gets from one way to keep data to another, it keeps the data.</summary>
-[Trait("Entry", "1")]
 public sealed class PersistenceTests
 {
     private const int Keys = 300;

@@ -4,7 +4,6 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Two nodes that lead are settled, and what the loser took alone is told.</summary>
-[Trait("Entry", "6")]
 public sealed class TwoPrimariesTests
 {
     [RedisTheory]

@@ -6,7 +6,7 @@ namespace RedisInfra.Offline.Tests;
 /// <summary>What is tried on one package set must hold on the other.</summary>
 public sealed class PackageSetsTests
 {
-    [Fact, Trait("Entry", "19")]
+    [Fact]
     public void The_package_sets_differ_in_Pulumi_only()
     {
         var versions = XDocument.Load(Path.Combine(Path.GetDirectoryName(ThisFile())!, "../../Directory.Packages.props"))

@@ -40,7 +40,6 @@ public sealed class PackagesScriptTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "14")]
     public async Task A_feed_that_cannot_be_asked_decides_nothing_and_it_is_said_how_to_go_on()
     {
         UseFeed("https://127.0.0.1:1/index.json");

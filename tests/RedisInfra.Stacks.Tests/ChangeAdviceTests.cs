@@ -9,7 +9,6 @@ public sealed class ChangeAdviceTests
     private const string Cache = "redisinfra:deployments.cache.";
 
     [Theory]
-    [Trait("Entry", "1")]
     [InlineData("rdb")]
     [InlineData("aof")]
     [InlineData("both")]
@@ -22,7 +21,6 @@ public sealed class ChangeAdviceTests
     }
 
     [Theory]
-    [Trait("Entry", "8")]
     [InlineData("""{ "networking": { "port": 12000 } }""", """{ "networking": { "port": 12100 } }""", "networking.port")]
     [InlineData("{}", """{ "auth": { "enabled": false } }""", "auth.enabled")]
     [InlineData("""{ "auth": { "enabled": false } }""", "{}", "auth.enabled")]

@@ -8,7 +8,6 @@ using RedisInfra.Topology;
 namespace RedisInfra.Stacks.Tests;
 
 /// <summary>A stack file and a program of one's own are told the same of the same deployments.</summary>
-[Trait("Entry", "10")]
 public sealed class SameWordsTests
 {
     private const string Password = "sh, \"ort";
@@ -59,7 +58,6 @@ public sealed class SameWordsTests
         });
 
     [Fact]
-    [Trait("Entry", "11")]
     public Task Of_a_port() => Same(
         "a",
         """{ "topology": { "kind": "cluster" }, "networking": { "port": 60000 } }""",
@@ -75,7 +73,6 @@ public sealed class SameWordsTests
     }
 
     [Fact]
-    [Trait("Entry", "11")]
     public void A_port_of_the_defaults_is_told_there()
     {
         var error = Assert.Single(Refused(

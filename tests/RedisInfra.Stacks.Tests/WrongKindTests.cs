@@ -5,7 +5,6 @@ using RedisInfra.Topology;
 namespace RedisInfra.Stacks.Tests;
 
 /// <summary>Every kind of value at every setting, in a deployment and in the defaults: words, never an exception.</summary>
-[Trait("Entry", "12")]
 public sealed class WrongKindTests
 {
     private static readonly string s_long = new('x', 5000);

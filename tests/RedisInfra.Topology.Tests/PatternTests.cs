@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 namespace RedisInfra.Topology.Tests;
 
 /// <summary>The patterns in the sources of everything that is shipped.</summary>
-[Trait("Entry", "13")]
 public sealed partial class PatternTests
 {
     private static readonly string s_root = Path.GetFullPath("../..", Path.GetDirectoryName(ThisFile())!);

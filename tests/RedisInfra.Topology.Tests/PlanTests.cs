@@ -62,7 +62,6 @@ public sealed class PlanTests
     }
 
     [Fact]
-    [Trait("Entry", "8a")]
     public void No_node_has_another_address_because_there_are_more_or_fewer_of_them() => Prop.ForAll(
         Gen.Two(Gen.Choose(3, 9).Zip(Gen.Choose(0, 5))).ToArbitrary(),
         shapes =>

@@ -3,7 +3,6 @@ using FsCheck.Fluent;
 
 namespace RedisInfra.Topology.Tests;
 
-[Trait("Entry", "11")]
 public sealed class PortRulesTests
 {
     private static readonly Gen<RedisTopology> s_topologies = Gen.OneOf(

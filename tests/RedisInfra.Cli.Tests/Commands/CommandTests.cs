@@ -60,7 +60,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "2")]
     public async Task Up_after_which_keys_are_missing_ends_with_1_until_they_are_back_or_given_up()
     {
         _rig.Keys = new([10]);
@@ -80,7 +79,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "2")]
     public async Task A_part_that_is_missing_after_up_is_missed_by_the_next_until_it_is_given_up()
     {
         _rig.Keys = new([10]);
@@ -94,7 +92,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "2")]
     public async Task What_a_drill_that_went_wrong_leaves_is_not_what_the_next_run_compares_with()
     {
         _rig.Keys = new([10]);
@@ -107,7 +104,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "2")]
     public async Task Data_that_was_destroyed_is_not_missed()
     {
         _rig.Keys = new([10]);
@@ -118,7 +114,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "15")]
     public async Task Outputs_after_a_run_that_failed_show_what_there_is_and_say_what_failed()
     {
         Assert.Equal(1, await _rig.RunAsync("up", "-c", "create=echo 'disk full' >&2; exit 5"));
@@ -145,7 +140,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Theory]
-    [Trait("Entry", "8")]
     [InlineData("preview")]
     [InlineData("up")]
     public async Task What_a_change_costs_is_said_before_it_is_made(string command)
@@ -226,7 +220,7 @@ public sealed class CommandTests : IDisposable
         Assert.Equal(0, await _rig.RunAsync("destroy"));
     }
 
-    [Fact, Trait("Entry", "19")]
+    [Fact]
     public async Task What_a_client_cancels_is_a_failed_check_and_no_interruption()
     {
         _rig.Thrown = new TaskCanceledException("A task was canceled.");

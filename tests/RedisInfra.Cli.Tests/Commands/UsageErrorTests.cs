@@ -1,6 +1,5 @@
 namespace RedisInfra.Cli.Tests.Commands;
 
-[Trait("Entry", "14")]
 public sealed class UsageErrorTests : IDisposable
 {
     private readonly CommandRig _rig = new();

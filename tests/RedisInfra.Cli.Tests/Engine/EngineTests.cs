@@ -133,7 +133,6 @@ public sealed class EngineTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "6")]
     public async Task What_a_command_has_to_say_is_told_once_though_it_succeeds()
     {
         void Program(string script) => _ = new Command("loud", new CommandArgs { Create = script });
@@ -163,7 +162,7 @@ public sealed class EngineTests : IDisposable
         Assert.Equal(["after-bad", "alone"], _rig.Things.Keys);
     }
 
-    [Fact, Trait("Entry", "20")]
+    [Fact]
     public async Task All_failures_of_a_run_are_told()
     {
         var outcome = await _rig.UpAsync(() =>

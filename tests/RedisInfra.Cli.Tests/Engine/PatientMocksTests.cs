@@ -5,7 +5,6 @@ using RedisInfra.Cli.Engine;
 
 namespace RedisInfra.Cli.Tests.Engine;
 
-[Trait("Entry", "20")]
 public sealed class PatientMocksTests : IMocks
 {
     private readonly TaskCompletionSource _slow = new();

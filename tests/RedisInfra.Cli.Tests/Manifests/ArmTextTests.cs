@@ -4,7 +4,6 @@ using static RedisInfra.Cli.Tests.Manifests.ArmReading;
 
 namespace RedisInfra.Cli.Tests.Manifests;
 
-[Trait("Entry", "17")]
 public sealed class ArmTextTests : IDisposable
 {
     private readonly RenderRig _rig = new();

@@ -4,7 +4,6 @@ using static RedisInfra.Cli.Tests.Manifests.ArmReading;
 namespace RedisInfra.Cli.Tests.Manifests;
 
 /// <summary>Templates are judged by the services' own types.</summary>
-[Trait("Entry", "18")]
 public sealed class BicepTests : IDisposable
 {
     private const int Deployments = 200;
@@ -39,7 +38,6 @@ public sealed class BicepTests : IDisposable
     }
 
     [BicepFact]
-    [Trait("Entry", "17")]
     public async Task What_a_user_writes_in_brackets_arrives_as_it_was_written()
     {
         var tagged = (await new Bicep(_scratch).ResourcesAsync(await _rig.TemplateAsync(ArmStacks.Brackets))).Where(r => r["tags"] is not null).ToList();

@@ -5,7 +5,6 @@ using RedisInfra.Cli.Project;
 namespace RedisInfra.Cli.Tests.Manifests;
 
 /// <summary>Every manifest is read back by the API's own models, strictly.</summary>
-[Trait("Entry", "21")]
 public sealed class KubernetesModelTests : IDisposable
 {
     private const int Deployments = 40;

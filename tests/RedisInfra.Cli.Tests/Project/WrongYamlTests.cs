@@ -7,7 +7,6 @@ using RedisInfra.Topology;
 namespace RedisInfra.Cli.Tests.Project;
 
 /// <summary>Everything that YAML can write, at every setting: words, never an exception.</summary>
-[Trait("Entry", "12")]
 public sealed class WrongYamlTests : IDisposable
 {
     // What the file can't hold anywhere, and what only some settings can.

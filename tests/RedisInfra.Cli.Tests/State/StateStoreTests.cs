@@ -234,7 +234,6 @@ public sealed class StateStoreTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "15")]
     public async Task However_runs_come_and_go_one_at_a_time_holds_the_stack()
     {
         var (holders, most) = (0, 0);
@@ -269,7 +268,6 @@ public sealed class StateStoreTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "15")]
     public void What_can_not_be_written_is_told_as_that_and_not_as_in_use()
     {
         File.WriteAllText(_paths.Directory, "a file where the directory should be");
@@ -280,7 +278,6 @@ public sealed class StateStoreTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "15")]
     public void A_state_that_is_deleted_leaves_no_empty_directory_and_no_half_written_file()
     {
         using (var store = Open())
@@ -294,7 +291,6 @@ public sealed class StateStoreTests : IDisposable
     }
 
     [Fact]
-    [Trait("Entry", "2")]
     public void Counts_of_keys_are_read_again_with_and_without_a_fold()
     {
         using (var store = Open())

@@ -8,7 +8,6 @@ namespace RedisInfra.Components.Tests.Azure;
 public sealed class AzureAlertTests
 {
     [Fact]
-    [Trait("Entry", "16")]
     public void A_metric_that_a_service_doesnt_have_cant_be_asked_for()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => new AzureMetric(AzureMetric.ManagedRedis, "errors"));
@@ -17,7 +16,6 @@ public sealed class AzureAlertTests
     }
 
     [Theory]
-    [Trait("Entry", "16")]
     [InlineData(true, AzureMetric.ManagedRedis)]
     [InlineData(false, AzureMetric.Cache)]
     public async Task Every_alert_is_on_a_metric_of_its_service(bool managed, string type)
@@ -28,7 +26,6 @@ public sealed class AzureAlertTests
     }
 
     [Theory]
-    [Trait("Entry", "17")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Broken_geo_replication_is_told_after_an_hour_without_a_good_minute(bool managed)

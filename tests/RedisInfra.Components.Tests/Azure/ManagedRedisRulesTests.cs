@@ -156,7 +156,6 @@ public sealed class ManagedRedisRulesTests
     });
 
     [Theory]
-    [Trait("Entry", "17")]
     [InlineData("Balanced_B150", 180, 48)]
     [InlineData("Balanced_B1000", 960, 192)]
     [InlineData("MemoryOptimized_M2000", 1920, 192)]

@@ -50,7 +50,7 @@ public sealed class ComponentTests
         Assert.Equal("fast", _mocks.Named("marked").Inputs["mode"]);
     }
 
-    [Fact, Trait("Entry", "20")]
+    [Fact]
     public async Task A_component_may_have_an_output_of_a_type_that_no_provider_knows()
     {
         await Run.UpAsync(_mocks, () => _ = new Measure("measure"));

@@ -123,7 +123,7 @@ public sealed class OutputTests
             6379, await OutputUtilities.GetValueAsync(Output.JsonDeserialize<Dictionary<string, object>>(json).Apply(map => int.Parse($"{map["port"]}"))));
     }
 
-    [Fact, Trait("Entry", "20")]
+    [Fact]
     public void Outside_a_deployment_an_output_has_no_text()
     {
         var exception = Assert.Throws<InvalidOperationException>(() => s_plain.ToString());
@@ -131,7 +131,7 @@ public sealed class OutputTests
         Assert.Contains("Trying to acquire Deployment.Instance before 'Run' was called", exception.Message, StringComparison.Ordinal);
     }
 
-    [Fact, Trait("Entry", "20")]
+    [Fact]
     public async Task In_a_deployment_the_text_of_an_output_says_what_to_write_instead()
     {
         string? text = null;

@@ -16,14 +16,14 @@ public sealed class ConformityTests
         Assert.Empty(s_official.Missing(type));
     }
 
-    [Theory, Trait("Entry", "20")]
+    [Theory]
     [MemberData(nameof(Types))]
     public void Of_constructors_and_methods_of_one_name_each_official_one_is_there(Type type)
     {
         Assert.Empty(s_official.MissingOverloads(type));
     }
 
-    [Theory, Trait("Entry", "20")]
+    [Theory]
     [InlineData("Fixture`1.ctor(int number)")]
     [InlineData("void Add(params T[] values, bool all = False)")]
     [InlineData("void Add(string? value)")]
@@ -35,7 +35,7 @@ public sealed class ConformityTests
         Assert.EndsWith(overload, Assert.Single(listing.MissingOverloads(typeof(Fixture<>))), StringComparison.Ordinal);
     }
 
-    [Fact, Trait("Entry", "20")]
+    [Fact]
     public void A_method_of_another_name_is_no_overload()
     {
         Assert.Empty(ListingOfFixture("  void AddRange(T[] values)").MissingOverloads(typeof(Fixture<>)));

@@ -42,7 +42,7 @@ public sealed class CheckRunTests
         Assert.Equal(["settling", "ping", "settling"], results.Select(r => r.Name));
     }
 
-    [Theory, Trait("Entry", "19")]
+    [Theory]
     [InlineData(typeof(TaskCanceledException))]
     [InlineData(typeof(TimeoutException))]
     public async Task An_answer_that_does_not_come_fails_the_check_with_its_reason_and_interrupts_nothing(Type thrown)

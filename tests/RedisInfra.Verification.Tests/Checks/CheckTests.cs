@@ -220,7 +220,6 @@ public sealed class CheckTests
             new PersistenceCheck(), Deployments.Sentinel, n => n.Answer("d-1 CONFIG GET save", new[] { "save", "900 1" })));
 
     [Fact]
-    [Trait("Entry", "3")]
     public async Task Damaged_files_that_a_node_set_aside_are_warned_of_while_they_are_there()
     {
         var data = Directory.CreateTempSubdirectory("redisinfra-data-");
@@ -237,7 +236,6 @@ public sealed class CheckTests
     }
 
     [Fact]
-    [Trait("Entry", "9")]
     public async Task Damaged_files_on_another_machine_are_warned_of_by_their_nodes_word()
     {
         var finding = await new PersistenceCheck().LookAsync(Deployments.Subject(Deployments.Sentinel, Deployments.Healthy()

@@ -5,7 +5,6 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>A drop in the number of keys is a loss unless something that the nodes counted explains it.</summary>
-[Trait("Entry", "2")]
 public sealed class KeyLossTests
 {
     private static readonly DateTimeOffset s_then = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);

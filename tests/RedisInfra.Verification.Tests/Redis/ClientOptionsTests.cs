@@ -7,7 +7,7 @@ public sealed class ClientOptionsTests
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(2);
 
-    [Theory, Trait("Entry", "19")]
+    [Theory]
     [InlineData(Login.Operator, "operator", "operator")]
     [InlineData(Login.Application, null, "application")]
     public void A_connection_of_the_checks_is_administrative_and_asks_as_whom_it_is_told_to(object login, string? user, string password)
@@ -23,7 +23,7 @@ public sealed class ClientOptionsTests
     public void The_library_never_pings_on_the_operators_connection_for_a_server_that_cannot_save_would_end_it() => Assert.Contains(
         "$PING=", ClientOptions.SingleNode(Deployments.Replication.Nodes[0], Deployments.Replication, Login.Operator, s_timeout).ToString().Split(','));
 
-    [Fact, Trait("Entry", "19")]
+    [Fact]
     public void Without_authentication_the_operator_is_nobody_in_particular()
     {
         var open = Deployments.Replication with { Password = null, OperatorPassword = null };
@@ -32,7 +32,7 @@ public sealed class ClientOptionsTests
         Assert.Equal((null, null), (options.User, options.Password));
     }
 
-    [Fact, Trait("Entry", "19")]
+    [Fact]
     public void An_application_is_never_administrative()
     {
         var options = ConfigurationOptions.Parse(Deployments.Replication.ConnectionString);
