@@ -7,6 +7,8 @@ using Pulumi.AzureNative.ManagedIdentity;
 using Pulumi.AzureNative.Resources;
 using RedisInfra.Topology;
 using AuthorizationPrincipalType = Pulumi.AzureNative.Authorization.PrincipalType;
+using Resource = Pulumi.Resource;
+using UserAssignedIdentityArgs = Pulumi.AzureNative.ManagedIdentity.UserAssignedIdentityArgs;
 
 namespace RedisInfra.Components;
 

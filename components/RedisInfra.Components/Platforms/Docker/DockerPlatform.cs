@@ -85,7 +85,7 @@ public sealed record DockerPlatform : NodePlatform
     internal override IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options)
     {
         if (Host is { } host && options is not ({ Parent: not null } or { Provider: Provider }) && options?.Providers.OfType<Provider>().Any() != true
-            && host != new Config("docker").Get("host") && host != Environment.GetEnvironmentVariable("DOCKER_HOST"))
+            && host != new Pulumi.Config("docker").Get("host") && host != Environment.GetEnvironmentVariable("DOCKER_HOST"))
         {
             yield return new("platform.host", host, $"needs the engine's provider in the component's options, or in the configuration `docker:host`: write `Providers = {{ new Pulumi.Docker.Provider(\"engine\", new() {{ Host = \"{host}\" }}) }}`");
         }

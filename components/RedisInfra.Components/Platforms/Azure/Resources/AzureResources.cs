@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.AzureNative.Authorization;
 using Pulumi.AzureNative.Resources;
+using Resource = Pulumi.Resource;
 
 namespace RedisInfra.Components.Azure;
 
