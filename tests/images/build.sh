@@ -1,104 +1,208 @@
 #!/bin/sh
-# Builds the images that the tests run on, out of Debian's packages, since no registry is asked for any:
+# Builds the images that the tests run on. Nothing is pulled from a registry: they are made of Debian's and conda-forge's packages.
 #
-#   redisinfra-test/redis:7.0    redisinfra-test/redis:8.0    redisinfra-test/valkey:8.1    redisinfra-test/exporter:latest
-#   redisinfra-test/prometheus:2.42    redisinfra-test/commander:0.9    (this with npm)
-#   redisinfra-test/redis:8.8    redisinfra-test/valkey:9.1    (their servers from conda-forge, with micromamba)
+# usage: tests/images/build.sh [NAME:TAG ...]    builds these and their parents (default: all that CI=true needs)
+#        tests/images/build.sh --list            prints the images that are built and up to date
 #
-# and redisinfra-test/verifier:1.0, what components/RedisInfra.Verification/Dockerfile makes, of this tree and the .NET that is here.
+#   redis:8                          the tests' default server: redis:8.8 if micromamba is installed, otherwise redis:8.0
+#   redis:7.0 redis:8.0 valkey:8.1   Debian's servers
+#   redis:8.8 valkey:9.1             conda-forge's servers (need micromamba)
+#   exporter:latest prometheus:2.42  Debian's redis_exporter and Prometheus
+#   commander:0.9                    redis-commander (needs npm)
+#   verifier:1.0                     stands in for components/RedisInfra.Verification/Dockerfile, with this tree and the installed .NET
 #
-# usage: tests/images/build.sh [NAME:TAG ...]    default: the verifier, and those that the engine lacks. Needs root and debootstrap.
+# Each is named redisinfra-test/NAME:TAG and labelled with a hash of its recipe. It is built again only if that hash changes.
+# Several calls may run at once. Needs Docker, apt-get and Debian's archive keyring.
 set -eu
 cd "$(dirname "$0")"
+root=$(cd ../.. && pwd)
 
-# What stacks ask for that name no exporter: where the engine lacks it, the exporter above stands in.
-EXPORTER=$(sed -n 's/.*ExporterImage { get; init; } = "\(.*\)";/\1/p' ../../components/RedisInfra.Components/Platforms/Docker/DockerPlatform.cs)
+LABEL=redisinfra-test.recipe
+ALL='redis:8 redis:7.0 redis:8.0 redis:8.8 valkey:8.1 valkey:9.1 exporter:latest prometheus:2.42 commander:0.9 verifier:1.0'
+# What Debian's slim images have, and so the official images of Redis and Valkey.
+BASE_PACKAGES='?essential mawk usr-is-merged'
+if command -v micromamba >/dev/null; then DEFAULT_SERVER=redis:8.8; else DEFAULT_SERVER=redis:8.0; fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+trap 'exit 143' TERM INT
 
-# quietly COMMAND...: what it said is shown only when it failed.
+# quietly COMMAND...: shows the command's output only if it fails.
 quietly() {
   "$@" >"$work/log" 2>&1 || { tail -n 20 "$work/log" >&2; exit 1; }
 }
 
-# image NAME:TAG SUITE PACKAGES
-image() {
-  echo "images: $1 from Debian $2"
-  rm -rf "$work/rootfs"
-  quietly debootstrap --variant=minbase --include="$3" "$2" "$work/rootfs"
-  # Only the packages themselves: neither documentation nor what debootstrap downloaded.
-  rm -rf "$work/rootfs/var/cache/apt" "$work/rootfs/var/lib/apt/lists" "$work/rootfs/usr/share/doc" \
-    "$work/rootfs/usr/share/locale" "$work/rootfs/usr/share/man"
-  # As in the official images: this user, and a data directory of its own.
-  echo 'node:x:999:999::/data:/usr/sbin/nologin' >>"$work/rootfs/etc/passwd"
-  install -d -o 999 -g 999 -m 755 "$work/rootfs/data"
-  mkdir -p "$work/context"
-  tar -C "$work/rootfs" -cf "$work/context/rootfs.tar" .
-  quietly docker build --tag "redisinfra-test/$1" --file Dockerfile "$work/context"
+# recipe NAME:TAG: a hash of everything in this tree that the image is made from.
+recipe() {
+  {
+    cat build.sh
+    case $1 in
+      redis:8) echo "$DEFAULT_SERVER" ;;
+      verifier:1.0) (cd "$root" && find components offline Directory.* \( -name bin -o -name obj \) -prune -o -type f -exec cksum {} + | LC_ALL=C sort) ;;
+    esac
+  } | sha256sum | cut -c 1-16
 }
 
-# runs NAME:TAG PROGRAM FROM: as in the program's own image, it is what runs.
-runs() {
-  printf 'FROM redisinfra-test/%s\nENTRYPOINT ["%s"]\nCMD []\n' "$3" "$2" >"$work/Dockerfile"
-  quietly docker build --tag "redisinfra-test/$1" --file "$work/Dockerfile" "$work"
+is_current() {
+  [ "$(docker image inspect --format "{{index .Config.Labels \"$LABEL\"}}" "redisinfra-test/$1" 2>/dev/null)" = "$(recipe "$1")" ]
 }
 
-# later NAME:TAG PACKAGE=VERSION: a server that Debian hasn't yet, where the official images have theirs.
-later() {
-  image "$1" trixie libc6
-  server=$(sh ../../build/server.sh "$2" sh -c 'readlink -f "$(command -v redis-server)"')
-  printf 'FROM redisinfra-test/%s\nCOPY bin /usr/local/bin\nCOPY lib /usr/local/lib\n' "$1" >"$work/Dockerfile"
-  quietly docker build --tag "redisinfra-test/$1" --file "$work/Dockerfile" "${server%/bin/*}"
+# apt_get SUITE ARGUMENT...: apt-get for an empty system of that Debian release. It leaves this machine's own packages alone.
+apt_get() {
+  apt=$work/apt/$1
+  if [ ! -d "$apt" ]; then
+    mkdir -p "$apt/etc/apt/preferences.d" "$apt/etc/apt/apt.conf.d" "$apt/var/lib/apt/lists/partial" "$apt/var/cache/apt/archives/partial"
+    : >"$apt/status"
+    echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${DEBIAN_MIRROR:-http://deb.debian.org/debian} $1 main" >"$apt/etc/apt/sources.list"
+    cat >"$apt/apt.conf" <<CONF
+Dir "$apt";
+Dir::State::status "$apt/status";
+APT::Install-Recommends "false";
+APT::Sandbox::User "$(id -un)";
+Acquire::Languages "none";
+Acquire::Retries "3";
+CONF
+    quietly env APT_CONFIG="$apt/apt.conf" apt-get update --error-on=any
+  fi
+  shift
+  APT_CONFIG=$apt/apt.conf apt-get "$@"
 }
 
-# As redis-commander's own image has it.
+# closure SUITE PACKAGES: the packages and all that they depend on, one a line.
+closure() {
+  set -f
+  # shellcheck disable=SC2086 # a list of packages
+  apt_get "$1" install --simulate $2 >"$work/plan"
+  set +f
+  awk '$1 == "Inst" { print $2 }' "$work/plan" | sort
+}
+
+# unpack SUITE [PACKAGES]: unpacks the base system into the layer, or what these packages add to the base system.
+# Installing them would take ten times as long, and no test needs what their maintainer scripts do.
+unpack() {
+  closure "$1" "$BASE_PACKAGES" >"$work/wanted"
+  if [ $# -gt 1 ]; then
+    closure "$1" "$BASE_PACKAGES $2" >"$work/all"
+    comm -13 "$work/wanted" "$work/all" >"$work/added"
+    mv "$work/added" "$work/wanted"
+  fi
+  debs=$(mktemp -d -p "$work")
+  # shellcheck disable=SC2046 # a list of packages
+  (cd "$debs" && quietly apt_get "$1" download $(cat "$work/wanted"))
+  for deb in "$debs"/*.deb; do
+    dpkg-deb --fsys-tarfile "$deb" >"$work/deb.tar"
+    tar -C "$layer" -xf "$work/deb.tar" --keep-directory-symlink \
+      --exclude ./usr/share/doc --exclude ./usr/share/info --exclude ./usr/share/locale --exclude ./usr/share/man
+  done
+}
+
+# finish NAME:TAG PARENT [INSTRUCTION...]: builds the image from its parent, the layer and further lines of a Dockerfile.
+finish() {
+  name=$1 parent=$2
+  shift 2
+  [ "$parent" = scratch ] || parent=redisinfra-test/$parent
+  printf '%s\n' "FROM $parent" 'ADD layer.tar /' "$@" "LABEL $LABEL=$(recipe "$name")" >"$work/context/Dockerfile"
+  tar -C "$layer" -cf "$work/context/layer.tar" --owner 0 --group 0 .
+  # As in the official images, the data directory belongs to the server's user.
+  [ "$parent" != scratch ] || tar -C "$layer" -rf "$work/context/layer.tar" --owner 999 --group 999 ./data
+  quietly docker build --tag "redisinfra-test/$name" "$work/context"
+}
+
+# base SUITE
+base() {
+  unpack "$1"
+  ln -s mawk "$layer/usr/bin/awk"
+  printf '%s\n' 'root:x:0:0::/root:/bin/sh' 'node:x:999:999::/data:/usr/sbin/nologin' >"$layer/etc/passwd"
+  printf '%s\n' 'root:x:0:' 'node:x:999:' >"$layer/etc/group"
+  cp "$layer/usr/share/libc-bin/nsswitch.conf" "$layer/etc"
+  chmod 1777 "$layer/tmp"
+  mkdir "$layer/data"
+  finish "debian:$1" scratch 'USER 999:999' 'WORKDIR /data' 'VOLUME /data' 'CMD ["sh"]'
+}
+
+# from_debian NAME:TAG SUITE PACKAGES [INSTRUCTION...]
+from_debian() {
+  name=$1 suite=$2
+  build "debian:$suite"
+  unpack "$suite" "$3"
+  shift 3
+  finish "$name" "debian:$suite" "$@"
+}
+
+# from_conda NAME:TAG PACKAGE=VERSION: the server goes to /usr/local, as in the official images.
+from_conda() {
+  build debian:trixie
+  quietly sh "$root/build/server.sh" "$2" true
+  server=$(sh "$root/build/server.sh" "$2" sh -c 'readlink -f "$(command -v redis-server)"')
+  mkdir -p "$layer/usr/local"
+  cp -a "${server%/bin/*}/bin" "${server%/bin/*}/lib" "$layer/usr/local"
+  finish "$1" debian:trixie
+}
+
+# The files are where redis-commander's own image has them.
 commander() {
-  image "$1" bookworm nodejs
   quietly npm install --omit=dev --omit=optional --no-audit --no-fund --prefix "$work/npm" redis-commander@0.9.0
-  mkdir -p "$work/commander"
-  mv "$work/npm/node_modules/redis-commander" "$work/commander/redis-commander"
-  mv "$work/npm/node_modules" "$work/commander/redis-commander/node_modules"
-  printf 'FROM redisinfra-test/%s\nCOPY redis-commander /redis-commander\n' "$1" >"$work/commander/Dockerfile"
-  quietly docker build --tag "redisinfra-test/$1" "$work/commander"
+  mv "$work/npm/node_modules/redis-commander" "$layer/redis-commander"
+  mv "$work/npm/node_modules" "$layer/redis-commander/node_modules"
+  from_debian "$1" bookworm nodejs
 }
 
 exporter() {
-  runs exporter:latest /usr/bin/prometheus-redis-exporter redis:7.0
-  docker image inspect "$EXPORTER" >/dev/null 2>&1 || docker tag redisinfra-test/exporter:latest "$EXPORTER"
+  from_debian "$1" bookworm prometheus-redis-exporter 'ENTRYPOINT ["/usr/bin/prometheus-redis-exporter"]' 'CMD []'
+  # Stands in for the default exporter image too, unless Docker has the real one.
+  default=$(sed -n 's/.*ExporterImage { get; init; } = "\(.*\)";/\1/p' "$root/components/RedisInfra.Components/Platforms/Docker/DockerPlatform.cs")
+  if ! label=$(docker image inspect --format "{{index .Config.Labels \"$LABEL\"}}" "$default" 2>/dev/null) || [ -n "$label" ]; then
+    docker tag "redisinfra-test/$1" "$default"
+  fi
 }
 
 verifier() {
-  echo "images: redisinfra-test/$1"
-  sh ../../build/packages.sh
+  build redis:7.0
+  sh "$root/build/packages.sh"
   dotnet=$(dirname "$(readlink -f "$(command -v dotnet)")")
-  mkdir -p "$work/verifier/dotnet/shared"
-  cp -R "$dotnet/dotnet" "$dotnet/host" "$work/verifier/dotnet"
-  cp -R "$dotnet/shared/Microsoft.NETCore.App" "$work/verifier/dotnet/shared"
-  quietly dotnet publish ../../components/RedisInfra.Verifier -c Release -o "$work/verifier/app"
-  quietly docker build --tag "redisinfra-test/$1" --file verifier.Dockerfile "$work/verifier"
+  mkdir -p "$layer/usr/share/dotnet/shared"
+  cp -R "$dotnet/dotnet" "$dotnet/host" "$layer/usr/share/dotnet"
+  cp -R "$dotnet/shared/Microsoft.NETCore.App" "$layer/usr/share/dotnet/shared"
+  # The compiler server outlives this script, so it must not inherit the lock.
+  quietly dotnet publish "$root/components/RedisInfra.Verifier" -c Release -o "$layer/app" -p:RunAnalyzers=false 9>&-
+  finish "$1" redis:7.0 'ENV DOTNET_EnableDiagnostics=0 DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1' \
+    'ENTRYPOINT ["/usr/share/dotnet/dotnet", "/app/redis-verifier.dll"]'
 }
 
-lacks() { ! docker image inspect "redisinfra-test/$1" >/dev/null 2>&1; }
+# build NAME:TAG: runs in a subshell, so that building a parent leaves the child's variables alone.
+build() (
+  # If two calls need the same image, the second waits for the first.
+  exec 9>"${TMPDIR:-/tmp}/redisinfra-test-image-$(id -u)-$1.lock"
+  flock --wait 1200 9 || { echo "images: timed out waiting for another build of $1" >&2; exit 1; }
+  ! is_current "$1" || exit 0
+  echo "images: building redisinfra-test/$1"
+  layer=$(mktemp -d -p "$work")
+  chmod 755 "$layer"
+  mkdir -p "$work/context"
+  case $1 in
+    debian:bookworm | debian:trixie) base "${1#*:}" ;;
+    redis:8) build "$DEFAULT_SERVER"; finish "$1" "$DEFAULT_SERVER" ;;
+    redis:7.0) from_debian "$1" bookworm 'redis-server redis-sentinel' ;;
+    redis:8.0) from_debian "$1" trixie 'redis-server redis-sentinel' ;;
+    valkey:8.1) from_debian "$1" trixie 'valkey-server valkey-sentinel' ;;
+    redis:8.8) from_conda "$1" redis-server=8.8.0 ;;
+    valkey:9.1) from_conda "$1" valkey-server=9.1.0 ;;
+    exporter:latest) exporter "$1" ;;
+    prometheus:2.42) from_debian "$1" bookworm prometheus 'ENTRYPOINT ["/usr/bin/prometheus"]' 'CMD []' ;;
+    commander:0.9) commander "$1" ;;
+    verifier:1.0) verifier "$1" ;;
+    *) echo "images: no such image: $1" >&2; exit 2 ;;
+  esac
+)
 
-if [ $# -eq 0 ]; then
-  for each in redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42; do
-    ! lacks "$each" || set -- "$@" "$each"
+if [ "${1:-}" = --list ]; then
+  for image in $ALL; do
+    ! is_current "$image" || echo "redisinfra-test/$image"
   done
-  set -- "$@" verifier:1.0
+  exit 0
 fi
 
-for each in "$@"; do
-  case $each in
-    redis:7.0) image "$each" bookworm redis-server,redis-sentinel,redis-tools,prometheus-redis-exporter ;;
-    redis:8.0) image "$each" trixie redis-server,redis-sentinel,redis-tools ;;
-    valkey:8.1) image "$each" trixie valkey-server,valkey-sentinel,valkey-tools ;;
-    redis:8.8) later "$each" redis-server=8.8.0 ;;
-    valkey:9.1) later "$each" valkey-server=9.1.0 ;;
-    exporter:latest) exporter ;;
-    prometheus:2.42) image "$each" bookworm prometheus && runs "$each" /usr/bin/prometheus "$each" ;;
-    commander:0.9) commander "$each" ;;
-    verifier:1.0) verifier "$each" ;;
-    *) echo "images: no such image: $each" >&2; exit 2 ;;
-  esac
+[ $# -gt 0 ] || set -- redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42 verifier:1.0
+for image in "$@"; do
+  build "$image"
 done
