@@ -3,7 +3,6 @@ using System.Net.Sockets;
 
 namespace RedisInfra.EndToEnd.Tests;
 
-[Collection("real servers")]
 public sealed class BadInputTests
 {
     public static TheoryData<string, string> Overrides { get; } = new()

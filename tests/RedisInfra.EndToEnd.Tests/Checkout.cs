@@ -71,7 +71,14 @@ internal sealed class Checkout : IAsyncDisposable
         WriteStack(stack);
     }
 
+    /// <summary>The ReadyToRun build that ./test names, which starts faster. Otherwise the build beside the tests, which is never stale.</summary>
+    public static string DefaultCli { get; } =
+        Environment.GetEnvironmentVariable("REDISINFRA_TEST_CLI") ?? Path.Combine(AppContext.BaseDirectory, "redisinfra.dll");
+
     public string Root { get; }
+
+    /// <summary>The path of the redisinfra.dll that runs.</summary>
+    public string Cli { get; set; } = DefaultCli;
 
     /// <summary>What starts the command, and ends with running its arguments: another user, a limit. Default: nothing.</summary>
     public string[] Through { get; init; } = [];
@@ -88,7 +95,7 @@ internal sealed class Checkout : IAsyncDisposable
 
     public Process Start(params string[] arguments)
     {
-        string[] words = [.. Through, "dotnet", Path.Combine(AppContext.BaseDirectory, "redisinfra.dll"), .. arguments, .. NamesStack ? ["--stack", _name] : Array.Empty<string>()];
+        string[] words = [.. Through, "dotnet", Cli, .. arguments, .. NamesStack ? ["--stack", _name] : Array.Empty<string>()];
         var start = new ProcessStartInfo(words[0], words[1..])
         {
             WorkingDirectory = Root,
@@ -171,7 +178,10 @@ internal sealed class Checkout : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await Run("destroy", "--yes", "--delete-data");
+        // An isolated case's processes, firewall rules and files go with its namespaces. Anywhere else, there may be containers too.
+        var isolated = Environment.GetEnvironmentVariable("REDISINFRA_TEST_ISOLATED") is not null;
+        if (!isolated)
+            await Run("destroy", "--yes", "--delete-data");
         foreach (var pid in Processes().Keys)
         {
             try
@@ -184,6 +194,7 @@ internal sealed class Checkout : IAsyncDisposable
             }
         }
 
-        _directory.Delete(recursive: true);
+        if (!isolated)
+            _directory.Delete(recursive: true);
     }
 }

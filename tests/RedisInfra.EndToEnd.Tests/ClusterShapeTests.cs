@@ -3,7 +3,6 @@ using System.Globalization;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>A cluster whose shards get replicas and lose them again.</summary>
-[Collection("real servers")]
 public sealed class ClusterShapeTests
 {
     private const int Keys = 300;

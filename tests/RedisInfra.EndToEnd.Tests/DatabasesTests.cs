@@ -1,7 +1,6 @@
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>More databases than a server has by default, and fewer again.</summary>
-[Collection("real servers")]
 public sealed class DatabasesTests
 {
     [RedisFact(Effort.Ci)]

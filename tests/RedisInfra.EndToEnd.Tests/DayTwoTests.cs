@@ -5,7 +5,6 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>What an operator does after the first day.</summary>
-[Collection("real servers")]
 [UnsupportedOSPlatform("windows")]
 public sealed class DayTwoTests
 {

@@ -1,7 +1,6 @@
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Redis' own directives from the stack file, while there are keys and nodes run.</summary>
-[Collection("real servers")]
 public sealed class DirectiveTests
 {
     private const string Node = "cache-node-0";

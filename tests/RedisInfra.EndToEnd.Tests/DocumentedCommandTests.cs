@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>What the README and the documentation tell people to run, run: read from there, on a stack that has what they speak of.</summary>
-[Collection("real servers")]
 public sealed partial class DocumentedCommandTests
 {
     private const string Stack = """

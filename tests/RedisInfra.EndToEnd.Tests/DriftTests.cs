@@ -1,7 +1,6 @@
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>What somebody changes by hand is told by name, and taken back by the next up.</summary>
-[Collection("real servers")]
 public sealed class DriftTests
 {
     [RedisTheory(Effort.Ci)]

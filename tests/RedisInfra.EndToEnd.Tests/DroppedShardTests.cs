@@ -3,7 +3,6 @@ using System.Globalization;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>A shard that a change drops has keys that nobody else has.</summary>
-[Collection("real servers")]
 public sealed class DroppedShardTests
 {
     private const string Encrypted = "tls: { enabled: true }";

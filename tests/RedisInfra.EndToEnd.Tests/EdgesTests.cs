@@ -3,7 +3,6 @@ using System.Diagnostics;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>The command where its surroundings aren't as usual: it works, or says what is in the way.</summary>
-[Collection("real servers")]
 public sealed class EdgesTests
 {
     private static readonly string[] s_nobody = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"];

@@ -3,7 +3,6 @@ using System.Diagnostics;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>An empty directory, and nothing but the command.</summary>
-[Collection("real servers")]
 public sealed class FirstStepsTests
 {
     [RedisFact]

@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>What preview foresees is what up then does: who restarts, how often the lead moves, and all keys are there.</summary>
-[Collection("real servers")]
 public sealed partial class ForesightTests
 {
     private const string Keys = "1000";

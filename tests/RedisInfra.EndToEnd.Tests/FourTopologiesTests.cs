@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.EndToEnd.Tests;
 
-[Collection("real servers")]
 public sealed class FourTopologiesTests
 {
     private const int Servers = 16;

@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Backups and restores whose command dies: what is listed is whole, and the next run needs no hand.</summary>
-[Collection("real servers")]
 public sealed class KilledBackupTests
 {
     private const int Keys = 100_000, Kept = 2;

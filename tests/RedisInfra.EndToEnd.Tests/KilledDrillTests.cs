@@ -3,7 +3,6 @@ using System.Diagnostics;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>A drill that is killed in its middle, and what the next run makes of it.</summary>
-[Collection("real servers")]
 public sealed class KilledDrillTests
 {
     private const string Stack = """

@@ -2,7 +2,6 @@ using System.Diagnostics;
 
 namespace RedisInfra.EndToEnd.Tests;
 
-[Collection("real servers")]
 public sealed class KilledRunTests
 {
     // Enough points to hit planning, files, processes, forming and verification; the k-th line of progress, not a time.

@@ -1,7 +1,6 @@
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>No command says "passed" over a database that was emptied.</summary>
-[Collection("real servers")]
 public sealed class LostKeysTests
 {
     private const string Node = "cache-node-0";

@@ -3,7 +3,6 @@ using System.Runtime.Versioning;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Modules by their paths, and the keys that only they understand.</summary>
-[Collection("real servers")]
 [UnsupportedOSPlatform("windows")]
 public sealed class ModuleTests
 {

@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>A real Prometheus and real exporters: what happens is warned of, and no longer once it is mended.</summary>
-[Collection("real servers")]
 public sealed partial class MonitoringTests
 {
     private const string Stack = """

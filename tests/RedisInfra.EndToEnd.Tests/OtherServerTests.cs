@@ -3,7 +3,6 @@ using System.Runtime.Versioning;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>A server that isn't the machine's own.</summary>
-[Collection("real servers")]
 [UnsupportedOSPlatform("windows")]
 public sealed class OtherServerTests
 {

@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>The Prometheus that a stack runs beside its deployments.</summary>
-[Collection("real servers")]
 public sealed class OwnPrometheusTests
 {
     private const string Stack = """

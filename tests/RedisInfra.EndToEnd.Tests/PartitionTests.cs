@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>A node of this machine that is cut off from the others, where that may be done.</summary>
-[Collection("real servers")]
 public sealed class PartitionTests
 {
     private const string Sessions = """

@@ -1,7 +1,6 @@
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>The pipeline that teams copy, from a pull request to production, in a repository of its own.</summary>
-[Collection("real servers")]
 public sealed class PipelineTests
 {
     private const string Ignored = "/.redisinfra/\n/bin/\n";
@@ -27,7 +26,7 @@ public sealed class PipelineTests
         }
 
         Directory.CreateDirectory(In("bin"));
-        await Program(In("redisinfra"), $"exec dotnet '{Path.Combine(AppContext.BaseDirectory, "redisinfra.dll")}' \"$@\"");
+        await Program(In("redisinfra"), $"exec dotnet '{checkout.Cli}' \"$@\"");
         await Program(In("bin/gh"), $"cat preview.md >'{In("bin/comment.md")}'");
         await File.WriteAllTextAsync(In(".gitignore"), Ignored);
         Prod("128Mi");

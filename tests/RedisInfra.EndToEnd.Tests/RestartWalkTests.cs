@@ -3,7 +3,6 @@ using System.Globalization;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Changes that old and new nodes can't bridge, with the lead on every node in turn.</summary>
-[Collection("real servers")]
 public sealed class RestartWalkTests
 {
     private const int Keys = 1000;

@@ -4,7 +4,6 @@ using System.Runtime.Versioning;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Passwords, certificates and their authority are changed under an application that connects again and again.</summary>
-[Collection("real servers")]
 [UnsupportedOSPlatform("windows")]
 public sealed class RotationTests
 {

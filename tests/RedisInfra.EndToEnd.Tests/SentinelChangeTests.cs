@@ -3,7 +3,6 @@ using System.Globalization;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Sentinels come to a deployment that runs, and go, in one run each, whoever leads.</summary>
-[Collection("real servers")]
 public sealed class SentinelChangeTests
 {
     private const string Fill = "for i = 1, 1000 do redis.call('SET', 'key-' .. i, i) end";

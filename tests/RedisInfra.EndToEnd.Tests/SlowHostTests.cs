@@ -1,7 +1,6 @@
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>A host on which all processes and the command share a fifth of a core.</summary>
-[Collection("real servers")]
 public sealed class SlowHostTests
 {
     [CgroupFact]

@@ -7,7 +7,6 @@ using StackExchange.Redis;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Encryption that comes, changes and goes over data, and certificates that are renewed under a client.</summary>
-[Collection("real servers")]
 [UnsupportedOSPlatform("windows")]
 public sealed class TlsTests
 {

@@ -4,7 +4,6 @@ using StackExchange.Redis;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Applications with users of their own, connected as the outputs say, while they come, change and go.</summary>
-[Collection("real servers")]
 public sealed class UsersTests
 {
     private const string Jobs = "jobs: { keys: [\"jobs:*\"], channels: [\"jobs:*\"], commands: queue }";

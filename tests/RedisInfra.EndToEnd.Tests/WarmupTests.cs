@@ -1,15 +1,19 @@
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>The list of what another core compiles while the command starts.</summary>
-[Collection("real servers")]
 public sealed class WarmupTests
 {
     [RedisFact(Effort.Ci)]
     public async Task That_of_the_first_run_with_nothing_to_do_stays_and_does_no_harm_when_it_is_damaged()
     {
-        var list = Path.Combine(AppContext.BaseDirectory, $"idle.{Environment.Version}.profile");
-        File.Delete(list);
         await using var checkout = new Checkout(Checkout.Cache("{ kind: standalone }", ""));
+
+        // The list lies beside the CLI, where other cases would write it too.
+        var copy = Directory.CreateDirectory(Path.Combine(checkout.Root, "cli")).FullName;
+        foreach (var file in Directory.GetFiles(Path.GetDirectoryName(checkout.Cli)!).Where(f => Path.GetExtension(f) is ".dll" or ".json"))
+            File.Copy(file, Path.Combine(copy, Path.GetFileName(file)));
+        checkout.Cli = Path.Combine(copy, "redisinfra.dll");
+        var list = Path.Combine(copy, $"idle.{Environment.Version}.profile");
         await checkout.Up();
         Assert.False(File.Exists(list));
 
@@ -19,6 +23,5 @@ public sealed class WarmupTests
         await File.WriteAllTextAsync(list, "damaged");
         await checkout.Up();
         Assert.Equal("damaged", await File.ReadAllTextAsync(list));
-        File.Delete(list);
     }
 }
