@@ -86,6 +86,9 @@ internal sealed class Checkout : IAsyncDisposable
     /// <summary>Whether commands are told which stack. Default: yes.</summary>
     public bool NamesStack { get; init; } = true;
 
+    /// <summary>False for a test that removes its containers by a quicker way.</summary>
+    public bool DestroysOnDispose { get; init; } = true;
+
     /// <summary>A node's directory.</summary>
     public string Home(string deployment, string node) => Path.Combine(Root, ".redisinfra", "nodes", _name, deployment, node);
 
@@ -180,7 +183,7 @@ internal sealed class Checkout : IAsyncDisposable
     {
         // An isolated case's processes, firewall rules and files go with its namespaces. Anywhere else, there may be containers too.
         var isolated = Environment.GetEnvironmentVariable("REDISINFRA_TEST_ISOLATED") is not null;
-        if (!isolated)
+        if (!isolated && DestroysOnDispose)
             await Run("destroy", "--yes", "--delete-data");
         foreach (var pid in Processes().Keys)
         {
