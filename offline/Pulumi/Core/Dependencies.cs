@@ -24,7 +24,11 @@ internal static class Dependencies
             await leaf.Urn.Data.ConfigureAwait(false);
     }
 
-    private static List<Resource> LeavesOf(IEnumerable<Resource> resources)
+    /// <summary>Like <see cref="WhenRegisteredAsync"/>, and returns the URNs of the resources that it waited for.</summary>
+    public static Task<string[]> UrnsAsync(IEnumerable<Resource> resources) =>
+        Task.WhenAll(LeavesOf(resources).Select(leaf => leaf.Urn.ValueOrDefaultAsync()));
+
+    public static List<Resource> LeavesOf(IEnumerable<Resource> resources)
     {
         var pending = new Stack<Resource>(resources);
         var seen = new HashSet<Resource>();

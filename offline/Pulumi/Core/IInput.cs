@@ -3,4 +3,7 @@ namespace Pulumi;
 internal interface IInput
 {
     IOutput ToOutput();
+
+    /// <summary>Like <see cref="ToOutput"/>, but each item of a list or map stays secret or unknown by itself.</summary>
+    IOutput ToNestedOutput();
 }

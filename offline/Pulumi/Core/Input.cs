@@ -19,5 +19,9 @@ public class Input<T> : IInput
 
     IOutput IInput.ToOutput() => Resolve();
 
+    IOutput IInput.ToNestedOutput() => ResolveNested();
+
     private protected virtual Output<T> Resolve() => _output!;
+
+    private protected virtual IOutput ResolveNested() => Resolve();
 }

@@ -7,20 +7,20 @@ namespace Pulumi;
 public sealed class InputList<T> : Input<ImmutableArray<T>>, IEnumerable, IAsyncEnumerable<Input<T>>
 {
     // Runs of items, each itself an output of many: a list is resolved once, however often it was added to.
-    private readonly List<Func<Output<ImmutableArray<T>>>> _runs = [];
+    private readonly List<(Func<Output<ImmutableArray<T>>> Resolve, Input<T>[]? Items)> _runs = [];
 
     public InputList()
     {
     }
 
-    private InputList(Output<ImmutableArray<T>> values) => _runs.Add(() => values);
+    private InputList(Output<ImmutableArray<T>> values) => _runs.Add((() => values, null));
 
     private InputList(IEnumerable<Input<T>> values) => Add([.. values]);
 
     public void Add(params Input<T>[] inputs)
     {
         if (inputs.Length > 0)
-            _runs.Add(() => Output.All(inputs));
+            _runs.Add((() => Output.All(inputs), inputs));
     }
 
     public void Add(InputList<T> inputs) => AddRange(inputs);
@@ -85,7 +85,13 @@ public sealed class InputList<T> : Input<ImmutableArray<T>>, IEnumerable, IAsync
     private protected override Output<ImmutableArray<T>> Resolve() => _runs switch
     {
         [] => Output.Create(ImmutableArray<T>.Empty),
-        [var only] => only(),
-        _ => Output.All(_runs.Select(run => run())).Apply(runs => runs.SelectMany(run => run).ToImmutableArray()),
+        [var only] => only.Resolve(),
+        _ => Output.All(_runs.Select(run => run.Resolve())).Apply(runs => runs.SelectMany(run => run).ToImmutableArray()),
     };
+
+    private protected override IOutput ResolveNested() => Output
+        .All(_runs.Select(run => run.Items is { } items
+            ? Output.Create<IEnumerable<object?>>(items)
+            : run.Resolve().Apply(values => values.IsDefault ? [] : values.Cast<object?>())))
+        .Apply(runs => runs.SelectMany(run => run).ToImmutableArray());
 }

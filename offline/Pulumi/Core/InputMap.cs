@@ -7,13 +7,13 @@ namespace Pulumi;
 public sealed class InputMap<TValue>
     : Input<ImmutableDictionary<string, TValue>>, IEnumerable, IAsyncEnumerable<Input<KeyValuePair<string, TValue>>>
 {
-    private readonly List<Func<Output<ImmutableDictionary<string, TValue>>>> _runs = [];
+    private readonly List<(Func<Output<ImmutableDictionary<string, TValue>>> Resolve, KeyValuePair<string, object?>? Item)> _runs = [];
 
     public InputMap()
     {
     }
 
-    private InputMap(Output<ImmutableDictionary<string, TValue>> values) => _runs.Add(() => values);
+    private InputMap(Output<ImmutableDictionary<string, TValue>> values) => _runs.Add((() => values, null));
 
     public Input<TValue> this[string key]
     {
@@ -21,7 +21,7 @@ public sealed class InputMap<TValue>
     }
 
     public void Add(string key, Input<TValue> value) =>
-        _runs.Add(() => ((Output<TValue>)value).Apply(v => ImmutableDictionary<string, TValue>.Empty.Add(key, v)));
+        _runs.Add((() => ((Output<TValue>)value).Apply(v => ImmutableDictionary<string, TValue>.Empty.Add(key, v)), new(key, value)));
 
     public void Add(InputMap<TValue> values) => AddRange(values);
 
@@ -62,7 +62,13 @@ public sealed class InputMap<TValue>
     private protected override Output<ImmutableDictionary<string, TValue>> Resolve() => _runs switch
     {
         [] => Output.Create(ImmutableDictionary<string, TValue>.Empty),
-        [var only] => only(),
-        _ => Output.All(_runs.Select(run => run())).Apply(runs => runs.SelectMany(run => run).ToImmutableDictionary()),
+        [var only] => only.Resolve(),
+        _ => Output.All(_runs.Select(run => run.Resolve())).Apply(runs => runs.SelectMany(run => run).ToImmutableDictionary()),
     };
+
+    private protected override IOutput ResolveNested() => Output
+        .All(_runs.Select(run => run.Item is { } item
+            ? Output.Create<IEnumerable<KeyValuePair<string, object?>>>([item])
+            : run.Resolve().Apply(values => values.Select(value => KeyValuePair.Create<string, object?>(value.Key, value.Value)))))
+        .Apply(runs => runs.SelectMany(run => run).ToImmutableDictionary());
 }

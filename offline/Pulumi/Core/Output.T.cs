@@ -39,7 +39,7 @@ public sealed class Output<T> : IOutput
         static async Task<OutputData<TResult>> ApplyAsync(Task<OutputData<T>> source, Func<T, TResult> func)
         {
             var data = await source.ConfigureAwait(false);
-            return data.WithValue(!data.IsKnown && Deployment.Instance.IsDryRun ? default! : func(data.Value));
+            return data.WithValue(!data.IsKnown && Deployment.Instance.Deployment.SkipsUnknowns ? default! : func(data.Value));
         }
     }
 
@@ -54,7 +54,7 @@ public sealed class Output<T> : IOutput
         static async Task<OutputData<TResult>> ApplyAsync(Task<OutputData<T>> source, Func<T, Output<TResult>?> func)
         {
             var data = await source.ConfigureAwait(false);
-            if (!data.IsKnown && Deployment.Instance.IsDryRun)
+            if (!data.IsKnown && Deployment.Instance.Deployment.SkipsUnknowns)
                 return data.WithValue(default(TResult)!);
 
             var inner = func(data.Value);

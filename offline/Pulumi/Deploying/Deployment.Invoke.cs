@@ -21,11 +21,25 @@ public sealed partial class Deployment
         }
 
         var provider = options?.Provider ?? options?.Parent?.GetProvider(token);
-        return await CallMocksAsync<T>(token, wire, resources, provider).ConfigureAwait(false);
+        if (Engine is null)
+            return await CallMocksAsync<T>(token, wire, resources, provider).ConfigureAwait(false);
+
+        // A preview doesn't call a function that depends on a resource which is still to be created.
+        foreach (var resource in Dependencies.LeavesOf(resources).OfType<CustomResource>())
+        {
+            if (!(await resource.Id.Data.ConfigureAwait(false)).IsKnown)
+                return new(Dependencies.None, default!, IsKnown: false, IsSecret: false);
+        }
+
+        var version = options?.Version ?? ProviderDefaults.VersionOf(typeof(T));
+        return ToResult<T>(await Engine.InvokeAsync(token, wire, provider, version).ConfigureAwait(false), resources);
     }
 
     internal async Task<OutputData<T>> CallAsync<T>(string token, CallArgs? args, Resource? self, CallOptions? options)
     {
+        if (Engine is not null)
+            throw new NotSupportedException($"{token}: calling a resource's method on the Pulumi engine needs the official packages.");
+
         var wire = await WireSerializer.SerializeEachAsync((args ?? CallArgs.Empty).ToInputs(), $"call:{token}")
             .ConfigureAwait(false);
         if (self is not null)
@@ -45,7 +59,11 @@ public sealed partial class Deployment
             Provider = provider is null ? "" : await provider.GetReferenceAsync().ConfigureAwait(false),
         }).ConfigureAwait(false);
 
-        var state = await ToStateAsync(result).ConfigureAwait(false);
+        return ToResult<T>(await ToStateAsync(result).ConfigureAwait(false), resources);
+    }
+
+    private static OutputData<T> ToResult<T>(Dictionary<string, WireValue> state, ImmutableHashSet<Resource> resources)
+    {
         var all = Together(state);
         var values = state.ToImmutableDictionary(value => value.Key, value => value.Value.Value);
         return new(resources, WireConverter.Convert<T>(values), all.IsKnown, all.IsSecret);

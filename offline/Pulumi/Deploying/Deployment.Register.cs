@@ -12,12 +12,12 @@ public sealed partial class Deployment
     {
         try
         {
-            var (id, state) = await RegisterWithMocksAsync(registration).ConfigureAwait(false);
+            var (urn, id, state, succeeded) = await (Engine?.RegisterAsync(registration) ?? RegisterWithMocksAsync(registration)).ConfigureAwait(false);
             outputs.Complete(name => name switch
             {
-                "urn" => WireValue.Plain(UrnOf(registration)),
+                "urn" => WireValue.Plain(urn),
                 "id" when registration.Resource is CustomResource => WireValue.Plain(id) with { IsKnown = !string.IsNullOrEmpty(id) },
-                _ => state.GetValueOrDefault(name, WireValue.Plain(null) with { IsKnown = !_isDryRun }),
+                _ => state.GetValueOrDefault(name, WireValue.Plain(null) with { IsKnown = !_isDryRun && succeeded }),
             });
         }
         catch (Exception exception)
@@ -36,6 +36,12 @@ public sealed partial class Deployment
         var urn = await resource.Urn.ValueOrDefaultAsync().ConfigureAwait(false);
         var properties = await outputs.ValueOrDefaultAsync().ConfigureAwait(false);
         var wire = await WireSerializer.SerializeEachAsync(properties, "monitor.registerResourceOutputs(...)").ConfigureAwait(false);
+        if (Engine is not null)
+        {
+            await Engine.RegisterOutputsAsync(urn, wire).ConfigureAwait(false);
+            return;
+        }
+
         var values = wire.ToImmutableDictionary(
             output => output.Key,
             output => new Output<object?>(
@@ -43,7 +49,7 @@ public sealed partial class Deployment
         await _mocks.RegisterResourceOutputs(new(urn, values)).ConfigureAwait(false);
     }
 
-    private async Task<(string? Id, Dictionary<string, WireValue> State)> RegisterWithMocksAsync(Registration registration)
+    private async Task<RegistrationResult> RegisterWithMocksAsync(Registration registration)
     {
         CheckUnique(registration);
         var inputs = await registration.PrepareAsync().ConfigureAwait(false);
@@ -55,7 +61,7 @@ public sealed partial class Deployment
             _resources.Add(registration.Resource);
 
         if (registration.Resource is Stack)
-            return ("", []);
+            return new(UrnOf(registration), "", []);
 
         var isRead = !string.IsNullOrEmpty(readId);
         var importId = (registration.Options as CustomResourceOptions)?.ImportId ?? "";
@@ -67,7 +73,7 @@ public sealed partial class Deployment
             Provider = provider,
             Id = isRead ? readId : importId,
         }).ConfigureAwait(false);
-        return (isRead ? readId : id ?? importId, await ToStateAsync(state).ConfigureAwait(false));
+        return new(UrnOf(registration), isRead ? readId : id ?? importId, await ToStateAsync(state).ConfigureAwait(false));
     }
 
     private static async ValueTask<Dictionary<string, WireValue>> ToStateAsync(object state)

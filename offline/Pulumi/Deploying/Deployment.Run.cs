@@ -1,33 +1,84 @@
+using System.Collections.Immutable;
+using System.Reflection;
+using Pulumi.Testing;
+
 namespace Pulumi;
 
 public sealed partial class Deployment
 {
-    /// <summary>Says that this package can't do it, and returns 1.</summary>
-    public static Task<int> RunAsync(Action action) => RefuseAsync();
+    // Tells the language host that the program has logged its error already.
+    private const int ErrorWasLogged = 32;
+
+    /// <summary>Runs the program if the tests' bridge started it. Otherwise says that the official packages are needed, and returns 1.</summary>
+    public static Task<int> RunAsync(Action action) => RunAsync(() =>
+    {
+        action();
+        return Task.CompletedTask;
+    });
 
     /// <inheritdoc cref="RunAsync(Action)"/>
-    public static Task<int> RunAsync(Func<IDictionary<string, object?>> func) => RefuseAsync();
+    public static Task<int> RunAsync(Func<IDictionary<string, object?>> func) => RunAsync(() => Task.FromResult(func()));
 
     /// <inheritdoc cref="RunAsync(Action)"/>
-    public static Task<int> RunAsync(Func<Task> func) => RefuseAsync();
+    public static Task<int> RunAsync(Func<Task> func) => RunAsync(async () =>
+    {
+        await func().ConfigureAwait(false);
+        return (IDictionary<string, object?>)ImmutableDictionary<string, object?>.Empty;
+    });
 
     /// <inheritdoc cref="RunAsync(Action)"/>
     public static Task<int> RunAsync(Func<Task<IDictionary<string, object?>>> func, StackOptions? options = null) =>
-        RefuseAsync();
+        RunOnEngineAsync(() => new Stack(options).RegisterProgramOutputs(func()));
 
     /// <inheritdoc cref="RunAsync(Action)"/>
     public static Task<int> RunAsync<TStack>()
-        where TStack : Stack, new() => RefuseAsync();
+        where TStack : Stack, new() => RunOnEngineAsync(() =>
+            ((Stack)Activator.CreateInstance(typeof(TStack), BindingFlags.DoNotWrapExceptions, null, null, null)!).RegisterPropertyOutputs());
 
     /// <inheritdoc cref="RunAsync(Action)"/>
     public static Task<int> RunAsync<TStack>(IServiceProvider serviceProvider)
-        where TStack : Stack => RefuseAsync();
+        where TStack : Stack => RunOnEngineAsync(() =>
+            (serviceProvider.GetService(typeof(TStack)) as TStack
+                ?? throw new InvalidOperationException($"The service provider has no {typeof(TStack)}.")).RegisterPropertyOutputs());
 
-    private static async Task<int> RefuseAsync()
+    private static async Task<int> RunOnEngineAsync(Action program)
     {
-        await Console.Error.WriteLineAsync(
-            "pulumi up needs the official Pulumi packages, and this was built with the offline stand-ins: " +
-            "build it against a feed that has them (PULUMI_PACKAGES=official).").ConfigureAwait(false);
-        return 1;
+        if (Environment.GetEnvironmentVariable("PULUMI_BRIDGE_URL") is not { Length: > 0 } bridge)
+        {
+            await Console.Error.WriteLineAsync(
+                "pulumi up needs the official Pulumi packages, and this was built with the offline stand-ins: " +
+                "build it against a feed that has them (PULUMI_PACKAGES=official).").ConfigureAwait(false);
+            return 1;
+        }
+
+        using var engine = new EngineClient(new(bridge));
+        var deployment = new Deployment(new EmptyMocks(), OptionsFromEnvironment(), engine);
+        Instance = deployment.Information;
+        try
+        {
+            program();
+        }
+        catch (Exception exception)
+        {
+            deployment.Work.Fail(exception);
+        }
+
+        var errors = await deployment.Work.EndAtFirstFailureAsync().ConfigureAwait(false);
+        foreach (var error in errors)
+            await engine.LogAsync(EngineClient.Error, error).ConfigureAwait(false);
+
+        if (errors.Length > 0)
+            return Environment.ExitCode = ErrorWasLogged;
+
+        return engine.LoggedErrors ? 1 : 0;
     }
+
+    private static TestOptions OptionsFromEnvironment() => new()
+    {
+        OrganizationName = Environment.GetEnvironmentVariable("PULUMI_ORGANIZATION"),
+        ProjectName = Environment.GetEnvironmentVariable("PULUMI_PROJECT"),
+        StackName = Environment.GetEnvironmentVariable("PULUMI_STACK"),
+        RootDirectory = Environment.GetEnvironmentVariable("PULUMI_ROOT_DIRECTORY"),
+        IsPreview = Environment.GetEnvironmentVariable("PULUMI_DRY_RUN") is "true",
+    };
 }

@@ -3,7 +3,7 @@ using Pulumi.Testing;
 namespace Pulumi;
 
 /// <summary>
-/// Runs programs against mocks. This stand-in speaks to no engine: <c>pulumi up</c> needs the official packages.
+/// Runs programs against mocks, or against the Pulumi engine through the tests' bridge. Elsewhere <c>pulumi up</c> needs the official packages.
 /// </summary>
 public sealed partial class Deployment
 {
@@ -12,9 +12,10 @@ public sealed partial class Deployment
     private readonly IMocks _mocks;
     private readonly bool _isDryRun;
 
-    private Deployment(IMocks mocks, TestOptions? options)
+    private Deployment(IMocks mocks, TestOptions? options, EngineClient? engine = null)
     {
         _mocks = mocks;
+        Engine = engine;
         _isDryRun = options?.IsPreview ?? true;
         Config = ConfigValues.FromEnvironment();
         Information = new(this, options);
@@ -33,6 +34,12 @@ public sealed partial class Deployment
     }
 
     internal static Deployment? Current => s_instance.Value?.Deployment;
+
+    /// <summary>Null under mocks.</summary>
+    internal EngineClient? Engine { get; }
+
+    /// <summary>Whether <c>Apply</c> leaves out its function for an unknown value. The engine has unknowns in targeted updates too.</summary>
+    internal bool SkipsUnknowns => _isDryRun || Engine is not null;
 
     internal PendingWork Work { get; } = new();
 

@@ -5,6 +5,7 @@ internal sealed class PendingWork
 {
     private readonly List<string> _errors = [];
     private readonly TaskCompletionSource _idle = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _pending = 1;
 
     public void Track(Task task)
@@ -29,6 +30,18 @@ internal sealed class PendingWork
     {
         lock (_errors)
             _errors.Add(error);
+
+        _failed.TrySetResult();
+    }
+
+    /// <summary>Waits until all is done or something has failed, as the official package does on an engine.</summary>
+    /// <returns>The failures so far, each once.</returns>
+    public async Task<string[]> EndAtFirstFailureAsync()
+    {
+        Release();
+        await Task.WhenAny(_idle.Task, _failed.Task).ConfigureAwait(false);
+        lock (_errors)
+            return [.. _errors.Distinct()];
     }
 
     /// <summary>Waits until all is done, and what that began too.</summary>

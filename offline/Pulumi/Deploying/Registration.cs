@@ -18,6 +18,14 @@ internal sealed record Registration(
     /// <summary>The inputs, once everything is registered that this resource depends on.</summary>
     public async Task<ImmutableDictionary<string, object>> PrepareAsync()
     {
+        var (wire, dependencies) = await ResolveAsync().ConfigureAwait(false);
+        await Dependencies.WhenRegisteredAsync(dependencies).ConfigureAwait(false);
+        return ToInputs(wire);
+    }
+
+    /// <summary>The inputs and all direct dependencies, once the parent is registered.</summary>
+    public async Task<(Dictionary<string, WireValue> Inputs, List<Resource> Dependencies)> ResolveAsync()
+    {
         // All that the program says counts as it is now, whatever has to be waited for.
         var dependsOn = Options.HasDependsOn ? (Output<ImmutableArray<Resource>>)Options.DependsOn : null;
         var properties = Args.ToInputs().Where(input => input is { Key: not ("id" or "urn"), Value: not null }).ToArray();
@@ -33,8 +41,7 @@ internal sealed record Registration(
         if (Parent is not null)
             await Parent.Urn.Data.ConfigureAwait(false);
 
-        await Dependencies.WhenRegisteredAsync(dependencies).ConfigureAwait(false);
-        return ToInputs(wire);
+        return (wire, dependencies);
     }
 
     public static ImmutableDictionary<string, object> ToInputs(Dictionary<string, WireValue> wire)

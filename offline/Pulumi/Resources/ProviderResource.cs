@@ -18,9 +18,6 @@ public class ProviderResource : CustomResource
     {
         var urn = await Urn.ValueOrDefaultAsync().ConfigureAwait(false);
         var id = await Id.ValueOrDefaultAsync().ConfigureAwait(false);
-        return $"{urn}::{(string.IsNullOrEmpty(id) ? UnknownId : id)}";
+        return $"{urn}::{(string.IsNullOrEmpty(id) ? EngineValues.Unknown : id)}";
     }
-
-    // What engines and SDKs write in the place of a value that isn't known yet.
-    private const string UnknownId = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 }

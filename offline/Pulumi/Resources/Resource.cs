@@ -40,6 +40,7 @@ public class Resource
         }
 
         options.Parent?.Adopt(this);
+        Protect = options.Protect ?? options.Parent?.Protect;
         Path = parent is null or Stack ? type : $"{parent.Path}${type}";
         _providers = Provider.OfChildren(type, custom, options);
         var provider = custom ? options.Provider ?? options.Parent?.GetProvider(type) : null;
@@ -50,6 +51,9 @@ public class Resource
     public Output<string> Urn { get; private protected set; } = null!;
 
     internal bool Remote { get; }
+
+    /// <summary>The resource's own option, or else its parent's.</summary>
+    internal bool? Protect { get; }
 
     /// <summary>The types from the outermost component to this resource, which with the name must be unique.</summary>
     internal string Path { get; }

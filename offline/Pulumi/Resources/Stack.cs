@@ -9,6 +9,8 @@ public class Stack : ComponentResource
         : base("pulumi:pulumi:Stack", $"{Deployment.Instance.ProjectName}-{Deployment.Instance.StackName}", ToOptions(options)) =>
         Deployment.Instance.Deployment.Stack = this;
 
+    internal void RegisterProgramOutputs(Task<IDictionary<string, object?>> outputs) => RegisterOutputs(outputs);
+
     internal void RegisterPropertyOutputs()
     {
         var own = OutputProperty.Of(GetType()).Where(property => property.DeclaringType == GetType());

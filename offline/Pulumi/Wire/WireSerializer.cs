@@ -8,6 +8,9 @@ namespace Pulumi;
 /// <summary>Brings inputs, states and outputs into the form in which providers see them.</summary>
 internal static class WireSerializer
 {
+    // Mocks get plain values. The engine gets each secret and each unknown marked where it stands.
+    private static bool ForEngine => Deployment.Current?.Engine is not null;
+
     /// <summary>The properties that have a value, each for itself.</summary>
     public static async ValueTask<Dictionary<string, WireValue>> SerializeEachAsync(
         IEnumerable<KeyValuePair<string, object?>> properties, string context)
@@ -37,7 +40,7 @@ internal static class WireSerializer
     {
         null or bool or double or string or AssetOrArchive => WireValue.Plain(value),
         int number => WireValue.Plain((double)number),
-        IInput input => await SerializeAsync(input.ToOutput(), context).ConfigureAwait(false),
+        IInput input => await SerializeAsync(ForEngine ? input.ToNestedOutput() : input.ToOutput(), context).ConfigureAwait(false),
         IOutput output => await SerializeOutputAsync(output, context).ConfigureAwait(false),
         IUnion union => await SerializeAsync(union.Value, context).ConfigureAwait(false),
         JsonInput json => await SerializeJsonAsync(json.Value, context).ConfigureAwait(false),
@@ -59,7 +62,7 @@ internal static class WireSerializer
     private static WireValue? PlainText(object? value) => (value is Input<string> input ? (Output<string>)input : value) switch
     {
         null or string => WireValue.Plain(value),
-        Output<string> { Data: { IsCompletedSuccessfully: true, Result: { IsKnown: true } data } } => new(data.Value, IsKnown: true, data.IsSecret, data.Resources),
+        Output<string> { Data: { IsCompletedSuccessfully: true, Result: { IsKnown: true, IsSecret: false } data } } => new(data.Value, IsKnown: true, IsSecret: false, data.Resources),
         _ => null,
     };
 
@@ -71,6 +74,7 @@ internal static class WireSerializer
             : new(null, IsKnown: false, data.IsSecret, data.Resources);
         return wire with
         {
+            Value = ForEngine ? EngineValues.Mark(wire.Value, data.IsKnown, data.IsSecret) : wire.Value,
             IsSecret = wire.IsSecret || data.IsSecret,
             Resources = Dependencies.Union(data.Resources, wire.Resources),
         };
@@ -115,6 +119,9 @@ internal static class WireSerializer
 
     private static async ValueTask<WireValue> SerializeResourceAsync(Resource resource)
     {
+        if (ForEngine)
+            return await SerializeOutputAsync((resource as CustomResource)?.Id ?? resource.Urn, "").ConfigureAwait(false);
+
         await resource.Urn.Data.ConfigureAwait(false);
         return WireValue.Plain(resource) with { Resources = [resource] };
     }

@@ -1,0 +1,47 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Microsoft.AspNetCore.Http;
+using RedisInfra.PulumiBridge.Rpc;
+
+namespace RedisInfra.PulumiBridge;
+
+/// <summary>Forwards the JSON requests of a program that was built with the offline stand-ins, which have no gRPC, to the engine.</summary>
+internal sealed class JsonRelay(Plugin plugin)
+{
+    // A read arrives as a whole registration, of which the engine's request has only a part.
+    private static readonly JsonParser s_lenient = new(JsonParser.Settings.Default.WithIgnoreUnknownFields(true));
+
+    private ResourceMonitor.ResourceMonitorClient? _monitor;
+
+    private ResourceMonitor.ResourceMonitorClient Monitor => _monitor ?? throw new InvalidOperationException("no program is running");
+
+    public void Connect(string monitorAddress) => _monitor = new(Plugin.Connect(monitorAddress));
+
+    public async Task ForwardAsync(HttpContext context)
+    {
+        using var reader = new StreamReader(context.Request.Body);
+        var json = await reader.ReadToEndAsync(context.RequestAborted);
+        string answer;
+        try
+        {
+            answer = JsonFormatter.Default.Format(await CallAsync((string?)context.Request.RouteValues["method"], json, new(cancellationToken: context.RequestAborted)));
+        }
+        catch (Exception exception) when (exception is RpcException or InvalidProtocolBufferException)
+        {
+            context.Response.StatusCode = StatusCodes.Status502BadGateway;
+            answer = exception.Message;
+        }
+
+        await context.Response.WriteAsync(answer, context.RequestAborted);
+    }
+
+    private async Task<IMessage> CallAsync(string? method, string json, CallOptions options) => method switch
+    {
+        "RegisterResource" => await Monitor.RegisterResourceAsync(RegisterResourceRequest.Parser.ParseJson(json), options),
+        "RegisterResourceOutputs" => await Monitor.RegisterResourceOutputsAsync(RegisterResourceOutputsRequest.Parser.ParseJson(json), options),
+        "ReadResource" => await Monitor.ReadResourceAsync(s_lenient.Parse<ReadResourceRequest>(json), options),
+        "Invoke" => await Monitor.InvokeAsync(ResourceInvokeRequest.Parser.ParseJson(json), options),
+        "Log" => await plugin.Engine.LogAsync(LogRequest.Parser.ParseJson(json), options),
+        _ => throw new RpcException(new(StatusCode.Unimplemented, $"the bridge does not forward {method}")),
+    };
+}

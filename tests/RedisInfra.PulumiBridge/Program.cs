@@ -1,0 +1,42 @@
+using System.Net;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.DependencyInjection;
+using RedisInfra.PulumiBridge;
+using RedisInfra.PulumiBridge.Providers;
+
+// The launchers that build/pulumi.sh writes pass the plugin's name and version. The engine adds flags, and its address last.
+var plugin = new Plugin(args[0], args[1], args[^1]);
+var isLanguageHost = plugin.Name is "dotnet";
+ListenOptions? grpc = null, relay = null;
+
+var builder = WebApplication.CreateEmptyBuilder(new());
+builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
+{
+    kestrel.Limits.Http2.MaxStreamsPerConnection = int.MaxValue;
+    kestrel.Limits.MinRequestBodyDataRate = kestrel.Limits.MinResponseDataRate = null;
+    kestrel.Listen(IPAddress.Loopback, 0, listener => (grpc = listener).Protocols = HttpProtocols.Http2);
+    if (isLanguageHost)
+        kestrel.Listen(IPAddress.Loopback, 0, listener => (relay = listener).Protocols = HttpProtocols.Http1);
+});
+builder.Services.AddGrpc(options => options.MaxReceiveMessageSize = null);
+builder.Services.AddSingleton(plugin).AddSingleton<ProviderService>().AddSingleton<JsonRelay>();
+builder.Services.AddSingleton(services => new LanguageHost(plugin, services.GetRequiredService<JsonRelay>(), $"http://{relay!.IPEndPoint}/relay/"));
+
+var app = builder.Build();
+if (isLanguageHost)
+{
+    app.MapGrpcService<LanguageHost>();
+    app.MapPost("/relay/{method}", app.Services.GetRequiredService<JsonRelay>().ForwardAsync);
+}
+else
+{
+    app.MapGrpcService<ProviderService>();
+}
+
+await app.StartAsync();
+Console.WriteLine(grpc!.IPEndPoint!.Port);
+
+// The engine kills its plugins when it is done. If the engine itself is killed, its end of this pipe closes.
+await Console.OpenStandardInput().CopyToAsync(Stream.Null, app.Lifetime.ApplicationStopping);

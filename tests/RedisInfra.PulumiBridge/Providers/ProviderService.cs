@@ -1,0 +1,97 @@
+using System.Text.Json.Nodes;
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using RedisInfra.PulumiBridge.Rpc;
+
+namespace RedisInfra.PulumiBridge.Providers;
+
+/// <summary>Serves the provider protocol, and passes each call to the double of the resource's type.</summary>
+internal sealed class ProviderService(Plugin plugin) : ResourceProvider.ResourceProviderBase, IDisposable
+{
+    private readonly CancellationTokenSource _cancelled = new();
+
+    private bool IsCommand => plugin.Name is "command";
+
+    public override Task<PluginInfo> GetPluginInfo(Empty request, ServerCallContext context) => Task.FromResult(new PluginInfo { Version = plugin.Version });
+
+    // For a provider that accepts no secrets, the engine removes the marks from inputs and puts them on the outputs of the same name.
+    public override Task<ConfigureResponse> Configure(ConfigureRequest request, ServerCallContext context) =>
+        Task.FromResult(new ConfigureResponse { AcceptSecrets = IsCommand, SupportsPreview = true });
+
+    public override Task<CheckResponse> Check(CheckRequest request, ServerCallContext context) =>
+        Task.FromResult(new CheckResponse { Inputs = DoubleOf(request.Urn).Defaults.With(request.News.ToJson()).ToStruct() });
+
+    public override Task<DiffResponse> Diff(DiffRequest request, ServerCallContext context) => Task.FromResult(DoubleOf(request.Urn)
+        .Diff(request.OldInputs.ToJson(), new(request.Urn, request.Id, request.News.ToJson(), request.Olds.ToJson(), context.CancellationToken)));
+
+    public override Task<CreateResponse> Create(CreateRequest request, ServerCallContext context) => RunAsync(request.Timeout, context, async cancellation =>
+    {
+        var (resource, operation) = (DoubleOf(request.Urn), new Operation(request.Urn, "", request.Properties.ToJson(), [], cancellation));
+        var (id, state) = request.Preview ? resource.PreviewCreate(operation) : await resource.CreateAsync(operation);
+        return new CreateResponse { Id = id, Properties = state.ToStruct() };
+    });
+
+    public override Task<UpdateResponse> Update(UpdateRequest request, ServerCallContext context) => RunAsync(request.Timeout, context, async cancellation =>
+    {
+        var (resource, operation) = (DoubleOf(request.Urn), new Operation(request.Urn, request.Id, request.News.ToJson(), request.Olds.ToJson(), cancellation));
+        return new UpdateResponse { Properties = (request.Preview ? resource.PreviewUpdate(operation) : await resource.UpdateAsync(operation)).ToStruct() };
+    });
+
+    public override Task<ReadResponse> Read(ReadRequest request, ServerCallContext context) => RunAsync(0, context, async cancellation =>
+        await DoubleOf(request.Urn).ReadAsync(new(request.Urn, request.Id, request.Inputs.ToJson(), request.Properties.ToJson(), cancellation)) is { } state
+            ? new ReadResponse { Id = request.Id, Properties = state.ToStruct(), Inputs = request.Inputs ?? new() }
+            : new ReadResponse());
+
+    public override Task<Empty> Delete(DeleteRequest request, ServerCallContext context) => RunAsync(request.Timeout, context, async cancellation =>
+    {
+        await DoubleOf(request.Urn).DeleteAsync(new(request.Urn, request.Id, [], request.Properties.ToJson(), cancellation));
+        return new Empty();
+    });
+
+    public override Task<InvokeResponse> Invoke(InvokeRequest request, ServerCallContext context) => RunAsync(0, context, async cancellation =>
+    {
+        JsonObject result = request.Tok switch
+        {
+            "command:local:run" => await new LocalCommand(plugin).InvokeAsync(request.Args.ToJson(), cancellation),
+            _ => throw Missing(request.Tok),
+        };
+        return new InvokeResponse { Return = result.ToStruct() };
+    });
+
+    // The engine calls this on the first Ctrl-C. Of these providers, only command stops what it is doing.
+    public override async Task<Empty> Cancel(Empty request, ServerCallContext context)
+    {
+        if (IsCommand)
+            await _cancelled.CancelAsync();
+        return new();
+    }
+
+    public void Dispose() => _cancelled.Dispose();
+
+    private static RpcException Missing(string token) => new(new(StatusCode.Unknown, $"the bridge has no test double of {token}"));
+
+    private ResourceDouble DoubleOf(string urn) => urn.Split("::")[2].Split('$')[^1] switch
+    {
+        "command:local:Command" => new LocalCommand(plugin),
+        "random:index/randomPassword:RandomPassword" => new RandomPassword(),
+        "tls:index/privateKey:PrivateKey" => new TlsPrivateKey(),
+        "tls:index/certRequest:CertRequest" => new TlsCertRequest(),
+        "tls:index/selfSignedCert:SelfSignedCert" or "tls:index/locallySignedCert:LocallySignedCert" => new TlsCertificate(),
+        var type => throw Missing(type),
+    };
+
+    private async Task<T> RunAsync<T>(double timeoutSeconds, ServerCallContext context, Func<CancellationToken, Task<T>> operation)
+    {
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(_cancelled.Token, context.CancellationToken);
+        if (timeoutSeconds > 0)
+            cancellation.CancelAfter(TimeSpan.FromSeconds(timeoutSeconds));
+        try
+        {
+            return await operation(cancellation.Token);
+        }
+        catch (Exception exception) when (exception is not RpcException)
+        {
+            throw new RpcException(new(StatusCode.Unknown, exception.Message));
+        }
+    }
+}

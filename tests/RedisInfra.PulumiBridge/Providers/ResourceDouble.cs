@@ -1,0 +1,36 @@
+using System.Text.Json.Nodes;
+using RedisInfra.PulumiBridge.Rpc;
+
+namespace RedisInfra.PulumiBridge.Providers;
+
+/// <summary>One call of the engine for one resource.</summary>
+/// <param name="State">The outputs that the engine has stored. Empty for a create.</param>
+internal sealed record Operation(string Urn, string Id, JsonObject Inputs, JsonObject State, CancellationToken Cancellation);
+
+/// <summary>
+/// The test double of one resource type. The defaults are those of a Terraform resource that exists only in the state:
+/// any change replaces it, and a refresh or a delete does nothing.
+/// </summary>
+internal abstract class ResourceDouble
+{
+    /// <summary>The outputs that a preview of a create does not know.</summary>
+    protected abstract string[] Computed { get; }
+
+    /// <summary>The values of inputs that the program leaves out.</summary>
+    public virtual JsonObject Defaults => [];
+
+    public virtual DiffResponse Diff(JsonObject oldInputs, Operation operation) => PropertyChanges.Between(oldInputs, operation.Inputs, (_, _) => true);
+
+    public virtual (string Id, JsonObject State) PreviewCreate(Operation operation) => ("", operation.Inputs.WithUnknown(Computed));
+
+    public abstract Task<(string Id, JsonObject State)> CreateAsync(Operation operation);
+
+    public virtual JsonObject PreviewUpdate(Operation operation) => operation.State.With(operation.Inputs);
+
+    public virtual Task<JsonObject> UpdateAsync(Operation operation) => Task.FromResult(PreviewUpdate(operation));
+
+    /// <returns>Null if the resource is gone.</returns>
+    public virtual Task<JsonObject?> ReadAsync(Operation operation) => Task.FromResult<JsonObject?>(operation.State);
+
+    public virtual Task DeleteAsync(Operation operation) => Task.CompletedTask;
+}
