@@ -24,6 +24,7 @@ internal sealed class LanguageHost(Plugin plugin, JsonRelay relay, string relayU
         using var build = Process.Start(new ProcessStartInfo("dotnet", ["build", "-nologo", "-nodeReuse:false", ProjectOf(request.Info)])
         {
             WorkingDirectory = request.Info.ProgramDirectory,
+            UseShellExecute = false,
             RedirectStandardOutput = true,
         })!;
         var output = await build.StandardOutput.ReadToEndAsync(context.CancellationToken);
@@ -40,7 +41,7 @@ internal sealed class LanguageHost(Plugin plugin, JsonRelay relay, string relayU
             var binary when binary.EndsWith(".dll", StringComparison.Ordinal) => ["dotnet", binary],
             var binary => [Path.Combine(request.Info.ProgramDirectory, binary)],
         };
-        var start = new ProcessStartInfo(words[0], words[1..]) { WorkingDirectory = request.Info.ProgramDirectory, RedirectStandardInput = true };
+        var start = new ProcessStartInfo(words[0], words[1..]) { WorkingDirectory = request.Info.ProgramDirectory, UseShellExecute = false, RedirectStandardInput = true };
         foreach (var (name, value) in VariablesOf(request).Where(variable => variable.Value.Length > 0))
             start.Environment[$"PULUMI_{name}"] = value;
 

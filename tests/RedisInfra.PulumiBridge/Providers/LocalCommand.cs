@@ -52,6 +52,7 @@ internal sealed class LocalCommand(Plugin plugin) : ResourceDouble
         {
             WorkingDirectory = (string?)inputs["dir"] ?? "",
             RedirectStandardInput = true,
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };

@@ -1,0 +1,99 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>A project directory with one stack and a Pulumi home of its own, in which the real Pulumi CLI runs a prebuilt program.</summary>
+internal sealed class PulumiStack : IAsyncDisposable
+{
+    private readonly string _name;
+
+    private PulumiStack(string stack, string name, string program)
+    {
+        _name = name;
+        Checkout = new(stack, name) { DestroysOnDispose = false };
+        File.WriteAllText(Path.Combine(Checkout.Root, "Pulumi.yaml"), $"name: redisinfra\nruntime:\n  name: dotnet\n  options:\n    binary: {program}\n");
+    }
+
+    /// <summary>The same directory for <c>redisinfra</c> commands, redis-cli and the list of processes.</summary>
+    public Checkout Checkout { get; }
+
+    /// <summary>Variables for the following <c>pulumi</c> commands.</summary>
+    public Dictionary<string, string> Environment { get; } = [];
+
+    private string StackFile => Path.Combine(Checkout.Root, $"Pulumi.{_name}.yaml");
+
+    /// <summary>Writes the stack file and runs <c>pulumi stack init</c>.</summary>
+    /// <param name="program">The program's assembly. Default: this repository's stack program.</param>
+    public static async Task<PulumiStack> Init(string stack, string name = "local", string? program = null)
+    {
+        var created = new PulumiStack(stack, name, program ?? BuildOf("stacks/RedisInfra.Stacks"));
+        await created.Succeeds("stack", "init", name);
+        return created;
+    }
+
+    /// <summary>The assembly of a project that was built with these tests.</summary>
+    public static string BuildOf(string project) => Path.Combine(
+        Repository.Path(project), Path.GetRelativePath(Repository.Path("tests/RedisInfra.PulumiEngine.Tests"), AppContext.BaseDirectory), $"{Path.GetFileName(project)}.dll");
+
+    /// <summary>Replaces the stack file, but keeps the salt that Pulumi added to it.</summary>
+    public void WriteStack(string stack) =>
+        Checkout.WriteStack(string.Join('\n', [stack, .. File.ReadAllLines(StackFile).Where(line => line.StartsWith("encryptionsalt:", StringComparison.Ordinal))]));
+
+    public PulumiRun Start(params string[] arguments)
+    {
+        var start = new ProcessStartInfo("sh", [Repository.Path("build/pulumi.sh"), "pulumi", "--non-interactive", "--color=never", .. arguments])
+        {
+            WorkingDirectory = Checkout.Root,
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            Environment =
+            {
+                ["REDISINFRA_PULUMI_HOME"] = Path.Combine(Checkout.Root, ".pulumi-home"),
+                ["REDISINFRA_BRIDGE"] = BuildOf("tests/RedisInfra.PulumiBridge"),
+                ["PULUMI_CONFIG_PASSPHRASE"] = "test",
+            },
+        };
+        foreach (var (name, value) in Environment)
+            start.Environment[name] = value;
+        return new(start);
+    }
+
+    public Task<Finished> Run(params string[] arguments) => Start(arguments).Finished;
+
+    public async Task<Finished> Succeeds(params string[] arguments)
+    {
+        var run = await Run(arguments);
+        Assert.True(run.ExitCode == 0, run.ToString());
+        return run;
+    }
+
+    public async Task<Finished> Fails(params string[] arguments)
+    {
+        var run = await Run(arguments);
+        Assert.True(run.ExitCode != 0, run.ToString());
+        return run;
+    }
+
+    /// <summary>An update that must succeed. It skips the preview, which would run the program and every plugin a second time.</summary>
+    public Task<Finished> Up(params string[] options) => Succeeds(["up", "--yes", "--skip-preview", .. options]);
+
+    public Task<Finished> UpFails(params string[] options) => Fails(["up", "--yes", "--skip-preview", .. options]);
+
+    public Task<Finished> Destroy() => Succeeds("destroy", "--yes", "--skip-preview");
+
+    public async Task<JsonNode> Outputs() => JsonNode.Parse((await Succeeds("stack", "output", "--json", "--show-secrets")).Output)!;
+
+    /// <summary>The resources in the state, with their secrets still encrypted.</summary>
+    public async Task<IReadOnlyList<JsonNode>> Resources() =>
+        [.. (JsonNode.Parse((await Succeeds("stack", "export")).Output)!["deployment"]!["resources"]?.AsArray() ?? []).OfType<JsonNode>()];
+
+    /// <summary>The URN of the only resource of that name.</summary>
+    public async Task<string> UrnOf(string name) =>
+        (await Resources()).Select(resource => (string)resource["urn"]!).Single(urn => urn.EndsWith($"::{name}", StringComparison.Ordinal));
+
+    /// <summary>Kills the stack's local processes and removes its directory. It leaves containers to the test.</summary>
+    public ValueTask DisposeAsync() => Checkout.DisposeAsync();
+}
