@@ -59,7 +59,7 @@ internal sealed class NodeHome(string home)
 
     /// <summary>Damages one of the files that the node needs to come back.</summary>
     /// <returns>Which, and how.</returns>
-    public string Damage(Random random)
+    public string Damage(Random random, FileDamage? given)
     {
         var data = Path.Combine(home, "data");
         var files = Directory.EnumerateFiles(data, "*", SearchOption.AllDirectories)
@@ -69,19 +69,19 @@ internal sealed class NodeHome(string home)
             .ToArray();
         if (files.Length == 0)
             return "nothing to damage";
-        var file = files[random.Next(files.Length)];
-        var (length, way) = (new FileInfo(file).Length, random.Next(4));
+        var file = given is null ? files[random.Next(files.Length)] : files.Last(f => f.EndsWith(given.Ending, StringComparison.Ordinal));
+        var (length, way) = (new FileInfo(file).Length, given?.Kind ?? (DamageKind)random.Next(4));
         var nextWrite = File.ReadAllBytes(file).AsSpan((int)(length / 2)).IndexOf("\n*"u8) + 1;
         using var stream = new FileStream(file, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
         switch (way)
         {
-            case 0:
+            case DamageKind.CutInHalf:
                 stream.SetLength(length / 2);
                 break;
-            case 1:
+            case DamageKind.Emptied:
                 stream.SetLength(0);
                 break;
-            case 2:
+            case DamageKind.CutBetweenWrites:
                 stream.SetLength((length / 2) + nextWrite);
                 break;
             default:
@@ -90,6 +90,6 @@ internal sealed class NodeHome(string home)
                 break;
         }
 
-        return $"{Path.GetRelativePath(data, file)} {(way switch { 0 => "cut in half", 1 => "emptied", 2 => "cut between two writes", _ => "zeroed within" })}";
+        return $"{Path.GetRelativePath(data, file)} {way}";
     }
 }

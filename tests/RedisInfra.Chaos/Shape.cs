@@ -30,21 +30,22 @@ internal sealed record Shape
     /// <summary>Whether what is acknowledged outlives the death of all processes.</summary>
     public bool Durable => Mode is "aof" or "both";
 
-    public static Shape Random(Random random) => new()
+    /// <param name="drawsTls">False for the seeds of <see cref="Regression.BeforeTls"/>.</param>
+    public static Shape Random(Random random, bool drawsTls) => new()
     {
         Kind = Pick(random, "standalone", "replication", "sentinel", "cluster"),
         Copies = random.Next(1, 3),
         Mode = Pick(random, s_modes),
         Auth = random.Next(4) > 0,
-        Tls = random.Next(2) > 0,
+        Tls = drawsTls && random.Next(2) > 0,
     };
 
     /// <summary>Another setting, or two at once.</summary>
-    public Shape Changed(Random random)
+    public Shape Changed(Random random, bool drawsTls)
     {
         var changed = this;
         for (var changes = random.Next(1, 3); changes > 0 || changed == this; changes--)
-            changed = changed.ChangedOnce(random);
+            changed = changed.ChangedOnce(random, drawsTls);
         return changed;
     }
 
@@ -103,13 +104,13 @@ internal sealed record Shape
         _ => "",
     };
 
-    private Shape ChangedOnce(Random random) => random.Next(6) switch
+    private Shape ChangedOnce(Random random, bool drawsTls) => random.Next(drawsTls ? 6 : 5) switch
     {
         0 => this with { Mode = Pick(random, s_modes) },
         1 => this with { Auth = !Auth },
         2 => this with { Port = 26_100 - Port },
         3 => this with { Memory = 192 - Memory + 32 },
-        4 => this with { Tls = !Tls },
+        4 when drawsTls => this with { Tls = !Tls },
         _ => this with { Silence = 5 - Silence },
     };
 

@@ -14,14 +14,16 @@ internal sealed record Story(int Seed, Shape Begin, ImmutableArray<Step> Steps)
     public static Story Of(int seed)
     {
         var random = new Random(seed);
-        var begin = Shape.Random(random);
+        var regression = Regression.All.FirstOrDefault(r => r.Seed == seed);
+        var drawsTls = regression is not { BeforeTls: true };
+        var begin = Shape.Random(random, drawsTls);
         var (shape, steps) = (begin, ImmutableArray.CreateBuilder<Step>());
         for (var count = random.Next(2, 6); count > 0; count--)
         {
             var kind = s_kinds[random.Next(s_kinds.Length)];
             if (kind is StepKind.Up or StepKind.UpKilled or StepKind.UpUnderFire)
-                shape = random.Next(3) > 0 ? shape.Changed(random) : shape.Reshaped(random);
-            steps.Add(new(kind, shape, random.Next()));
+                shape = random.Next(3) > 0 ? shape.Changed(random, drawsTls) : shape.Reshaped(random);
+            steps.Add(new(kind, shape, random.Next(), regression?.Damage));
         }
 
         return new(seed, begin, steps.ToImmutable());

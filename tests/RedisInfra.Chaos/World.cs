@@ -68,7 +68,7 @@ internal sealed class World : IAsyncDisposable
             case StepKind.Kill:
                 return await KillAsync(random, await ExpendableAsync(random));
             case StepKind.Damage:
-                return await DamageAsync(random);
+                return await DamageAsync(random, step.Damage);
             case StepKind.Clock when _clock is not null:
                 _ledger.Excuse(s_clockSettles);
                 return await _clock.JumpAsync(random);
@@ -124,16 +124,16 @@ internal sealed class World : IAsyncDisposable
         return string.Join(' ', victims.Select(v => v.Name));
     }
 
-    private async Task<string> DamageAsync(Random random)
+    private async Task<string> DamageAsync(Random random, FileDamage? given)
     {
         var candidates = (await CopiesAsync()).Where(g => g.Count > 1).SelectMany(g => g).ToList();
         if (!_durable || candidates.Count == 0)
             return "nobody has a copy";
-        var victim = candidates[random.Next(candidates.Count)];
+        var victim = candidates[given is null ? random.Next(candidates.Count) : 0];
         _ledger.Excuse(TimeSpan.FromSeconds(1));
         await victim.KillAsync();
         _durable = false;
-        return $"{victim.Name}: {victim.Damage(random)}";
+        return $"{victim.Name}: {victim.Damage(random, given)}";
     }
 
     /// <summary>Whom the data survive: all, where disks have it; else one copy of each shard stays.</summary>
@@ -141,7 +141,7 @@ internal sealed class World : IAsyncDisposable
         ? Running()
         : [.. Running().Where(n => n.IsSentinel), .. (await CopiesAsync()).SelectMany(g => g.Except([g[random.Next(g.Count)]]))];
 
-    /// <summary>For each primary, who has all that it has, itself among them.</summary>
+    /// <summary>Each primary, followed by its replicas that are in sync. In this order a seed picks the same role, whichever node won a failover.</summary>
     private async Task<IReadOnlyList<IReadOnlyList<NodeHome>>> CopiesAsync()
     {
         var copies = new List<(string Primary, NodeHome Node)>();
@@ -154,7 +154,7 @@ internal sealed class World : IAsyncDisposable
                 copies.Add(($"{info["master_host"].First()}:{info["master_port"].First()}", node));
         }
 
-        return [.. copies.GroupBy(c => c.Primary, c => c.Node, StringComparer.Ordinal).Select(g => g.ToList())];
+        return [.. copies.GroupBy(c => c.Primary, c => c.Node, StringComparer.Ordinal).Select(g => g.OrderBy(n => n.Address != g.Key).ToList())];
     }
 
     private IReadOnlyList<NodeHome> Homes()

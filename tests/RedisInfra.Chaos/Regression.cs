@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Chaos;
+
+/// <summary>A seed whose sequence once found a fault. CI repeats all of them.</summary>
+/// <param name="BeforeTls">Whether it was found before sequences drew TLS. That draw would give the seed other steps.</param>
+/// <param name="Damage">Damage to the primary that leads to the fault. The dice alone would not pick it in every run.</param>
+internal sealed record Regression(int Seed, bool BeforeTls = false, FileDamage? Damage = null)
+{
+    public static ImmutableArray<Regression> All { get; } =
+    [
+        // A cluster primary that the others considered failed accepted writes while its replica took over.
+        new(54012),
+        // A restarting primary switched over to a replica that was about to be removed.
+        new(12000, BeforeTls: true),
+        // After a port change and further crashes, all nodes replicated from an old address.
+        new(41001, BeforeTls: true),
+        // A primary lost its data just after the clock jumped back, and the sentinels never failed over.
+        new(56008, BeforeTls: true, Damage: new(".incr.aof", DamageKind.PartlyZeroed)),
+        // A password change lost writes to a failover in the second in which the primary came back.
+        new(82002),
+        // A manifest that was cut after a line passed for intact.
+        new(83003, Damage: new(".manifest", DamageKind.CutInHalf)),
+        // A primary with a truncated AOF rolled its replicas back.
+        new(8203566, Damage: new(".incr.aof", DamageKind.CutInHalf)),
+    ];
+}
