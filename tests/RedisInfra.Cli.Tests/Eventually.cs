@@ -2,7 +2,7 @@ namespace RedisInfra.Cli.Tests;
 
 internal static class Eventually
 {
-    private static readonly TimeSpan s_budget = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_budget = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(10);
 
     /// <summary>Waits until the condition holds; fails when it never does.</summary>

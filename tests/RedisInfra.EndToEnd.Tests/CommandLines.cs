@@ -29,6 +29,8 @@ internal sealed class CommandLines
                 if (int.TryParse(process, out var pid))
                     _seen.Add(Checkout.ReadProc(pid, "cmdline"));
             }
+
+            Thread.Sleep(2); // about the life of the shortest command; without it, this takes a whole core
         }
     }
 }

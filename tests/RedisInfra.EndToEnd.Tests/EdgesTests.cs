@@ -43,13 +43,27 @@ public sealed class EdgesTests
         Assert.Equal((1, "redisinfra: 64 open files at most, and 256 are needed: raise the limit, as in `ulimit -n 1024`\n"), (code, told));
     }
 
-    [RedisFact(Effort.Ci)]
+    [RedisFact(Effort.Everyday, "flock")]
     public async Task Two_commands_at_once_in_a_fresh_checkout_build_once_and_run()
     {
-        var both = await Task.WhenAll(InRepository("exec ./redisinfra --version"), InRepository("exec ./redisinfra --version"));
-        Assert.All(both, run => Assert.True(run.Code == 0, run.Error));
-        Assert.Single(both.Select(run => run.Output).Distinct(StringComparer.Ordinal));
-        Assert.InRange(both.Count(run => run.Error.Contains("redisinfra: building", StringComparison.Ordinal)), 0, 1);
+        // The scripts are real. `dotnet` is a double that records its calls and publishes only after both commands have begun.
+        await using var checkout = new Checkout { DestroysOnDispose = false };
+        await File.WriteAllTextAsync(Path.Combine(checkout.Root, "dotnet"), """
+            #!/bin/sh
+            echo "$1" >>calls
+            [ "$1" = publish ] || exec cat "$1"
+            until [ -f waits.1 ] && [ -f waits.2 ]; do sleep 0.05; done
+            mkdir -p artifacts/command.new && echo built >artifacts/command.new/redisinfra.dll
+            """);
+        await File.WriteAllTextAsync(Path.Combine(checkout.Root, "flock"), $"#!/bin/sh\ntouch waits.$NUMBER\nexec {Programs.Find("flock")} \"$@\"\n");
+        var (code, _, error) = await InRepository($"cp -R redisinfra build '{checkout.Root}' && cd '{checkout.Root}' && chmod +x dotnet flock && touch packages.props");
+        Assert.True(code == 0, error);
+
+        var both = await Task.WhenAll(Enumerable.Range(1, 2).Select(number =>
+            InRepository($"cd '{checkout.Root}' && NUMBER={number} PATH=$PWD:$PATH exec ./redisinfra --version")));
+
+        Assert.All(both, run => Assert.True(run is (0, "built\n", _), run.ToString()));
+        Assert.Single(await File.ReadAllLinesAsync(Path.Combine(checkout.Root, "calls")), "publish");
     }
 
     [RootFact]
@@ -108,11 +122,7 @@ public sealed class EdgesTests
         using var foreign = Process.Start(new ProcessStartInfo("redis-server", ["--port", "12100", "--save", "", "--dir", checkout.Root]) { UseShellExecute = false, RedirectStandardOutput = true })!;
         try
         {
-            while (await Host.Run("redis-cli", "-p", "12100", "SET", "theirs", "1") != 0)
-            {
-                Assert.False(foreign.HasExited);
-            }
-
+            await Eventually.TrueAsync(async () => await Host.Run("redis-cli", "-p", "12100", "SET", "theirs", "1") == 0);
             var up = await checkout.Run("up");
             Assert.True(up.ExitCode == 2, up.ToString());
             Assert.Contains("redisinfra:deployments.cache.networking.port: 12100: ", up.Error);

@@ -95,7 +95,8 @@ public sealed class FourTopologiesTests
         Assert.True(changed.ExitCode == 0, changed.ToString());
         Assert.Contains("updated", changed.Output);
         Assert.Equal(before, checkout.ServerIds());
-        Assert.NotEqual("68265984", (await checkout.Ask("sessions-node-1", "sessions", "CONFIG", "GET", "maxmemory")).Split('\n')[1]);
+        // 256Mi less 59.2Mi for the process and its buffers, divided by 1.45 to leave room for a fork.
+        Assert.Equal("142317568", (await checkout.Ask("sessions-node-1", "sessions", "CONFIG", "GET", "maxmemory")).Split('\n')[1]);
         checkout.WriteStack(Checkout.Four.Replace("128Mi", "256Mi", StringComparison.Ordinal));
     }
 

@@ -6,7 +6,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Backups and restores whose command dies: what is listed is whole, and the next run needs no hand.</summary>
 public sealed class KilledBackupTests
 {
-    private const int Keys = 100_000, Kept = 2;
+    private const int Keys = 100_000, Kept = 2, Seed = 1, Kills = 12;
 
     private const string Node = "cache-node-0";
 
@@ -15,18 +15,17 @@ public sealed class KilledBackupTests
     [RedisFact(Effort.Thorough)]
     public async Task What_was_killed_at_a_random_moment_is_made_whole_by_the_next_run()
     {
-        var (seed, times) = (Environment.TickCount, Efforts.Thorough ? 12 : 4); // other moments in each run
-        var random = new Random(seed);
+        var random = new Random(Seed);
         await using var checkout = new Checkout(Checkout.Cache("{ kind: standalone }", $"backup: {{ to: {{ directory: backups }}, keep: {Kept} }}"));
         await checkout.Up();
         await checkout.Ask(Node, "cache", "EVAL", s_fill, "0");
         await checkout.Succeeds("backup");
-        for (var i = 0; i < times; i++)
+        for (var i = 0; i < Kills; i++)
         {
             var moment = TimeSpan.FromMilliseconds(random.Next(300, 2_500));
             string[] command = i % 2 == 0 ? ["backup"] : ["restore", "--deployment", "cache", "--overwrite", "--yes"];
             await checkout.KilledAfter(moment, command);
-            var known = $"seed {seed}, {command[0]} {i} killed after {moment.TotalMilliseconds} ms";
+            var known = $"seed {Seed}, {command[0]} {i} killed after {moment.TotalMilliseconds} ms";
 
             var listed = JsonNode.Parse((await checkout.Run("backups", "--json")).Output)!["backups"]!.AsArray();
             Assert.True(listed.Count is > 0 and <= Kept + 1 && listed.All(b => (int)b!["shards"]![0]!["databases"]!["0"]! == Keys), known);

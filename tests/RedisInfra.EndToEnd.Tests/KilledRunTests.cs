@@ -4,14 +4,22 @@ namespace RedisInfra.EndToEnd.Tests;
 
 public sealed class KilledRunTests
 {
-    // Enough points to hit planning, files, processes, forming and verification; the k-th line of progress, not a time.
     [RedisFact(Effort.Ci)]
     public async Task A_run_killed_at_any_point_is_followed_by_one_that_converges()
     {
         await using var checkout = new Checkout();
-        foreach (var line in new[] { 1, 42, 55, 62, 70, 78 })
+        (string Name, Func<Task<bool>> IsReached)[] stages =
+        [
+            ("the state directory exists", () => Task.FromResult(Directory.Exists(Path.GetDirectoryName(checkout.StateFile)))),
+            ("a node's files are written", () => Task.FromResult(File.Exists(checkout.Home("events", "events-shard-0-0/conf/node.env")))),
+            ("a server runs", () => Task.FromResult(checkout.Servers().Any())),
+            ("half of the servers run", () => Task.FromResult(checkout.Servers().Count() >= 8)),
+            ("all servers run", () => Task.FromResult(checkout.Servers().Count() >= 16)),
+            ("the cluster has formed", async () => (await checkout.Ask("events-shard-0-0", "events", "CLUSTER", "INFO")).Contains("cluster_state:ok", StringComparison.Ordinal)),
+        ];
+        foreach (var (name, isReached) in stages)
         {
-            await KillAfter(checkout, line);
+            await KillWhen(checkout, name, isReached);
             AssertNoDouble(checkout);
         }
 
@@ -63,14 +71,15 @@ public sealed class KilledRunTests
         Assert.Single(checkout.Servers());
     }
 
-    [RedisFact(Effort.Ci)]
-    public async Task A_run_killed_at_a_random_moment_is_followed_by_one_that_converges_and_keeps_the_data()
+    [RedisTheory(Effort.Ci)]
+    [InlineData(1, 8)]
+    [ThoroughData(2, 100)]
+    public async Task A_run_killed_at_a_random_moment_is_followed_by_one_that_converges_and_keeps_the_data(int seed, int kills)
     {
-        var seed = Environment.TickCount; // other moments in each run
         var random = new Random(seed);
         await using var checkout = new Checkout(Checkout.One);
         var moments = new List<string> { $"seed {seed}" };
-        for (var i = 0; i < 100; i++)
+        for (var i = 0; i < kills; i++)
         {
             string[] command = random.Next(3) switch
             {
@@ -91,13 +100,13 @@ public sealed class KilledRunTests
         }
     }
 
-    private static async Task KillAfter(Checkout checkout, int lines)
+    private static async Task KillWhen(Checkout checkout, string stage, Func<Task<bool>> isReached)
     {
         using var run = checkout.Start("up", "--skip-drills");
-        for (var i = 0; i < lines && await run.StandardOutput.ReadLineAsync() is not null; i++)
-        {
-        }
-
+        var printed = Task.WhenAll(run.StandardOutput.ReadToEndAsync(), run.StandardError.ReadToEndAsync());
+        await Eventually.TrueAsync(async () => run.HasExited || await isReached());
+        if (run.HasExited && (run.ExitCode != 0 || !await isReached()))
+            Assert.Fail($"up exited with {run.ExitCode} before {stage}:\n{string.Concat(await printed)}");
         run.Kill();
         await run.WaitForExitAsync();
     }

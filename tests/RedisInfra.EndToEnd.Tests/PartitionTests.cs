@@ -21,12 +21,12 @@ public sealed class PartitionTests
             events: { topology: { kind: cluster, shards: 3, replicasPerShard: 1 }, networking: { port: 12140 } }
         """;
 
-    [RedisFact(Effort.Ci)]
-    public async Task A_primary_that_is_cut_off_stops_in_time_and_follows_or_who_may_not_is_told_so()
+    [RedisFact(Effort.Ci), TimingSensitive]
+    public async Task A_primary_that_is_cut_off_stops_in_time_and_follows()
     {
         await using var checkout = new Checkout(Three);
         await checkout.Up();
-        var may = await Partition(checkout, "sessions", "sessions-node-0", "may") == 0;
+        await RequirePartitions(checkout);
 
         var report = Path.Combine(checkout.Root, "report.json");
         foreach (var deployment in new[] { "catalog", "sessions", "events" })
@@ -35,17 +35,32 @@ public sealed class PartitionTests
             Assert.True(verified.ExitCode == 0, verified.ToString());
             var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]![deployment]!["drills"]![0]!;
             var (status, detail) = ((string?)drill["status"], (string?)drill["detail"]);
-            if (may && deployment != "catalog")
+            if (deployment == "catalog")
             {
-                Assert.True(status == "passed", $"{deployment}: {detail}");
-                Assert.Contains("(iptables and a control group) and took", detail, StringComparison.Ordinal);
+                Assert.Equal("notApplicable", status); // replication has no automatic failover
+                continue;
             }
-            else
-            {
-                Assert.Equal("notApplicable", status);
-                Assert.StartsWith(deployment == "catalog" ? "nobody fails over by itself" : "the platform's nodes share one network, in which none can be cut off by this user: ", detail, StringComparison.Ordinal);
-            }
+
+            Requires.That(status != "notApplicable", $"the partition drill does not apply to {deployment}: {detail}");
+            Assert.True(status == "passed", $"{deployment}: {detail}");
+            Assert.Contains("iptables", detail, StringComparison.Ordinal);
         }
+    }
+
+    [RedisFact(Effort.Ci)]
+    public async Task The_drill_does_not_apply_where_iptables_refuses()
+    {
+        await using var checkout = new Checkout(Sessions) { Through = ["sh", "-c", "PATH=$PWD/bin:$PATH exec \"$@\"", "sh"] };
+        var iptables = Path.Combine(Directory.CreateDirectory(Path.Combine(checkout.Root, "bin")).FullName, "iptables");
+        await File.WriteAllTextAsync(iptables, "#!/bin/sh\necho 'Permission denied' >&2\nexit 4\n");
+        Assert.Equal(0, await Host.Run("chmod", "755", iptables));
+        await checkout.Up();
+
+        var report = Path.Combine(checkout.Root, "report.json");
+        await checkout.Succeeds("verify", "--drill", "partition", "--json", report);
+        var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]!["sessions"]!["drills"]![0]!;
+        Assert.Equal("notApplicable", (string?)drill["status"]);
+        Assert.Contains("Permission denied", (string?)drill["detail"], StringComparison.Ordinal);
     }
 
     [RedisTheory(Effort.Ci)]
@@ -56,8 +71,7 @@ public sealed class PartitionTests
     {
         await using var checkout = new Checkout(Sessions);
         await checkout.Up();
-        if (await Partition(checkout, "sessions", "sessions-node-1", "may") != 0)
-            return;
+        await RequirePartitions(checkout);
 
         var chain = $"redisinfra-{(await File.ReadAllTextAsync(Path.Combine(checkout.Home("sessions", "sessions-node-1"), "run", "pid"))).Trim()}";
         Assert.Equal(0, await Partition(checkout, "sessions", "sessions-node-1", "cut"));
@@ -72,6 +86,9 @@ public sealed class PartitionTests
         if (next != "destroy")
             Assert.Equal("PONG", await checkout.Ask("sessions-node-1", "sessions", "PING"));
     }
+
+    private static async Task RequirePartitions(Checkout checkout) => Requires.That(
+        await Partition(checkout, "sessions", "sessions-node-0", "may") == 0, "this user may not use iptables with a version 2 cgroup");
 
     private static Task<int> Partition(Checkout checkout, string deployment, string node, string verb) =>
         Host.Run("sh", Path.Combine(checkout.Home(deployment, node), "..", "bin", "partition.sh"), verb, checkout.Home(deployment, node));

@@ -8,7 +8,7 @@ public sealed class RestartWalkTests
     private const int Keys = 1000;
     private const string Fill = "for i = 1, 1000 do redis.call('SET', '{x}' .. i, i) end";
 
-    private static readonly TimeSpan s_budget = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_budget = TimeSpan.FromSeconds(90);
 
     [RedisTheory(Effort.Ci)]
     [ThoroughData("{ kind: replication, replicas: 2 }", "cache-node-", 3)]

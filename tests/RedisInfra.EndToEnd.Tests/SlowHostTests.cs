@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>A host on which all processes and the command share a fifth of a core.</summary>
 public sealed class SlowHostTests
 {
-    [CgroupFact]
+    [CgroupFact, TimingSensitive]
     public async Task Deployments_of_a_fifth_of_a_core_form_and_hand_over_and_no_node_is_taken_for_dead()
     {
         using var turn = await SlowHostLock.TakeAsync();
