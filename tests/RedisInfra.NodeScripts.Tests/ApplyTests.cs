@@ -73,11 +73,11 @@ public sealed class ApplyTests
     {
         using var lab = await Lab.Sentinel().Up();
         var node = conf == "redis.conf" ? lab.Nodes[1] : lab.Sentinels[1];
-        await Protect(node, "yes", "no");
         node.Kill();
+        await Protect(node, "yes", "no");
         node.Start();
-        while (await Change(node, same => same, conf) != 0)
-            Assert.True(node.Running);
+        await Eventually.Equal("PONG", () => node.Ask("PING"), story: lab.Logs);
+        Assert.Equal(0, await Change(node, same => same, conf));
 
         await Protect(node, "no", "yes");
         Assert.Equal(3, await Change(node, same => same, conf));
@@ -87,7 +87,7 @@ public sealed class ApplyTests
     {
         foreach (var file in Directory.GetFiles(Path.Combine(home, "secrets")))
         {
-            await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file))
+            await Replace(file, (await File.ReadAllTextAsync(file))
                 .Replace(from, to, StringComparison.Ordinal).Replace(HomeWriter.Hash(from), HomeWriter.Hash(to), StringComparison.Ordinal));
         }
     }
@@ -95,14 +95,21 @@ public sealed class ApplyTests
     private static async Task Protect(Node node, string before, string after)
     {
         var facts = Path.Combine(node.Home, "conf", "node.env");
-        await File.WriteAllTextAsync(facts, (await File.ReadAllTextAsync(facts)).Replace($"AUTH='{before}'", $"AUTH='{after}'", StringComparison.Ordinal));
+        await Replace(facts, (await File.ReadAllTextAsync(facts)).Replace($"AUTH='{before}'", $"AUTH='{after}'", StringComparison.Ordinal));
+    }
+
+    /// <summary>Replaces a file in one step, because a running node may read it at any time.</summary>
+    private static async Task Replace(string file, string text)
+    {
+        await File.WriteAllTextAsync(file + ".new", text);
+        File.Move(file + ".new", file, overwrite: true);
     }
 
     private static async Task<int> Change(Node node, Func<string, string> change, string name = "redis.conf")
     {
         var file = Path.Combine(node.Home, "conf", name);
         File.Copy(file, file + ".old", overwrite: true);
-        await File.WriteAllTextAsync(file, change(await File.ReadAllTextAsync(file)));
+        await Replace(file, change(await File.ReadAllTextAsync(file)));
         return (await node.Run("apply", file + ".old")).ExitCode;
     }
 }

@@ -31,7 +31,7 @@ public sealed class DroppedLeaderTests
         Assert.Equal("slave", dropped.Role);
     }
 
-    [Theory]
+    [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task Who_does_not_answer_may_have_what_nobody_else_has(string shell) => Assert.Equal("SAVE\nkeeps its data", await Functions.Run(shell, "data stop", """
         DATA_DIR=/nowhere KEEPS=none KEEPS_DATA=yes NODE_KIND=data

@@ -18,7 +18,7 @@ public sealed class KeptFormTests
         appears() { echo x >"$DATA_DIR/$1"; touch -d "2026-01-01 $2" "$DATA_DIR/$1"; }
         """;
 
-    [Theory]
+    [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task An_increment_that_was_emptied_is_damage_and_one_that_never_counted_is_not(string shell) => Assert.Equal("appendonly.aof.1.incr.aof|whole", await Functions.Run(shell, "data", Log + """
 
@@ -28,7 +28,7 @@ public sealed class KeptFormTests
         [ -n "$(emptied "$log")" ] || echo whole
         """));
 
-    [Theory]
+    [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_snapshot_counts_where_the_log_was_about_to_be_replaced_though_its_manifest_is_newer(string shell) => Assert.Equal("aof\nrdb", await Functions.Run(shell, "data", Log + """
 
@@ -39,7 +39,7 @@ public sealed class KeptFormTests
         held
         """));
 
-    [Theory]
+    [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Of_a_log_whose_increment_is_gone_its_base_can_still_be_read(string shell) => Assert.Equal("file appendonly.aof.1.base.rdb seq 1 type b", await Functions.Run(shell, "data", Log + """
 

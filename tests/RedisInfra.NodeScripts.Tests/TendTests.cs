@@ -97,7 +97,7 @@ public sealed class TendTests
         Assert.Equal(20, lab.Count());
     }
 
-    [Theory]
+    [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Who_is_about_to_stop_takes_no_lead_back(string shell)
     {

@@ -1,0 +1,2 @@
+// Each case takes its own ports from Support/Ports.cs and its own directory.
+[assembly: Independent]
