@@ -23,7 +23,7 @@ trap 'rm -f "$begun" "$log"' EXIT
 publish() {
   rm -rf "$new"
   dotnet publish "$root/cli/RedisInfra.Cli/RedisInfra.Cli.csproj" -c Release --artifacts-path "$root/artifacts" -o "$new" \
-    -v quiet --nologo "$@" >"$log" 2>&1 9>&-
+    -p:RunAnalyzers=false -v quiet --nologo "$@" >"$log" 2>&1 9>&-
 }
 # Compiled ahead it starts a quarter faster; where the compiler for that can't be had, it does without.
 publish --use-current-runtime --no-self-contained -p:PublishReadyToRun=true || { ! grep -q 'error CS' "$log" && publish; } || {

@@ -15,6 +15,8 @@ for program in $missing; do
     redis-server) packages="$packages redis-server redis-tools" ;;
     dockerd) packages="$packages docker.io" ;;
     gcc) packages="$packages gcc libc6-dev" ;;
+    ip) packages="$packages iproute2" ;;
+    ps) packages="$packages procps" ;;
     *) packages="$packages $program" ;;
   esac
 done
@@ -29,7 +31,7 @@ if command -v apt-get >/dev/null && $sudo true 2>/dev/null; then
   [ -e "$policy" ] || { printf '#!/bin/sh\nexit 101\n' | $sudo tee "$policy" >/dev/null && $sudo chmod 755 "$policy"; made=yes; }
   status=0
   # shellcheck disable=SC2086 # a list of packages
-  { $sudo apt-get update -q && DEBIAN_FRONTEND=noninteractive $sudo apt-get install -yq --no-install-recommends $packages; } \
+  { $sudo apt-get update -q && $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -yq --no-install-recommends $packages; } \
     >"$log" 2>&1 </dev/null || status=$?
   [ -z "${made:-}" ] || $sudo rm -f "$policy"
   [ "$status" -eq 0 ] || { tail -n 5 "$log" >&2; echo "redisinfra: apt-get failed; install$packages and try again" >&2; exit 1; }

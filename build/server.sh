@@ -7,6 +7,10 @@ package=${1:?names a package, such as valkey-server=9.1.0}
 shift
 home=$root/artifacts/servers/$(echo "$package" | tr '=' -)
 
+# If two calls need the same server, the second waits for the first.
+mkdir -p "${home%/*}"
+exec 8>"$home.lock"
+! command -v flock >/dev/null || flock 8
 if [ ! -d "$home/path" ]; then
   command -v micromamba >/dev/null || { echo "server: micromamba is missing, which installs $package" >&2; exit 1; }
   echo "server: installing $package"
@@ -16,4 +20,4 @@ if [ ! -d "$home/path" ]; then
   mkdir "$home/path"
   ln -s "$home"/bin/redis-* "$home/path"
 fi
-PATH=$home/path:$PATH exec "$@"
+PATH=$home/path:$PATH exec "$@" 8>&-

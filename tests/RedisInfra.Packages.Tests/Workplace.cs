@@ -57,9 +57,8 @@ public sealed class Workplace : IAsyncLifetime
             RedirectStandardError = true,
             Environment =
             {
-                // Servers of the compiler would outlive the build, and hold what it prints to.
+                // MSBuild's nodes would outlive the build and keep its output open.
                 ["MSBUILDDISABLENODEREUSE"] = "1",
-                ["UseSharedCompilation"] = "false",
                 ["DOTNET_CLI_HOME"] = PathOf("home"),
                 ["DOTNET_CLI_UI_LANGUAGE"] = "en",
                 ["DOTNET_NOLOGO"] = "1",

@@ -1,0 +1,86 @@
+#!/bin/sh
+# usage: jobs.sh prepare|parallel|serial DIRECTORY [dotnet test options]
+# Prints the jobs of one phase of ./test for build/queue.sh, the longest first. Tests record their results in DIRECTORY.
+set -eu
+cd "$(dirname "$0")/.."
+phase=$1 directory=$2
+shift 2
+
+quote() { for word; do printf " '%s'" "$(printf %s "$word" | sed "s/'/'\\\\''/g")"; done; }
+options=$(quote "$@")
+
+job() { printf '%s|%s|%s\n' "$1" "$2" "$3"; }
+
+# tests NAME NEEDS PROJECT PREFIX OPTIONS: PREFIX is what the command starts with, such as variables or a wrapper.
+tests() {
+  job "$1" "$2" "REDISINFRA_TEST_GROUP=$phase REDISINFRA_TEST_RESULTS=$(quote "$directory/$1.tsv" | cut -c 2-) $4 sh build/tests.sh tests/RedisInfra.$3.Tests $5"
+}
+
+projects() {
+  {
+    printf '%s\n' EndToEnd Kubernetes Docker PulumiEngine NodeScripts Packages Backups Verification Cli
+    for project in tests/RedisInfra.*.Tests; do basename "${project#*.}" .Tests; done
+  } | awk '!seen[$0]++' | while read -r name; do
+    [ ! -f "tests/RedisInfra.$name.Tests/RedisInfra.$name.Tests.csproj" ] || echo "$name"
+  done
+}
+
+prepare() {
+  job build '' 'RunAnalyzers=true dotnet build RedisInfra.sln -v quiet --nologo'
+  job cli '' 'sh build/cli.sh'
+  [ -n "${CI:-}" ] || return 0
+  job images '' 'sh tests/images/build.sh redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42'
+  [ ! -f build/released.sh ] || job released '' 'sh build/released.sh'
+  [ ! -f build/pulumi.sh ] || job pulumi build 'sh build/pulumi.sh pulumi version'
+}
+
+parallel() {
+  verifier=
+  if [ -n "${CI:-}" ]; then
+    verifier='verifier-image'
+    job "$verifier" '' 'sh tests/images/build.sh verifier:1.0'
+  fi
+  for name in $(projects); do
+    case $name in
+      Kubernetes) tests "$name" "$verifier" "$name" '' "$options" ;;
+      NodeScripts)
+        # Isolated, because the passes on other servers use the same ports.
+        tests "$name" '' "$name" "$isolate" "$options"
+        [ -z "${CI:-}" ] || [ -n "$options" ] || further_passes
+        ;;
+      *) tests "$name" '' "$name" '' "$options" ;;
+    esac
+  done
+  # The build has run the analyzers and style rules, so only whitespace and the order of usings are left. The verifier's image restores
+  # projects that this reads.
+  job format "$verifier" 'dotnet format RedisInfra.sln --verify-no-changes --no-restore --diagnostics IMPORTS'
+  ! command -v shellcheck >/dev/null || job shellcheck '' "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
+}
+
+further_passes() {
+  for seed in $(dotnet "$chaos" --list-regressions); do
+    job "chaos-$seed" '' "$isolate dotnet $chaos --seed $seed --sequences 1"
+  done
+  [ -z "${THOROUGH:-}" ] || job chaos-random '' "$isolate dotnet $chaos --minutes 10"
+  for image in redis:7.0 valkey:8.1; do
+    for project in Kubernetes Docker; do
+      tests "$project-on-${image%:*}-${image#*:}" "$verifier" "$project" "REDISINFRA_TEST_IMAGE=redisinfra-test/$image" '--filter Pass=EveryServer'
+    done
+  done
+  command -v micromamba >/dev/null || { echo 'test: Redis 8.8 and Valkey 9 are not tested, because micromamba is missing' >&2 && return; }
+  # Later servers differ from Debian's mostly in their files, their file checkers and their directives.
+  for server in redis-server=8.8.0 valkey-server=9.1.0; do
+    tests "NodeScripts-on-${server%%-*}-${server#*=}" '' NodeScripts "CI= sh build/server.sh $server $isolate" \
+      "--filter 'StateTests|DamageTests|FormatTests|ClusterIdentityTests|DirectiveTests'"
+  done
+}
+
+serial() {
+  for name in $(projects); do
+    ! grep -rqs --include='*.cs' TimingSensitive "tests/RedisInfra.$name.Tests" || tests "$name-timing-sensitive" '' "$name" '' "$options"
+  done
+}
+
+chaos=tests/RedisInfra.Chaos/bin/Debug/net10.0/chaos.dll
+if sh build/isolate.sh true 2>/dev/null; then isolate='sh build/isolate.sh'; else isolate=; fi
+"$phase"
