@@ -44,3 +44,6 @@ return await App.RunAsync(
         WorkingDirectory = Environment.CurrentDirectory,
     },
     stopping.Token);
+
+// The official Pulumi package brings in ASP.NET Core, whose source generator makes an undeclared Program public.
+internal static partial class Program;
