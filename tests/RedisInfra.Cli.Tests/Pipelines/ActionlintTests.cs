@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Pipelines;
 
-/// <summary>The workflow that teams copy, judged by actionlint.</summary>
+/// <summary>Runs actionlint on the workflow that teams copy and on this repository's own workflows.</summary>
 public sealed class ActionlintTests
 {
     private const string Actionlint = "actionlint@2.0.6";
@@ -16,6 +16,16 @@ public sealed class ActionlintTests
 
     [NpmFact(Actionlint)]
     public async Task It_finds_nothing_wrong() => Assert.Equal("", await Judged(Repository.Read("pipelines/github.yml")));
+
+    [NpmFact(Actionlint)]
+    public async Task It_accepts_the_workflows_of_this_repository()
+    {
+        var workflows = Directory.GetFiles(Repository.Path(".github/workflows"));
+
+        Assert.NotEmpty(workflows);
+        foreach (var workflow in workflows)
+            Assert.Equal((workflow, ""), (workflow, await Judged(await File.ReadAllTextAsync(workflow))));
+    }
 
     [NpmFact(Actionlint)]
     public async Task It_would_find_a_mistake()

@@ -1,0 +1,52 @@
+# Builds and tests this repository with the official Pulumi packages, the real Pulumi CLI and the real plugins.
+# This workflow has not run yet. So far only actionlint has checked it.
+name: official packages
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: official-${{ github.ref }}
+  cancel-in-progress: true
+
+env:
+  PULUMI_PACKAGES: official
+  PULUMI_SKIP_UPDATE_CHECK: "true"
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # Package versions and the compatibility tests need the history.
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - name: Install the Pulumi CLI and its .NET language host
+        uses: pulumi/actions@v6
+        with:
+          pulumi-version: ^3
+      # The tests turn plugin downloads off, so each plugin is installed here, in the version of its package.
+      - name: Install the Pulumi plugins
+        run: |
+          for package in AzureNative Command Docker Kubernetes Random Tls; do
+            version=$(sed -nE "s/.*Include=\"Pulumi\.$package\" Version=\"([^\"]+)\".*/\1/p" Directory.Packages.props)
+            plugin=$(echo "$package" | sed -E 's/([a-z])([A-Z])/\1-\2/g' | tr '[:upper:]' '[:lower:]')
+            pulumi plugin install resource "$plugin" "${version:?no version of Pulumi.$package}"
+          done
+        env:
+          GITHUB_TOKEN: ${{ github.token }} # Avoids GitHub's rate limit for anonymous downloads.
+      - name: Install the keys that verify the test images' Debian packages
+        run: sudo apt-get update -q && sudo apt-get install -yq debian-archive-keyring
+      # The tests create network namespaces, which Ubuntu restricts for other users than root.
+      - name: Build and test
+        run: sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/run
