@@ -1,9 +1,9 @@
 #!/bin/sh
 # usage: pack.sh [DIRECTORY [PLATFORM...]]
-# Packs the command, the template and what others build on into DIRECTORY (default: packages), with a bill of what the command is made of
-# (CycloneDX). For each PLATFORM, such as linux-x64, the command is compiled ahead, too: it starts with a fifth less work.
-# On a feed without the official Pulumi packages their stand-ins are packed, too: enough to try everything from that directory, and not to be
-# published.
+# Packs the CLI, the template and the libraries into DIRECTORY (default: packages), with a CycloneDX SBOM of the CLI.
+# For each PLATFORM, such as linux-x64, it also packs a ReadyToRun build of the CLI.
+# With the offline set, it also packs the stand-ins as RedisInfra.Offline.*, and every version ends in "offline".
+# Those packages are for a closed feed. Do not publish them.
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 packages=${1:-$root/packages}
@@ -16,7 +16,7 @@ mkdir -p "$packages"
 packages=$(cd "$packages" && pwd)
 sh "$root/build/packages.sh"
 
-# Away from what others build and run from this checkout.
+# A separate artifacts directory leaves this checkout's bin and obj directories alone.
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 dotnet pack "$root/build/packages.slnf" --output "$work/packed" --artifacts-path "$work" -v quiet --nologo \

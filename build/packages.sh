@@ -34,11 +34,22 @@ cat >"$probe/probe.csproj" <<EOF
 </Project>
 EOF
 
-# Outside the tree, so that nothing of it counts but its NuGet configuration, if it has one.
+# The probe reads NuGet's global cache but unpacks elsewhere, because the feed may hold an old stand-in under the official id.
+cache=$(cd "$root" && DOTNET_CLI_UI_LANGUAGE=en dotnet nuget locals global-packages --list | sed -n 's/^.*global-packages: //p')
+mkdir -p "$cache"
+
+# The probe lies outside the checkout, so that only the checkout's NuGet configuration applies to it.
 status=0
 DOTNET_CLI_UI_LANGUAGE=en dotnet restore "$probe/probe.csproj" --nologo -nodeReuse:false -p:NuGetAudit=false \
   -p:ImportDirectoryBuildProps=false -p:ImportDirectoryBuildTargets=false -p:ImportDirectoryPackagesProps=false \
-  -p:RestoreRootConfigDirectory="$root" >"$probe/log" 2>&1 || status=$?
+  -p:RestoreRootConfigDirectory="$root" -p:RestorePackagesPath="$probe/packages" -p:RestoreFallbackFolders="$cache" \
+  >"$probe/log" 2>&1 || status=$?
+
+if [ -n "$(sh "$root/build/old-stand-ins.sh" list "$cache" "$probe/packages")" ]; then
+  echo "packages: NuGet's cache or a feed holds stand-ins that an earlier build/pack.sh packed under the official Pulumi ids." \
+    "Delete them from your feeds (such as packages/Pulumi.*.nupkg), run \`sh build/old-stand-ins.sh remove\`, and try again." >&2
+  exit 1
+fi
 
 [ "$status" -ne 0 ] || keep official official
 

@@ -11,62 +11,69 @@ using RedisInfra.Offline.Generator.Facts;
 
 namespace RedisInfra.Offline.Generator;
 
-/// <summary>Makes a provider package's stand-in from the API facts among a project's additional files.</summary>
+/// <summary>
+/// Generates a stand-in from a project's additional files: working types from API listings (<c>.txt</c>), and an unusable
+/// empty type for every other official type name (<c>.names</c>).
+/// </summary>
 [Generator(LanguageNames.CSharp)]
 public sealed class FactsGenerator : IIncrementalGenerator
 {
     private static readonly DiagnosticDescriptor s_unread = new(
-        "OFFLINE001", "Not a line of API facts", "Not a line of API facts: '{0}'", "Offline",
+        "OFFLINE001", "Unreadable line", "Cannot read this line of the API listing: '{0}'", "Offline",
         DiagnosticSeverity.Error, isEnabledByDefault: true);
 
     private static readonly DiagnosticDescriptor s_unsupported = new(
-        "OFFLINE002", "No stand-in can be made", "No stand-in can be made for a type of this kind: '{0}'", "Offline",
+        "OFFLINE002", "Unsupported type", "Cannot generate a stand-in for this kind of type: '{0}'", "Offline",
         DiagnosticSeverity.Error, isEnabledByDefault: true);
 
-    public void Initialize(IncrementalGeneratorInitializationContext context)
-    {
-        var files = context.AdditionalTextsProvider
-            .Where(file => string.Equals(Path.GetExtension(file.Path), ".txt", StringComparison.OrdinalIgnoreCase))
-            .Collect();
-        context.RegisterSourceOutput(files, Generate);
-    }
+    public void Initialize(IncrementalGeneratorInitializationContext context) => context.RegisterSourceOutput(
+        context.AdditionalTextsProvider.Collect().Combine(context.CompilationProvider),
+        (output, input) => Generate(output, input.Left, input.Right.Assembly));
 
-    private static void Generate(SourceProductionContext context, ImmutableArray<AdditionalText> files)
+    private static void Generate(SourceProductionContext context, ImmutableArray<AdditionalText> files, IAssemblySymbol handWritten)
     {
-        var types = new List<FactType>();
-        foreach (var file in files)
-        {
-            var text = file.GetText(context.CancellationToken);
-            if (text is not null)
-                types.AddRange(Read(context, file.Path, text));
-        }
-
+        var types = WithExtension(".txt").SelectMany(file => ReadTypes(context, file.Path, file.Text)).ToList();
         var package = new Package(types);
         foreach (var inNamespace in types.GroupBy(type => type.Namespace, StringComparer.Ordinal))
             context.AddSource($"{inNamespace.Key}.g.cs", SourceText.From(package.Emit(inNamespace), Encoding.UTF8));
+
+        var nameOnly = WithExtension(".names").SelectMany(file => ReadNames(context, file.Path, file.Text))
+            .Where(name => package.Find(name.MetadataName) is null && handWritten.GetTypeByMetadataName(name.MetadataName) is null);
+        context.AddSource("NameOnlyTypes.g.cs", SourceText.From(NameOnlyEmitter.Emit(nameOnly), Encoding.UTF8));
+
+        IEnumerable<(string Path, SourceText Text)> WithExtension(string extension) =>
+            from file in files
+            where string.Equals(Path.GetExtension(file.Path), extension, StringComparison.OrdinalIgnoreCase)
+            let text = file.GetText(context.CancellationToken)
+            where text is not null
+            select (file.Path, text);
     }
 
-    private static IEnumerable<FactType> Read(SourceProductionContext context, string path, SourceText text)
+    private static IEnumerable<FactType> ReadTypes(SourceProductionContext context, string path, SourceText text)
     {
-        var lines = text.Lines.Select(line => line.ToString().TrimEnd()).ToList();
         var unread = new List<int>();
-        var types = FactsParser.Parse(lines, unread);
+        var types = FactsParser.Parse([.. text.Lines.Select(line => line.ToString().TrimEnd())], unread);
         foreach (var index in unread)
-            Report(s_unread, index);
+            Report(context, s_unread, path, text.Lines[index]);
 
-        foreach (var type in types)
-        {
-            if (!Package.CanEmit(type))
-                Report(s_unsupported, type.Line);
-        }
+        foreach (var type in types.Where(type => !Package.CanEmit(type)))
+            Report(context, s_unsupported, path, text.Lines[type.Line]);
 
         return types.Where(Package.CanEmit);
+    }
 
-        void Report(DiagnosticDescriptor problem, int index)
+    private static IEnumerable<TypeName> ReadNames(SourceProductionContext context, string path, SourceText text)
+    {
+        foreach (var line in text.Lines.Where(line => !line.Span.IsEmpty))
         {
-            var line = text.Lines[index];
-            context.ReportDiagnostic(Diagnostic.Create(
-                problem, Location.Create(path, line.Span, text.Lines.GetLinePositionSpan(line.Span)), lines[index].Trim()));
+            if (TypeName.Parse(line.ToString()) is { } name)
+                yield return name;
+            else
+                Report(context, s_unread, path, line);
         }
     }
+
+    private static void Report(SourceProductionContext context, DiagnosticDescriptor problem, string path, TextLine line) =>
+        context.ReportDiagnostic(Diagnostic.Create(
+            problem, Location.Create(path, line.Span, line.Text!.Lines.GetLinePositionSpan(line.Span)), line.ToString().Trim()));
 }

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Xml.Linq;
 
 namespace RedisInfra.Offline.Tests;
@@ -9,7 +8,7 @@ public sealed class PackageSetsTests
     [Fact]
     public void The_package_sets_differ_in_Pulumi_only()
     {
-        var versions = XDocument.Load(Path.Combine(Path.GetDirectoryName(ThisFile())!, "../../Directory.Packages.props"))
+        var versions = XDocument.Load(Repository.Path("Directory.Packages.props"))
             .Descendants("PackageVersion").ToLookup(IsOfOneSet, version => (string)version.Attribute("Include")!);
 
         Assert.Contains("Pulumi", versions[true]);
@@ -19,6 +18,4 @@ public sealed class PackageSetsTests
     }
 
     private static bool IsOfOneSet(XElement version) => version.AncestorsAndSelf().Any(element => element.Attribute("Condition") is not null);
-
-    private static string ThisFile([CallerFilePath] string path = "") => path;
 }

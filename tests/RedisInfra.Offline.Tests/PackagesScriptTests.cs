@@ -1,28 +1,32 @@
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
+using System.IO.Compression;
 
 namespace RedisInfra.Offline.Tests;
 
-/// <summary>build/packages.sh in a tree of its own, with a feed of its own.</summary>
+/// <summary>Runs build/packages.sh in a temporary checkout with its own feed and NuGet cache.</summary>
 public sealed class PackagesScriptTests : IDisposable
 {
+    private const string OldStandIn = "A stand-in for the package of this name, for feeds that lack it. Not for publishing.";
+
     private readonly string _tree = Directory.CreateTempSubdirectory("packages-").FullName;
 
     public PackagesScriptTests()
     {
-        var root = Path.GetFullPath("../..", Path.GetDirectoryName(ThisFile())!);
         Directory.CreateDirectory(Path.Combine(_tree, "build"));
         Directory.CreateDirectory(Path.Combine(_tree, "feed"));
-        File.Copy(Path.Combine(root, "build/packages.sh"), Path.Combine(_tree, "build/packages.sh"));
-        File.Copy(Path.Combine(root, "Directory.Packages.props"), Path.Combine(_tree, "Directory.Packages.props"));
+        foreach (var file in new[] { "build/packages.sh", "build/old-stand-ins.sh", "Directory.Packages.props" })
+            File.Copy(Repository.Path(file), Path.Combine(_tree, file));
+
         UseFeed(Path.Combine(_tree, "feed"));
     }
 
     private string Answer => Path.Combine(_tree, "packages.props");
 
+    private string Cache => Path.Combine(_tree, "cache");
+
     public void Dispose() => Directory.Delete(_tree, recursive: true);
 
-    [StandInFact]
+    [Fact]
     public async Task A_feed_without_the_packages_gets_the_stand_ins_and_is_not_asked_again()
     {
         Assert.Equal((0, "packages: offline stand-ins (this feed has no Pulumi packages)\n", ""), await RunAsync());
@@ -32,7 +36,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Equal((0, "", ""), await RunAsync());
     }
 
-    [StandInFact]
+    [Fact]
     public async Task A_plain_build_does_not_choose_the_stand_ins()
     {
         Assert.Equal((3, "", ""), await RunAsync(arguments: "official"));
@@ -53,6 +57,41 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.False(File.Exists(Answer));
     }
 
+    [Fact]
+    public async Task A_feed_with_the_official_package_gets_the_official_set()
+    {
+        await AddPulumiToFeedAsync("The Pulumi .NET SDK");
+
+        Assert.Equal((0, "packages: official\n", ""), await RunAsync());
+    }
+
+    [Fact]
+    public async Task An_old_stand_in_on_the_feed_is_not_taken_for_the_official_package_or_cached()
+    {
+        await AddPulumiToFeedAsync(OldStandIn);
+
+        var (status, _, error) = await RunAsync();
+
+        Assert.Equal(1, status);
+        Assert.Contains("Delete them from your feeds", error, StringComparison.Ordinal);
+        Assert.False(File.Exists(Answer));
+        Assert.Empty(Directory.GetFileSystemEntries(Cache));
+    }
+
+    [Fact]
+    public async Task An_old_stand_in_in_the_cache_is_reported_and_the_remedy_removes_nothing_else()
+    {
+        var (standIn, official) = (AddToCache("pulumi.random", OldStandIn), AddToCache("pulumi.tls", "A Pulumi package for TLS"));
+
+        var (status, _, error) = await RunAsync();
+
+        Assert.Equal(1, status);
+        Assert.Contains("`sh build/old-stand-ins.sh remove`", error, StringComparison.Ordinal);
+        Assert.True(Directory.Exists(standIn));
+        Assert.Equal((0, $"{standIn}\n", ""), await RunAsync(script: "old-stand-ins.sh", arguments: "remove"));
+        Assert.Equal((false, true), (Directory.Exists(standIn), Directory.Exists(official)));
+    }
+
     [Theory]
     [InlineData("official", "packages: official (PULUMI_PACKAGES)\n")]
     [InlineData("offline", "packages: offline stand-ins (PULUMI_PACKAGES)\n")]
@@ -71,15 +110,31 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Equal((2, "", "packages: PULUMI_PACKAGES is 'both': write official or offline\n"), await RunAsync("both"));
     }
 
-    private static string ThisFile([CallerFilePath] string path = "") => path;
+    private static string Nuspec(string id, string description, string version) =>
+        $"<package><metadata><id>{id}</id><version>{version}</version><authors>Pulumi</authors><description>{description}</description></metadata></package>";
+
+    private string AddToCache(string id, string description)
+    {
+        var directory = Directory.CreateDirectory(Path.Combine(Cache, id, "1.0.0")).FullName;
+        File.WriteAllText(Path.Combine(directory, $"{id}.nuspec"), Nuspec(id, description, "1.0.0"));
+        return directory;
+    }
+
+    private async Task AddPulumiToFeedAsync(string description)
+    {
+        var version = OfficialVersions.Of("Pulumi");
+        await using var package = await ZipFile.OpenAsync(Path.Combine(_tree, $"feed/Pulumi.{version}.nupkg"), ZipArchiveMode.Create);
+        await using var nuspec = new StreamWriter(await package.CreateEntry("Pulumi.nuspec").OpenAsync());
+        await nuspec.WriteAsync(Nuspec("Pulumi", description, version));
+    }
 
     private void UseFeed(string source) => File.WriteAllText(
         Path.Combine(_tree, "nuget.config"),
         $"""<configuration><packageSources><clear /><add key="feed" value="{source}" /></packageSources></configuration>""");
 
-    private async Task<(int Status, string Output, string Error)> RunAsync(string set = "", string arguments = "")
+    private async Task<(int Status, string Output, string Error)> RunAsync(string set = "", string arguments = "", string script = "packages.sh")
     {
-        var start = new ProcessStartInfo("sh", $"build/packages.sh {arguments}")
+        var start = new ProcessStartInfo("sh", $"build/{script} {arguments}")
         {
             WorkingDirectory = _tree,
             UseShellExecute = false,
@@ -87,6 +142,7 @@ public sealed class PackagesScriptTests : IDisposable
             RedirectStandardError = true,
         };
         start.Environment["PULUMI_PACKAGES"] = set;
+        start.Environment["NUGET_PACKAGES"] = Cache;
         using var process = Process.Start(start)!;
         var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync();

@@ -1,12 +1,16 @@
 using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
+using System.Xml.Linq;
 
 namespace RedisInfra.Packages.Tests;
 
 /// <summary>The packages, as somebody uses them who has nothing else.</summary>
 public sealed class PackagesTests(Workplace workplace) : IClassFixture<Workplace>
 {
+    // build/pack.sh has written this file by the time a test runs.
+    private static bool IsOffline => Repository.Read("packages.props").Contains(">offline<", StringComparison.Ordinal);
+
     [RedisFact]
     public async Task A_project_from_the_template_is_tested_deployed_and_drilled()
     {
@@ -32,22 +36,54 @@ public sealed class PackagesTests(Workplace workplace) : IClassFixture<Workplace
     public async Task The_program_in_the_readme_builds()
     {
         var program = Repository.Read("README.md").Split("```csharp\n")[1].Split("```")[0];
-        Directory.CreateDirectory(workplace.PathOf("own"));
+        await WriteProjectAsync("own");
         await File.WriteAllTextAsync(workplace.PathOf("own/Program.cs"), program);
-        await File.WriteAllTextAsync(workplace.PathOf("own/own.csproj"), $"""
-            <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup>
-                <OutputType>Exe</OutputType>
-                <TargetFramework>net10.0</TargetFramework>
-                <ImplicitUsings>enable</ImplicitUsings>
-                <Nullable>enable</Nullable>
-              </PropertyGroup>
-              <ItemGroup>
-                <PackageReference Include="RedisInfra.Components" Version="{workplace.Version}" />
-              </ItemGroup>
-            </Project>
-            """);
         await workplace.Succeeds("own", "dotnet", "build");
+
+        // The NuGet cache holds Pulumi packages only where they are the official ones.
+        Assert.Equal(!IsOffline, Directory.GetDirectories(workplace.PathOf("unpacked"), "pulumi*").Length > 0);
+    }
+
+    [Fact]
+    public void Every_package_has_an_id_of_ours_and_a_version_that_names_its_package_set()
+    {
+        var packages = Directory.GetFiles(workplace.PathOf("feed"), "*.nupkg").Select(Manifest).ToList();
+        var ids = packages.ConvertAll(package => Element(package, "id"));
+
+        Assert.All(ids, id => Assert.Matches(@"^(redisinfra|RedisInfra\..+)\z", id));
+        Assert.Equal(IsOffline, ids.Contains("RedisInfra.Offline.Pulumi"));
+        Assert.Equal(IsOffline, workplace.Version.EndsWith("offline", StringComparison.Ordinal));
+        Assert.All(packages, package => Assert.Equal(workplace.Version, Element(package, "version")));
+        Assert.All(packages, package => Assert.Equal(IsOffline, Element(package, "description").Contains("Offline build", StringComparison.Ordinal)));
+
+        var dependencies = packages.SelectMany(package => package.Descendants(package.Name.Namespace + "dependency"))
+            .Select(dependency => (Id: (string)dependency.Attribute("id")!, Version: (string)dependency.Attribute("version")!)).ToList();
+        Assert.Equal(!IsOffline, dependencies.Exists(dependency => dependency.Id.StartsWith("Pulumi", StringComparison.Ordinal)));
+        Assert.All(
+            dependencies.Where(dependency => dependency.Id.StartsWith("RedisInfra", StringComparison.Ordinal)),
+            dependency => Assert.Equal((true, workplace.Version), (ids.Contains(dependency.Id), dependency.Version)));
+    }
+
+    [Fact]
+    public async Task A_project_may_also_reference_Pulumi_itself_unless_the_packages_were_built_on_stand_ins()
+    {
+        // A closed feed lacks the official package. This imitation has its own cache, so that no other test sees it.
+        var pulumi = OfficialVersions.Of("Pulumi");
+        await WriteProjectAsync("mixed", $"""<PackageReference Include="Pulumi" Version="{pulumi}" />""");
+        await File.WriteAllTextAsync(workplace.PathOf("mixed/Program.cs"), "return 0;");
+        string[] isolated = [];
+        if (IsOffline)
+        {
+            await using var package = await ZipFile.OpenAsync(workplace.PathOf($"mixed/Pulumi.{pulumi}.nupkg"), ZipArchiveMode.Create);
+            package.CreateEntry("lib/net10.0/Pulumi.dll");
+            await using var nuspec = new StreamWriter(await package.CreateEntry("Pulumi.nuspec").OpenAsync());
+            await nuspec.WriteAsync($"<package><metadata><id>Pulumi</id><version>{pulumi}</version><authors>a</authors><description>d</description></metadata></package>");
+            isolated = [$"-p:RestoreAdditionalProjectSources={workplace.PathOf("mixed")}", $"-p:RestorePackagesPath={workplace.PathOf("mixed-cache")}"];
+        }
+
+        var build = await workplace.Run("mixed", "dotnet", ["build", .. isolated]);
+
+        Assert.True(IsOffline ? build.Output.Contains("error OFFLINE003", StringComparison.Ordinal) : build.ExitCode == 0, build.ToString());
     }
 
     [Fact]
@@ -89,5 +125,33 @@ public sealed class PackagesTests(Workplace workplace) : IClassFixture<Workplace
         Assert.Contains($"lib/net10.0/{id}.xml", files);
         Assert.Contains("package.md", files);
         Assert.True(File.Exists(Path.ChangeExtension(workplace.PackageOf(id), "snupkg")));
+    }
+
+    private static XElement Manifest(string path)
+    {
+        using var package = ZipFile.OpenRead(path);
+        using var nuspec = package.Entries.Single(entry => entry.FullName.EndsWith(".nuspec", StringComparison.Ordinal)).Open();
+        return XElement.Load(nuspec);
+    }
+
+    private static string Element(XElement manifest, string name) => manifest.Descendants(manifest.Name.Namespace + name).Single().Value;
+
+    private Task WriteProjectAsync(string name, string moreReferences = "")
+    {
+        Directory.CreateDirectory(workplace.PathOf(name));
+        return File.WriteAllTextAsync(workplace.PathOf($"{name}/{name}.csproj"), $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <OutputType>Exe</OutputType>
+                <TargetFramework>net10.0</TargetFramework>
+                <ImplicitUsings>enable</ImplicitUsings>
+                <Nullable>enable</Nullable>
+              </PropertyGroup>
+              <ItemGroup>
+                <PackageReference Include="RedisInfra.Components" Version="{workplace.Version}" />
+                {moreReferences}
+              </ItemGroup>
+            </Project>
+            """);
     }
 }

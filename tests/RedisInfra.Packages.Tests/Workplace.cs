@@ -41,13 +41,7 @@ public sealed class Workplace : IAsyncLifetime
         return run.Output;
     }
 
-    public async Task DisposeAsync()
-    {
-        await Task.Yield();
-        Directory.Delete(_root, recursive: true);
-    }
-
-    private async Task<Finished> Run(string directory, string program, string[] arguments)
+    internal async Task<Finished> Run(string directory, string program, params string[] arguments)
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -62,11 +56,19 @@ public sealed class Workplace : IAsyncLifetime
                 ["DOTNET_CLI_HOME"] = PathOf("home"),
                 ["DOTNET_CLI_UI_LANGUAGE"] = "en",
                 ["DOTNET_NOLOGO"] = "1",
+                // The solution's build has already run them on the same sources.
+                ["RunAnalyzers"] = "false",
             },
         };
         using var process = Process.Start(start)!;
         var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync();
         return new(process.ExitCode, await output, await error);
+    }
+
+    public async Task DisposeAsync()
+    {
+        await Task.Yield();
+        Directory.Delete(_root, recursive: true);
     }
 }

@@ -5,58 +5,54 @@ namespace RedisInfra.Offline.Tests.StandIns;
 /// <summary>The public API of a package: a type a block, a member a line.</summary>
 internal sealed class ApiListing
 {
-    private static readonly Regex s_group = new(@"(^| )(?<name>[\w`.]+)(<[\w, ]+>)?\(", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1));
+    private static readonly Regex s_group = new(@"(^| )(?<name>[\w`.]+)(<[\w, ]+>)?\(", RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout);
 
-    private readonly HashSet<string> _types = new(StringComparer.Ordinal);
-    private readonly HashSet<(string Type, string Member)> _members = [];
-    private readonly Dictionary<string, List<string>> _listed = new(StringComparer.Ordinal);
+    private static readonly Regex s_type = new(
+        @"^(\w+ )?(class|struct|enum|interface) (?<name>[\w.+]+(<[^>]*>)?)", RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout);
+
+    private readonly Dictionary<string, List<string>> _members = new(StringComparer.Ordinal);
+
+    /// <summary>The full names of the types that are not nested.</summary>
+    public IEnumerable<string> TypeNames =>
+        _members.Keys.Select(header => s_type.Match(header).Groups["name"].Value).Where(name => !name.Contains('+'));
 
     public static ApiListing Parse(IEnumerable<string> lines)
     {
         var listing = new ApiListing();
-        var type = "";
-        foreach (var line in lines)
+        var header = "";
+        foreach (var line in lines.Where(line => line.Length > 0 && !line.StartsWith('#')))
         {
             if (line.StartsWith(' '))
-            {
-                var member = AsCalled(type, line.Trim());
-                listing._members.Add((type, member));
-                listing._listed[type].Add(member);
-            }
+                listing._members[header].Add(AsCalled(header, line.Trim()));
             else
-            {
-                type = line;
-                listing._types.Add(line);
-                listing._listed[line] = [];
-            }
+                listing._members[header = line] = [];
         }
 
         return listing;
     }
 
-    /// <summary>What a type has that the listing doesn't.</summary>
-    public IEnumerable<string> Missing(Type type)
-    {
-        var header = ApiPrinter.Header(type);
-        if (!_types.Contains(header))
-            return [header];
+    public static ApiListing Of(Type type) =>
+        Parse(ApiPrinter.Members(type).Select(member => $"  {member}").Prepend(ApiPrinter.Header(type)));
 
-        return ApiPrinter.Members(type).Where(member => !_members.Contains((header, AsCalled(header, member)))).Select(member => $"{header}: {member}");
-    }
+    /// <summary>Lists the stand-in's types and members that this listing lacks.</summary>
+    public IEnumerable<string> Missing(ApiListing standIn) => standIn._members.SelectMany(type =>
+        _members.TryGetValue(type.Key, out var listed) ? type.Value.Except(listed).Select(member => $"{type.Key}: {member}") : [type.Key]);
+
+    /// <summary>Lists the members that the stand-in's types lack.</summary>
+    public IEnumerable<string> MissingMembers(ApiListing standIn) => Lacking(standIn, (_, _) => true);
 
     /// <summary>
-    /// What the listing has of constructors, or of methods of one name, and the type hasn't, although it has others of them: with one
-    /// more to choose from, the compiler may choose otherwise, or not at all.
+    /// Lists the operators that the stand-in's types lack, and the overloads they lack of their constructors and methods.
+    /// With one more candidate, the compiler may choose another overload or find the call ambiguous.
     /// </summary>
-    public IEnumerable<string> MissingOverloads(Type type)
-    {
-        var header = ApiPrinter.Header(type);
-        var own = ApiPrinter.Members(type).Select(member => AsCalled(header, member)).ToHashSet(StringComparer.Ordinal);
-        var groups = own.Select(GroupOf).OfType<string>().ToHashSet(StringComparer.Ordinal);
-        return _listed.GetValueOrDefault(header, [])
-            .Where(member => GroupOf(member) is { } group && groups.Contains(group) && !own.Contains(member))
-            .Select(member => $"{header}: {member}");
-    }
+    public IEnumerable<string> MissingOverloads(ApiListing standIn) => Lacking(standIn, (member, own) =>
+        GroupOf(member) is { } group && (group.StartsWith("op_", StringComparison.Ordinal) || own.Exists(other => GroupOf(other) == group)));
+
+    private IEnumerable<string> Lacking(ApiListing standIn, Func<string, List<string>, bool> isNeeded) =>
+        from type in standIn._members
+        from member in _members.GetValueOrDefault(type.Key, []).Except(type.Value)
+        where isNeeded(member, type.Value)
+        select $"{type.Key}: {member}";
 
     // The name before the parameters, and before those of types; properties and fields have none.
     private static string? GroupOf(string member) =>

@@ -84,7 +84,7 @@ internal static class ApiPrinter
         return state is NullabilityState.Nullable && !name.EndsWith('?') ? name + "?" : name;
     }
 
-    private static string Name(Type type)
+    public static string Name(Type type)
     {
         if (type.IsArray)
             return $"{Name(type.GetElementType()!)}[]";

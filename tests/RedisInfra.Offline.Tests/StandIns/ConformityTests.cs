@@ -5,26 +5,43 @@ namespace RedisInfra.Offline.Tests.StandIns;
 public sealed class ConformityTests
 {
     private static readonly ApiListing s_official =
-        ApiListing.Parse(File.ReadLines(Path.Combine(AppContext.BaseDirectory, "api", "Pulumi.txt")));
+        ApiListing.Parse(File.ReadLines(Repository.Path("offline/api/Pulumi.txt")));
 
-    public static TheoryData<Type> Types => [.. typeof(Deployment).Assembly.GetExportedTypes()];
+    private static readonly ApiListing s_fixture = ApiListing.Of(typeof(Fixture<>));
+
+    public static TheoryData<Type> Types => [.. typeof(Deployment).Assembly.GetExportedTypes().Where(type => !StandIn.IsNameOnly(type))];
 
     [Theory]
     [MemberData(nameof(Types))]
     public void Each_public_member_is_one_of_the_official_package(Type type)
     {
-        Assert.Empty(s_official.Missing(type));
+        Assert.Empty(s_official.Missing(ApiListing.Of(type)));
     }
 
     [Theory]
     [MemberData(nameof(Types))]
     public void Of_constructors_and_methods_of_one_name_each_official_one_is_there(Type type)
     {
-        Assert.Empty(s_official.MissingOverloads(type));
+        Assert.Empty(s_official.MissingOverloads(ApiListing.Of(type)));
+    }
+
+    // A subclass's member could otherwise hide an official one (CS0108), or an implementation could lack one (CS0535).
+    [Theory]
+    [InlineData(typeof(Resource))]
+    [InlineData(typeof(ComponentResource))]
+    [InlineData(typeof(CustomResource))]
+    [InlineData(typeof(Stack))]
+    [InlineData(typeof(ResourceArgs))]
+    [InlineData(typeof(InvokeArgs))]
+    [InlineData(typeof(Pulumi.Testing.IMocks))]
+    public void Types_that_programs_derive_from_have_every_official_member(Type type)
+    {
+        Assert.Empty(s_official.MissingMembers(ApiListing.Of(type)));
     }
 
     [Theory]
     [InlineData("Fixture`1.ctor(int number)")]
+    [InlineData("static int op_Implicit(RedisInfra.Offline.Tests.StandIns.Fixture<T> value)")]
     [InlineData("void Add(params T[] values, bool all = False)")]
     [InlineData("void Add(string? value)")]
     [InlineData("virtual System.Threading.Tasks.Task<TResult> Apply<TResult, TOther>(System.Func<T, TResult> func)")]
@@ -32,13 +49,13 @@ public sealed class ConformityTests
     {
         var listing = ListingOfFixture($"  {overload}");
 
-        Assert.EndsWith(overload, Assert.Single(listing.MissingOverloads(typeof(Fixture<>))), StringComparison.Ordinal);
+        Assert.EndsWith(overload, Assert.Single(listing.MissingOverloads(s_fixture)), StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_method_of_another_name_is_no_overload()
     {
-        Assert.Empty(ListingOfFixture("  void AddRange(T[] values)").MissingOverloads(typeof(Fixture<>)));
+        Assert.Empty(ListingOfFixture("  void AddRange(T[] values)").MissingOverloads(s_fixture));
     }
 
     [Fact]
@@ -55,7 +72,7 @@ public sealed class ConformityTests
               static int Count { get; }
             """.Split('\n'));
 
-        Assert.Empty(listing.Missing(typeof(Fixture<>)));
+        Assert.Empty(listing.Missing(s_fixture));
     }
 
     [Theory]
@@ -75,7 +92,7 @@ public sealed class ConformityTests
 
         var listing = ApiListing.Parse(lines.Select(line => line.Replace(own, listed, StringComparison.Ordinal)));
 
-        Assert.Contains(own, Assert.Single(listing.Missing(typeof(Fixture<>))), StringComparison.Ordinal);
+        Assert.Contains(own, Assert.Single(listing.Missing(s_fixture)), StringComparison.Ordinal);
     }
 
     private static ApiListing ListingOfFixture(string more) => ApiListing.Parse(

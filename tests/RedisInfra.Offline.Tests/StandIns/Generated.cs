@@ -17,6 +17,10 @@ internal sealed class Generated
             .Select(path => MetadataReference.CreateFromFile(path)),
     ];
 
+    // The listings in the generator's tests declare some of the providers' types again.
+    private static readonly ImmutableArray<MetadataReference> s_withoutProviders =
+        s_references.RemoveAll(reference => Path.GetFileNameWithoutExtension(reference.Display)!.StartsWith("Pulumi.", StringComparison.Ordinal));
+
     private readonly Compilation _compilation;
 
     private Generated(Compilation compilation, ImmutableArray<Diagnostic> problems) =>
@@ -25,19 +29,18 @@ internal sealed class Generated
     /// <summary>What the generator says, and errors and warnings of the compiler.</summary>
     public ImmutableArray<Diagnostic> Problems { get; }
 
-    public static Generated From(string facts, string code = "")
+    public static Generated From(string facts, string code = "", string names = "")
     {
-        var compilation = CSharpCompilation.Create(
-            "Generated",
-            [CSharpSyntaxTree.ParseText(code)],
-            s_references,
-            new(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable));
         CSharpGeneratorDriver
-            .Create([new FactsGenerator().AsSourceGenerator()], [new Facts(facts)])
-            .RunGeneratorsAndUpdateCompilation(compilation, out var generated, out var problems);
+            .Create([new FactsGenerator().AsSourceGenerator()], [new ApiFile("txt", facts), new ApiFile("names", names)])
+            .RunGeneratorsAndUpdateCompilation(Compile(code, s_withoutProviders), out var generated, out var problems);
         var all = problems.AddRange(generated.GetDiagnostics().Where(problem => problem.Severity >= DiagnosticSeverity.Warning));
         return new(generated, all);
     }
+
+    /// <summary>Compiles code against the stand-ins that the build generated, and returns the errors.</summary>
+    public static IEnumerable<Diagnostic> ErrorsAgainstStandIns(string code) =>
+        Compile(code, s_references).GetDiagnostics().Where(problem => problem.Severity is DiagnosticSeverity.Error);
 
     public Assembly Load()
     {
@@ -48,9 +51,15 @@ internal sealed class Generated
         return new AssemblyLoadContext("generated", isCollectible: true).LoadFromStream(stream);
     }
 
-    private sealed class Facts(string text) : AdditionalText
+    private static CSharpCompilation Compile(string code, IEnumerable<MetadataReference> references) => CSharpCompilation.Create(
+        "Generated",
+        [CSharpSyntaxTree.ParseText(code)],
+        references,
+        new(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable));
+
+    private sealed class ApiFile(string extension, string text) : AdditionalText
     {
-        public override string Path => "offline/api/Pulumi.Sample.txt";
+        public override string Path => $"offline/api/Pulumi.Sample.{extension}";
 
         public override SourceText GetText(CancellationToken cancellationToken = default) => SourceText.From(text);
     }

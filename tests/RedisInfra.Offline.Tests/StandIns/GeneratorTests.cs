@@ -183,6 +183,32 @@ public sealed class GeneratorTests
         Assert.Equal("OFFLINE002", Assert.Single(Generated.From(facts).Problems).Id);
     }
 
+    [Theory]
+    [InlineData("""_ = new Server("s", new() { Image = "redis" });""", null)]
+    [InlineData("_ = new Pulumi.Sample.Store.Disk();", "CS0619")]
+    [InlineData("_ = typeof(Pair<int, string>);", "CS0619")]
+    [InlineData("""_ = new Config("sample");""", "CS0104")]
+    public void An_official_name_without_a_type_is_taken_but_cannot_be_used(string code, string? error)
+    {
+        const string Names = "Pulumi.Sample.Store.Config\nPulumi.Sample.Store.Disk\nPulumi.Sample.Store.Pair<T0, T1>\nPulumi.Sample.Store.Server\n";
+
+        Assert.Equal(error, Generated.From(Facts, Program(code), Names).Problems.FirstOrDefault()?.Id);
+    }
+
+    [Fact]
+    public void A_hand_written_type_replaces_the_empty_one()
+    {
+        const string Code = "namespace Pulumi.Sample; public sealed class Pair<T0, T1> { public Pair<T0, T1> Copy() => new(); }";
+
+        Assert.Empty(Generated.From("", Code, "Pulumi.Sample.Pair<T0, T1>").Problems);
+    }
+
+    [Fact]
+    public void A_line_that_is_no_type_name_is_an_error()
+    {
+        Assert.Equal("OFFLINE001", Assert.Single(Generated.From("", names: "class Pulumi.Sample.Disk").Problems).Id);
+    }
+
     private static async Task<RecordingMocks> RunAsync(string code, object? state = null)
     {
         var program = Generated.From(Facts, Program(code)).Load().GetType("Program")!.GetMethod("Run")!.CreateDelegate<Action>();

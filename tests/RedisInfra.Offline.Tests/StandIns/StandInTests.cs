@@ -1,6 +1,6 @@
 using Pulumi;
-using Pulumi.Command.Local;
 using RedisInfra.Offline.Tests.Behaviour;
+using LocalCommand = Pulumi.Command.Local.Command;
 
 namespace RedisInfra.Offline.Tests.StandIns;
 
@@ -18,8 +18,8 @@ public sealed class StandInTests
     {
         var messages = await Run.FailureAsync(new RecordingMocks(), () =>
         {
-            _ = new Command("node", new());
-            _ = new Command("node", new());
+            _ = new LocalCommand("node", new());
+            _ = new LocalCommand("node", new());
         });
 
         Assert.All(messages, message => Assert.Equal(
@@ -34,9 +34,9 @@ public sealed class StandInTests
 
         await Run.UpAsync(mocks, () =>
         {
-            _ = new Command("node", new());
+            _ = new LocalCommand("node", new());
             var component = new Component("component");
-            _ = new Command("node", new(), new() { Parent = component });
+            _ = new LocalCommand("node", new(), new() { Parent = component });
         });
 
         Assert.Equal(2, mocks.Resources.Count(resource => resource.Name == "node"));
