@@ -12,7 +12,7 @@ internal static class Properties
     private const string SignatureKey = "4dabf18193072939515e22adb298388d";
 
     public static JsonObject ToJson(this Struct? properties) =>
-        new(properties?.Fields.Select(field => KeyValuePair.Create(field.Key, ToJson(field.Value))) ?? []);
+        new(properties?.Fields.Select(field => KeyValuePair.Create(field.Key, ToJson(field.Value))).OrderBy(field => field.Key, StringComparer.Ordinal).ToList() ?? []);
 
     public static Struct ToStruct(this JsonObject properties) =>
         new() { Fields = { properties.ToDictionary(property => property.Key, property => ToValue(property.Value)) } };

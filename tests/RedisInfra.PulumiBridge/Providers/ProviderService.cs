@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using RedisInfra.PulumiBridge.Rpc;
@@ -9,14 +9,21 @@ namespace RedisInfra.PulumiBridge.Providers;
 internal sealed class ProviderService(Plugin plugin) : ResourceProvider.ResourceProviderBase, IDisposable
 {
     private readonly CancellationTokenSource _cancelled = new();
+    private DockerApi? _docker;
+
+    private DockerApi Docker => _docker ?? throw new InvalidOperationException("the provider is not configured");
 
     private bool IsCommand => plugin.Name is "command";
 
     public override Task<PluginInfo> GetPluginInfo(Empty request, ServerCallContext context) => Task.FromResult(new PluginInfo { Version = plugin.Version });
 
     // For a provider that accepts no secrets, the engine removes the marks from inputs and puts them on the outputs of the same name.
-    public override Task<ConfigureResponse> Configure(ConfigureRequest request, ServerCallContext context) =>
-        Task.FromResult(new ConfigureResponse { AcceptSecrets = IsCommand, SupportsPreview = true });
+    public override Task<ConfigureResponse> Configure(ConfigureRequest request, ServerCallContext context)
+    {
+        if (plugin.Name is "docker")
+            _docker = new((string?)request.Args.ToJson()["host"] ?? Environment.GetEnvironmentVariable("DOCKER_HOST") ?? "unix:///var/run/docker.sock");
+        return Task.FromResult(new ConfigureResponse { AcceptSecrets = IsCommand, SupportsPreview = true });
+    }
 
     public override Task<CheckResponse> Check(CheckRequest request, ServerCallContext context) =>
         Task.FromResult(new CheckResponse { Inputs = DoubleOf(request.Urn).Defaults.With(request.News.ToJson()).ToStruct() });
@@ -38,9 +45,12 @@ internal sealed class ProviderService(Plugin plugin) : ResourceProvider.Resource
     });
 
     public override Task<ReadResponse> Read(ReadRequest request, ServerCallContext context) => RunAsync(0, context, async cancellation =>
-        await DoubleOf(request.Urn).ReadAsync(new(request.Urn, request.Id, request.Inputs.ToJson(), request.Properties.ToJson(), cancellation)) is { } state
-            ? new ReadResponse { Id = request.Id, Properties = state.ToStruct(), Inputs = request.Inputs ?? new() }
-            : new ReadResponse());
+    {
+        var resource = DoubleOf(request.Urn);
+        return await resource.ReadAsync(new(request.Urn, request.Id, request.Inputs.ToJson(), request.Properties.ToJson(), cancellation)) is { } state
+            ? new ReadResponse { Id = request.Id, Properties = state.ToStruct(), Inputs = request.Inputs ?? resource.InputsIn(state).ToStruct() }
+            : new ReadResponse();
+    });
 
     public override Task<Empty> Delete(DeleteRequest request, ServerCallContext context) => RunAsync(request.Timeout, context, async cancellation =>
     {
@@ -49,14 +59,12 @@ internal sealed class ProviderService(Plugin plugin) : ResourceProvider.Resource
     });
 
     public override Task<InvokeResponse> Invoke(InvokeRequest request, ServerCallContext context) => RunAsync(0, context, async cancellation =>
-    {
-        JsonObject result = request.Tok switch
+        request.Tok.Split(':') switch
         {
-            "command:local:run" => await new LocalCommand(plugin).InvokeAsync(request.Args.ToJson(), cancellation),
+            ["command", "local", "run"] => new InvokeResponse { Return = (await new LocalCommand(plugin).InvokeAsync(request.Args.ToJson(), cancellation)).ToStruct() },
+            ["azure-native", _, var name] when name.StartsWith("get", StringComparison.Ordinal) => throw PreviewOnly.NotInAzure(),
             _ => throw Missing(request.Tok),
-        };
-        return new InvokeResponse { Return = result.ToStruct() };
-    });
+        });
 
     // The engine calls this on the first Ctrl-C. Of these providers, only command stops what it is doing.
     public override async Task<Empty> Cancel(Empty request, ServerCallContext context)
@@ -66,7 +74,11 @@ internal sealed class ProviderService(Plugin plugin) : ResourceProvider.Resource
         return new();
     }
 
-    public void Dispose() => _cancelled.Dispose();
+    public void Dispose()
+    {
+        _cancelled.Dispose();
+        _docker?.Dispose();
+    }
 
     private static RpcException Missing(string token) => new(new(StatusCode.Unknown, $"the bridge has no test double of {token}"));
 
@@ -77,6 +89,11 @@ internal sealed class ProviderService(Plugin plugin) : ResourceProvider.Resource
         "tls:index/privateKey:PrivateKey" => new TlsPrivateKey(),
         "tls:index/certRequest:CertRequest" => new TlsCertRequest(),
         "tls:index/selfSignedCert:SelfSignedCert" or "tls:index/locallySignedCert:LocallySignedCert" => new TlsCertificate(),
+        "docker:index/container:Container" => new DockerContainer(Docker),
+        "docker:index/network:Network" => new DockerNetwork(Docker),
+        "docker:index/volume:Volume" => new DockerVolume(Docker),
+        "docker:index/remoteImage:RemoteImage" => new DockerImage(Docker),
+        _ when plugin.Name is "kubernetes" or "azure-native" => new PreviewOnly(),
         var type => throw Missing(type),
     };
 
@@ -88,6 +105,12 @@ internal sealed class ProviderService(Plugin plugin) : ResourceProvider.Resource
         try
         {
             return await operation(cancellation.Token);
+        }
+        catch (PartialCreateException partial)
+        {
+            var failed = new ErrorResourceInitFailed { Id = partial.Id, Properties = partial.Inputs.ToStruct(), Inputs = partial.Inputs.ToStruct(), Reasons = { partial.Message } };
+            var details = new ErrorDetails { Code = (int)StatusCode.Unknown, Message = partial.Message, Details = { Any.Pack(failed) } };
+            throw new RpcException(new(StatusCode.Unknown, partial.Message), new Metadata { { "grpc-status-details-bin", details.ToByteArray() } });
         }
         catch (Exception exception) when (exception is not RpcException)
         {

@@ -8,6 +8,10 @@ internal sealed class RandomPassword : ResourceDouble
 {
     protected override string[] Computed => ["result"];
 
+    // Without a state this is an import, whose id is the password.
+    public override Task<JsonObject?> ReadAsync(Operation operation) => Task.FromResult<JsonObject?>(
+        operation.State.Count > 0 ? operation.State : new() { ["length"] = (double)operation.Id.Length, ["result"] = operation.Id });
+
     public override Task<(string Id, JsonObject State)> CreateAsync(Operation operation)
     {
         var inputs = operation.Inputs;

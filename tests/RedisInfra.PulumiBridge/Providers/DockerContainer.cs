@@ -1,0 +1,151 @@
+using System.Formats.Tar;
+using System.Globalization;
+using System.Text;
+using System.Text.Json.Nodes;
+
+namespace RedisInfra.PulumiBridge.Providers;
+
+/// <summary>
+/// <c>docker.Container</c>. A create ends when the container has started, or with <c>attach</c> when it has exited. It waits for no health check
+/// and accepts any exit code.
+/// </summary>
+internal sealed class DockerContainer(DockerApi docker) : DockerResource
+{
+    private const long Mebibyte = 1 << 20;
+
+    private static readonly string[] s_limits = ["memory", "memorySwap", "restart"];
+
+    private static readonly string[] s_supported =
+    [
+        .. s_limits, "attach", "capabilities", "command", "destroyGraceSeconds", "entrypoints", "envs", "healthcheck", "hostname", "image", "labels", "logDriver",
+        "logOpts", "mustRun", "name", "networkMode", "networksAdvanced", "ports", "readOnly", "securityOpts", "stopTimeout", "tmpfs", "ulimits", "uploads", "user", "volumes",
+    ];
+
+    public override JsonObject Defaults => new() { ["mustRun"] = true, ["networkMode"] = "bridge", ["restart"] = "no" };
+
+    protected override string[] Computed => ["exitCode"];
+
+    protected override string[] UpdatedInPlace => [.. s_limits, "attach", "destroyGraceSeconds", "healthcheck", "mustRun", "tmpfs"];
+
+    public override async Task<(string Id, JsonObject State)> CreateAsync(Operation operation)
+    {
+        var inputs = operation.Inputs;
+        if (inputs.Select(input => input.Key).Except(s_supported).FirstOrDefault() is { } unsupported)
+            throw new NotSupportedException($"the test double does not support the input {unsupported}");
+
+        var id = (string)(await docker.PostAsync($"containers/create?name={inputs["name"]}", ConfigOf(inputs)))!["Id"]!;
+        try
+        {
+            if (inputs.Items("networksAdvanced").Any())
+                await docker.PostAsync("networks/bridge/disconnect", new { Container = id });
+            foreach (var network in inputs.Items("networksAdvanced"))
+            {
+                var addresses = new { IPv4Address = network["ipv4Address"], IPv6Address = network["ipv6Address"] };
+                await docker.PostAsync($"networks/{network["name"]}/connect", new { Container = id, EndpointConfig = new { Aliases = network["aliases"], IpamConfig = addresses } });
+            }
+
+            if (inputs.Items("uploads").Any())
+                await docker.PutAsync($"containers/{id}/archive?path=/", ArchiveOf(inputs.Items("uploads")));
+            await docker.PostAsync($"containers/{id}/start");
+            if ((bool?)inputs["attach"] is true)
+                await docker.PostAsync($"containers/{id}/wait");
+        }
+        catch (HttpRequestException exception)
+        {
+            throw new PartialCreateException(id, inputs, exception);
+        }
+
+        return (id, (await ReadAsync(operation with { Id = id, State = inputs }))!);
+    }
+
+    // A stopped container gets mustRun: false, so that the next update starts it. A paused or disconnected container counts as running.
+    public override async Task<JsonObject?> ReadAsync(Operation operation)
+    {
+        if (await docker.GetAsync($"containers/{operation.Id}/json") is not { } container)
+            return null;
+
+        var state = operation.State.With(new() { ["restart"] = (string?)container["HostConfig"]!["RestartPolicy"]!["Name"] });
+        if ((long)container["HostConfig"]!["Memory"]! / Mebibyte is > 0 and var memory)
+            state["memory"] = (double)memory;
+        return (bool)container["State"]!["Running"]! ? state : state.With(new() { ["mustRun"] = false, ["exitCode"] = (double)container["State"]!["ExitCode"]! });
+    }
+
+    // The real provider records other changes that need no replacement, such as a new health check, but does not apply them.
+    public override async Task<JsonObject> UpdateAsync(Operation operation)
+    {
+        var (inputs, state) = (operation.Inputs, operation.State);
+        if ((bool)inputs["mustRun"]! && !(bool)state["mustRun"]!)
+            await docker.PostAsync($"containers/{operation.Id}/start");
+        if (s_limits.Any(name => !JsonNode.DeepEquals(inputs[name], state[name])))
+            await docker.PostAsync($"containers/{operation.Id}/update", LimitsOf(inputs));
+        return PreviewUpdate(operation);
+    }
+
+    public override async Task DeleteAsync(Operation operation)
+    {
+        if ((bool?)operation.State["attach"] is not true)
+            await docker.StopAsync(operation.Id, (double?)operation.State["destroyGraceSeconds"] ?? 0);
+        await docker.DeleteAsync($"containers/{operation.Id}?force=true&v=true", busy: "is already in progress");
+    }
+
+    private static Dictionary<string, object?> LimitsOf(JsonObject inputs) => new()
+    {
+        ["Memory"] = (long)((double?)inputs["memory"] ?? 0) * Mebibyte,
+        ["MemorySwap"] = (long)((double?)inputs["memorySwap"] ?? 0) * Mebibyte,
+        ["RestartPolicy"] = new { Name = inputs["restart"] },
+    };
+
+    private static object ConfigOf(JsonObject inputs) => new
+    {
+        Image = inputs["image"],
+        Hostname = inputs["hostname"],
+        User = inputs["user"],
+        Env = inputs["envs"],
+        Cmd = inputs["command"],
+        Entrypoint = inputs["entrypoints"],
+        StopTimeout = inputs["stopTimeout"],
+        Labels = LabelsOf(inputs),
+        ExposedPorts = inputs.Items("ports").ToDictionary(PortOf, _ => new { }),
+        Healthcheck = inputs["healthcheck"] is { } check
+            ? new { Test = check["tests"], Interval = Nanoseconds(check["interval"]), Timeout = Nanoseconds(check["timeout"]), StartPeriod = Nanoseconds(check["startPeriod"]), Retries = check["retries"] }
+            : null,
+        HostConfig = new Dictionary<string, object?>(LimitsOf(inputs))
+        {
+            ["ReadonlyRootfs"] = inputs["readOnly"],
+            ["NetworkMode"] = inputs["networkMode"],
+            ["CapAdd"] = inputs["capabilities"]?["adds"],
+            ["CapDrop"] = inputs["capabilities"]?["drops"],
+            ["SecurityOpt"] = inputs["securityOpts"],
+            ["Tmpfs"] = inputs["tmpfs"],
+            ["Ulimits"] = inputs["ulimits"],
+            ["LogConfig"] = new { Type = inputs["logDriver"], Config = inputs["logOpts"] },
+            ["Binds"] = inputs.Items("volumes").Select(volume => $"{volume["volumeName"] ?? volume["hostPath"]}:{volume["containerPath"]}:{((bool?)volume["readOnly"] is true ? "ro" : "rw")}"),
+            ["PortBindings"] = inputs.Items("ports").ToDictionary(PortOf, port => new[] { new { HostIp = port["ip"], HostPort = $"{port["external"]}" } }),
+        },
+    };
+
+    private static string PortOf(JsonNode port) => $"{port["internal"]}/{port["protocol"] ?? "tcp"}";
+
+    private static long Nanoseconds(JsonNode? seconds) => long.Parse(((string?)seconds ?? "0s").TrimEnd('s'), CultureInfo.InvariantCulture) * 1_000_000_000;
+
+    private static byte[] ArchiveOf(IEnumerable<JsonNode> uploads)
+    {
+        using var archive = new MemoryStream();
+        using (var writer = new TarWriter(archive))
+        {
+            foreach (var upload in uploads)
+            {
+                if ((string?)upload["content"] is not { Length: > 0 } content)
+                    throw new HttpRequestException("error with upload content: one of 'content', 'content_base64', or 'source' must be set");
+
+                writer.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, ((string)upload["file"]!).TrimStart('/'))
+                {
+                    Mode = (UnixFileMode)Convert.ToInt32((string?)upload["permissions"] ?? "644", 8),
+                    DataStream = new MemoryStream(Encoding.UTF8.GetBytes(content)),
+                });
+            }
+        }
+
+        return archive.ToArray();
+    }
+}

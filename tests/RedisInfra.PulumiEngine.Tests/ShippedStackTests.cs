@@ -1,0 +1,56 @@
+using System.Text.Json.Nodes;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>The stack files in the repository's root, with the README's Pulumi commands.</summary>
+[Isolated]
+public sealed class ShippedStackTests
+{
+    [PulumiFact]
+    public async Task The_local_stack_is_previewed_deployed_refreshed_and_destroyed()
+    {
+        await using var stack = await Shipped("local");
+
+        await stack.Succeeds("preview");
+        Assert.Empty(stack.Checkout.Servers());
+
+        await stack.Up();
+        var servers = stack.Checkout.ServerIds();
+        Assert.Equal(1 + 3 + 6 + 6, servers.Count);
+        Assert.Equal(["cache", "catalog", "events", "sessions"], (await stack.Outputs())["deployments"]!.AsObject().Select(deployment => deployment.Key).Order(StringComparer.Ordinal));
+
+        await stack.Succeeds("up", "--yes", "--expect-no-changes");
+        await stack.Succeeds("refresh", "--yes", "--skip-preview", "--expect-no-changes");
+        Assert.Equal(servers, stack.Checkout.ServerIds());
+
+        await stack.Destroy();
+        await stack.Checkout.LeavesNoProcess();
+        Assert.Empty(await stack.Resources());
+        var nodes = Path.Combine(stack.Checkout.Root, ".redisinfra", "nodes");
+        Assert.Empty(Directory.Exists(nodes) ? Directory.GetFiles(nodes, "*", SearchOption.AllDirectories) : []);
+    }
+
+    [PulumiFact]
+    public Task The_dev_stack_is_previewed() => Previews("dev", "docker:index/container:Container");
+
+    // The real providers need a cluster or a subscription even for a preview.
+    [PulumiFact(NeedsBridge = true)]
+    public Task The_staging_stack_is_previewed() => Previews("staging", "kubernetes:apps/v1:StatefulSet");
+
+    [PulumiFact(NeedsBridge = true)]
+    public Task The_prod_stack_is_previewed() => Previews("prod", "azure-native:containerservice:ManagedCluster", "kubernetes:apps/v1:StatefulSet");
+
+    [PulumiFact(NeedsBridge = true)]
+    public Task The_azure_stack_is_previewed() => Previews("azure", "azure-native:redisenterprise:Database");
+
+    private static Task<PulumiStack> Shipped(string name) => PulumiStack.Init(Repository.Read($"Pulumi.{name}.yaml"), name);
+
+    private static async Task Previews(string name, params string[] types)
+    {
+        await using var stack = await Shipped(name);
+
+        var preview = JsonNode.Parse((await stack.Succeeds("preview", "--json")).Output)!;
+
+        Assert.Superset(types.ToHashSet(), preview["steps"]!.AsArray().Select(step => (string)step!["newState"]!["type"]!).ToHashSet());
+    }
+}

@@ -1,0 +1,13 @@
+using Pulumi;
+using RedisInfra.PulumiSample;
+
+return await Deployment.RunAsync(() => new Config().Require("scenario") switch
+{
+    "graph" => Scenarios.Graph(),
+    "before" => Scenarios.Changes(changed: false),
+    "after" => Scenarios.Changes(changed: true),
+    "failing" => Scenarios.Chain("echo reason-of-failure >&2; exit 7"),
+    "hanging" => Scenarios.Chain("touch started; exec sleep 600"),
+    "logged-error" => Scenarios.LoggedError(),
+    var other => throw new RunException($"unknown scenario {other}"),
+});
