@@ -69,10 +69,7 @@ public sealed class BridgeTests
         Assert.Contains("exit status 7", (await stack.UpFails()).Output);
 
         stack.WriteStack(Scenario("hanging"));
-        var up = stack.Start("up", "--yes", "--skip-preview");
-        await Eventually.TrueAsync(() => Exists("started"));
-        await up.Interrupt();
-        var interrupted = await up.Finished;
+        var interrupted = await stack.Start("up", "--yes", "--skip-preview").InterruptWhen(() => Exists("started"));
 
         Assert.NotEqual(0, interrupted.ExitCode);
         Assert.Contains("signal: killed", interrupted.Output);

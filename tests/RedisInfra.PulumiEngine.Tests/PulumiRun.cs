@@ -24,6 +24,19 @@ internal sealed class PulumiRun
         await kill.WaitForExitAsync();
     }
 
+    /// <summary>Presses Ctrl-C as soon as the condition holds, and waits for the command to end. Fails if the command ends first.</summary>
+    public async Task<Finished> InterruptWhen(Func<bool> condition)
+    {
+        while (!condition())
+        {
+            if (await Task.WhenAny(Finished, Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System)) == Finished)
+                Assert.Fail($"the command ended before it was interrupted: {await Finished}");
+        }
+
+        await Interrupt();
+        return await Finished;
+    }
+
     private static async Task<Finished> FinishAsync(Process process)
     {
         using (process)

@@ -58,7 +58,7 @@ internal static class Scenarios
 
         var (updated, triggered, deletedFirst) = (Args("updated", version), Args("triggered", version), Args("deleted-first", version));
         (updated.Update, updated.AddPreviousOutputInEnv) = ("echo \"update $V ${PULUMI_COMMAND_STDOUT-}\" >>updated", false);
-        triggered.Triggers.Add(version);
+        triggered.Triggers = new object[] { version };
         _ = new Command("fallback", Args("fallback", version));
         _ = new Command("updated", updated);
         _ = new Command("triggered", triggered);
