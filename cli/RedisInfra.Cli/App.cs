@@ -75,9 +75,9 @@ internal static class App
             CliException known => (known.ExitCode, known.Message),
             BackupException backup => (ExitCodes.Failed, backup.Message),
             SettingsException settings => (ExitCodes.Usage, settings.Message),
-            OperationCanceledException when stop.IsCancellationRequested => (ExitCodes.Failed, "interrupted"),
+            OperationCanceledException when stop.IsCancellationRequested => (ExitCodes.Failed, "interrupted [interrupted]"),
             IOException or UnauthorizedAccessException => (ExitCodes.Failed, e.Message),
-            _ => (ExitCodes.Failed, $"unexpected: {e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")} (REDISINFRA_DEBUG=1 shows where)"),
+            _ => (ExitCodes.Failed, $"unexpected: {e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")} (REDISINFRA_DEBUG=1 shows where) [internal-error]"),
         };
         services.Terminal.Fail(message);
         if (string.Equals(services.Environment("REDISINFRA_DEBUG"), "1", StringComparison.Ordinal))

@@ -1,3 +1,5 @@
+using RedisInfra.Topology;
+
 namespace RedisInfra.Cli;
 
 /// <summary>A run that can't go on, told in words for the user.</summary>
@@ -8,9 +10,15 @@ internal sealed class CliException : Exception
 
     public int ExitCode { get; }
 
-    /// <summary>Bad usage or configuration.</summary>
-    public static CliException Usage(string message) => new(ExitCodes.Usage, message);
+    /// <summary>Reports bad usage or configuration under a stable code.</summary>
+    public static CliException Usage(string code, string message) => Usage(MessageCode.Append(message, code));
 
-    /// <summary>A deployment or verification that failed, or a state that can't be used.</summary>
-    public static CliException Failed(string message) => new(ExitCodes.Failed, message);
+    /// <summary>Passes on usage errors that were worded elsewhere, with the codes they have.</summary>
+    public static CliException Usage(string messages) => new(ExitCodes.Usage, messages);
+
+    /// <summary>Reports a failed deployment or verification, or an unusable state, under a stable code.</summary>
+    public static CliException Failed(string code, string message) => Failed(MessageCode.Append(message, code));
+
+    /// <summary>Passes on failures that were worded elsewhere, with the codes they have.</summary>
+    public static CliException Failed(string messages) => new(ExitCodes.Failed, messages);
 }

@@ -28,7 +28,7 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error, Func<string?> 
     {
         if (!Interactive || Wants(question))
             return true;
-        Fail("not confirmed: nothing was changed");
+        Fail("not confirmed: nothing was changed [not-confirmed]");
         return false;
     }
 

@@ -61,7 +61,7 @@ public sealed record BackupManifest
         }
         catch (JsonException e)
         {
-            throw new BackupException($"{store.Address}/{name} is damaged: {e.Message}", e);
+            throw new BackupException($"{store.Address}/{name} is damaged: {e.Message} [backup-damaged]", e);
         }
     }
 }

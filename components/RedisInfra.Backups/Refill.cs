@@ -37,7 +37,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         if (!deployment.ReachableFromHere || deployment.Service is not null)
             throw new BackupException($"{deployment.Name}: its nodes can't be reached from here");
         if (deployment.Shape.Slots > 0 && source.Databases.Any(d => d > 0))
-            throw new BackupException($"{deployment.Name}: a cluster has database 0 alone, and there are keys in {string.Join(", ", source.Databases.Where(d => d > 0).Order())}: choose another topology");
+            throw new BackupException($"{deployment.Name}: a cluster has database 0 alone, and there are keys in {string.Join(", ", source.Databases.Where(d => d > 0).Order())}: choose another topology [cluster-databases]");
         try
         {
             await using var writer = await KeyWriter.ConnectAsync(deployment, time);
@@ -52,7 +52,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
             {
                 // Who took over may have older values, too, and the source's may be others by now.
                 if (again is null)
-                    throw new BackupException($"{deployment.Name}: a node took over meanwhile, and may lack some of what was written: run it again with --overwrite");
+                    throw new BackupException($"{deployment.Name}: a node took over meanwhile, and may lack some of what was written: run it again with --overwrite [failover-during-restore]");
                 await ProveAsync(writer, again(), stop);
             }
 
@@ -70,7 +70,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
     private async Task ProveAsync(KeyWriter writer, IAsyncEnumerable<RdbEntry> written, CancellationToken stop)
     {
         if (await writer.CountMissingAsync(written, stop) is > 0 and var missing)
-            throw new BackupException($"{deployment.Name}: a node took over meanwhile, and {missing} of the keys that were written aren't there; run it again with --overwrite");
+            throw new BackupException($"{deployment.Name}: a node took over meanwhile, and {missing} of the keys that were written aren't there; run it again with --overwrite [keys-missing]");
     }
 
     private async Task PrepareAsync(KeyWriter writer, KeyOrigin source, bool empties, CancellationToken stop)
@@ -85,9 +85,9 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
             return;
         var others = census.Keys - (marked is null ? 0 : 1);
         if (others > 0 && !empties)
-            throw new BackupException($"{deployment.Name}: holds {others} keys{(isSame ? " of an import that was interrupted, and its source may have changed since" : "")}; add --overwrite to delete them first, or choose an empty deployment");
+            throw new BackupException($"{deployment.Name}: holds {others} keys{(isSame ? " of an import that was interrupted, and its source may have changed since [import-interrupted]" : "")}; add --overwrite to delete them first, or choose an empty deployment [target-not-empty]");
         if (others > 0 && source.Databases.Count == 0)
-            throw new BackupException($"{deployment.Name}: holds {others} keys, and {source.Name} none: nothing was deleted; if that is right, delete them with FLUSHALL (`redisinfra connect`)");
+            throw new BackupException($"{deployment.Name}: holds {others} keys, and {source.Name} none: nothing was deleted; if that is right, delete them with FLUSHALL (`redisinfra connect`) [source-empty]");
 
         // Whether its servers read the format is found out before anything is deleted, and what is begun is noted when nothing is left.
         await MarkAsync(writer, "", source.Format, stop);
@@ -138,6 +138,6 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
             return tally with { Written = tally.Written - expired, Expiring = Math.Max(0, tally.Expiring - expired), Expired = tally.Expired + expired };
         throw new BackupException(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys were written and {there} are there: ")
             + (evicted > 0 ? $"{evicted} were evicted: raise `memory.limit`" : "a failover may have lost some")
-            + ", and run it again with --overwrite");
+            + ", and run it again with --overwrite [key-count-differs]");
     }
 }

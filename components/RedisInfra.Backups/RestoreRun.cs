@@ -23,7 +23,7 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
         }
         catch (Exception e) when (e is IOException or InvalidDataException or RequestFailedException or AmazonClientException)
         {
-            throw new BackupException($"{store.Address}/{backup.Path} can't be read: {e.Message.Split('\n')[0]}; run the same command again", e);
+            throw new BackupException($"{store.Address}/{backup.Path} can't be read: {e.Message.Split('\n')[0]}; run the same command again [backup-unreadable]", e);
         }
     }
 
@@ -46,7 +46,7 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
             await using var copy = new CopyingStream(file);
             await Task.Run(() => copy.CopyTo(Stream.Null), stop);
             if (!string.Equals(copy.Sha256, shard.Sha256, StringComparison.Ordinal))
-                throw new BackupException($"{store.Address}/{backup.Path}/{shard.Name} is damaged: it isn't what was written; take another backup");
+                throw new BackupException($"{store.Address}/{backup.Path}/{shard.Name} is damaged: it isn't what was written; take another backup [backup-damaged]");
         }
     }
 }

@@ -43,9 +43,9 @@ internal static class ArgumentRules
 
     private static IEnumerable<SettingError> Value(string path, object? value) => value switch
     {
-        null => [new(path, Found: null, "is null; leave it out, or give it a value")],
+        null => [new(path, Found: null, "is null; leave it out, or give it a value") { Code = "null-argument" }],
         _ when IsPlain(value) => [],
-        Enum one => [new(path, one.ToString(), $"must be one of {string.Join(", ", Enum.GetNames(one.GetType()))}")],
+        Enum one => [new(path, one.ToString(), $"must be one of {string.Join(", ", Enum.GetNames(one.GetType()))}") { Code = "unknown-value" }],
         _ when IsList(value) && value.Equals(Activator.CreateInstance(value.GetType())) => Value(path, null),
         ICollection { Count: 0 } => [],
         IDictionary map => map.Keys.Cast<object>().SelectMany(key => Value($"{path}.{(key is Enum one ? WireName.Of(one.GetType(), one.ToString()) : key)}", map[key])),

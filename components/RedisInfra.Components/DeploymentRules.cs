@@ -19,24 +19,26 @@ public static partial class DeploymentRules
         if (name is null || !NamePattern().IsMatch(name))
         {
             yield return new SettingError("", name,
-                "a deployment's name must be 1 to 40 lower-case letters, digits and hyphens, starting with a letter");
+                "a deployment's name must be 1 to 40 lower-case letters, digits and hyphens, starting with a letter")
+            { Code = "invalid-name" };
         }
 
         if (hasPassword && platform is { TakesPassword: false })
         {
-            yield return new SettingError("auth.password", Found: null, "the service makes its own; leave it out");
+            yield return new SettingError("auth.password", Found: null, "the service makes its own; leave it out") { Code = "unsupported-on-platform" };
         }
 
         foreach (var user in userPasswords)
         {
             if (!settings.Auth.Users.ContainsKey(user))
             {
-                yield return new SettingError($"auth.users.{user}.password", Found: null, "is given for a user that isn't there: add it to `users`, or leave its password out");
+                yield return new SettingError($"auth.users.{user}.password", Found: null, "is given for a user that isn't there: add it to `users`, or leave its password out") { Code = "unknown-user" };
             }
             else if (settings.Auth.ExistingSecret is { } secret)
             {
                 yield return new SettingError($"auth.users.{user}.password", Found: null,
-                    $"is what `existingSecret` has: write it into {secret} as `redis-password-{user}`, and leave it out here");
+                    $"is what `existingSecret` has: write it into {secret} as `redis-password-{user}`, and leave it out here")
+                { Code = "conflicting-settings" };
             }
         }
 
@@ -58,7 +60,8 @@ public static partial class DeploymentRules
         {
             yield return new SettingError(path, Found: null,
                 "must be 16 to 128 printable characters without white space, commas, quotes and backslashes, which "
-                + "connection strings can't hold; leave it out to get a generated one");
+                + "connection strings can't hold; leave it out to get a generated one")
+            { Code = "invalid-password" };
         }
     }
 

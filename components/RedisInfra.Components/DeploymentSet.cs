@@ -48,12 +48,13 @@ public sealed class DeploymentSet
     private IEnumerable<SettingError> Names(string name, string owner, IEnumerable<string> names) =>
         from taken in names
         where !_names.TryAdd(taken, owner) && _names[taken] != owner
-        select new SettingError("", name, $"its name `{taken}` collides with one of {_names[taken]}; rename one of them");
+        select new SettingError("", name, $"its name `{taken}` collides with one of {_names[taken]}; rename one of them") { Code = "name-conflict" };
 
     private IEnumerable<SettingError> Claims(IEnumerable<Claim> claims, string providers) =>
         from claim in claims
         let key = (claim.OfProvider ? providers : "", claim.Thing)
         where !_claims.TryAdd(key, claim.Owner)
         select new SettingError(
-            claim.Setting, claim.Thing, $"{claim.Owner} would take what {_claims[key]} has; set `{claim.Setting}` to another value");
+            claim.Setting, claim.Thing, $"{claim.Owner} would take what {_claims[key]} has; set `{claim.Setting}` to another value")
+        { Code = "address-conflict" };
 }

@@ -60,7 +60,7 @@ public sealed record SentinelTopology : RedisTopology
         {
             yield return TopologyRules.Error("topology.sentinels", Sentinels, string.Create(
                 CultureInfo.InvariantCulture,
-                $"must be odd: an even number tolerates no more losses than one less; write {Sentinels - 1} or {Sentinels + 1}"));
+                $"must be odd: an even number tolerates no more losses than one less; write {Sentinels - 1} or {Sentinels + 1}")) with { Code = "even-sentinels" };
         }
 
         if (Quorum is { } quorum && (quorum < Majority || quorum > Sentinels))
@@ -68,7 +68,7 @@ public sealed record SentinelTopology : RedisTopology
             yield return TopologyRules.Error("topology.quorum", quorum, string.Create(
                 CultureInfo.InvariantCulture,
                 $"must lie between {Majority} (the majority of {Sentinels} sentinels) and {Sentinels}; "
-                + $"leave it out to get {Majority}"));
+                + $"leave it out to get {Majority}")) with { Code = "out-of-range" };
         }
     }
 }

@@ -32,12 +32,12 @@ public sealed record ClusterConfig
         var told = Kubeconfig is not null || Context is not null;
         if (Stack is not null && told)
         {
-            yield return new SettingError($"{Path}.stack", Stack, "names the cluster a second time: write either `stack`, or `kubeconfig` and `context`");
+            yield return new SettingError($"{Path}.stack", Stack, "names the cluster a second time: write either `stack`, or `kubeconfig` and `context`") { Code = "conflicting-settings" };
         }
 
         if (Aks is not null && (told || Stack is not null))
         {
-            yield return new SettingError($"{Path}.aks", Aks.Name, "names the cluster a second time: write `aks` alone");
+            yield return new SettingError($"{Path}.aks", Aks.Name, "names the cluster a second time: write `aks` alone") { Code = "conflicting-settings" };
         }
 
         foreach (var error in Aks is null ? [] : AksClusterArgs.Errors(Aks))
@@ -55,6 +55,7 @@ public sealed record ClusterConfig
     public IEnumerable<SettingError> Missing(IEnumerable<DeploymentConfig> deployments) =>
         Kubeconfig is null && Context is null && Stack is null && Aks is null && deployments.Any(d => d.Platform is KubernetesPlatform)
             ? [new SettingError(Path, Found: null, "is missing: write `kubeconfig` (as a `secure:` value), `context` (of this machine's "
-                + "kubeconfig), `stack` (one whose output `kubeconfig` it is) or `aks`")]
+                + "kubeconfig), `stack` (one whose output `kubeconfig` it is) or `aks`")
+            { Code = "missing" }]
             : [];
 }

@@ -75,8 +75,9 @@ public static class EnvironmentRules
     private static IEnumerable<SettingError> Drills(IEnumerable<DrillKind> refused) =>
         from drill in refused
         select new SettingError("redisinfra:verification.drills", WireName.Of(drill),
-            "may lose writes, which production can't afford: write only graceful and restore");
+            "may lose writes, which production can't afford: write only graceful and restore")
+        { Code = "production-rule" };
 
     private static SettingError Error(DeploymentConfig deployment, string setting, string found, string message) =>
-        new($"redisinfra:deployments.{deployment.Name}.{setting}", found, message);
+        new($"redisinfra:deployments.{deployment.Name}.{setting}", found, message) { Code = "production-rule" };
 }

@@ -34,7 +34,7 @@ public sealed record StackConfig(
         binder.Add(
             from key in config.Keys
             where key.StartsWith(Namespace, StringComparison.Ordinal) && !Keys.Contains(key[Namespace.Length..], StringComparer.Ordinal)
-            select new SettingError(key, Found: null, Nearest.Message("key", key[Namespace.Length..], Keys)));
+            select new SettingError(key, Found: null, Nearest.Message("key", key[Namespace.Length..], Keys)) { Code = "unknown-key" });
 
         var root = new SettingNode([(Namespace, Merge(binder, config))]);
         binder.Add(OwnKinds.Load(binder.BindScalar(root[OwnKinds.Key].AsList(), ImmutableArray<string>.Empty), rootDirectory));

@@ -152,7 +152,7 @@ public sealed class BackupTests(Shapes shapes) : IDisposable
         Assert.Equal(older.Id, (await catalog.FindAsync("test", source.Name, older.Id, CancellationToken.None)).Id);
         await Assert.ThrowsAsync<BackupException>(() => catalog.FindAsync("test", source.Name, newest.Id, CancellationToken.None));
         Assert.Equal(3, warnings.Count);
-        Assert.All(warnings, warning => Assert.Contains($"{newest.Path}/manifest.json is damaged", warning, StringComparison.Ordinal));
+        Assert.All(warnings, warning => MessageAssert.Contains($"{newest.Path}/manifest.json ... [backup-damaged]", warning));
 
         // One that can't be read just now may be whole: an older one doesn't pass for the newest.
         File.Delete(Path.Combine(_folder.Root, newest.Path, "manifest.json"));

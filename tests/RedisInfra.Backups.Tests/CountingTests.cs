@@ -45,7 +45,7 @@ public sealed class CountingTests(Shapes shapes) : IDisposable
             await data.WriteAsync(9);
         }));
 
-        Assert.Contains("10 keys were written and 9 are there", lost.Message, StringComparison.Ordinal);
+        MessageAssert.Contains("10 ... 9 ... [key-count-differs]", lost.Message);
     }
 
     [RedisFact]
@@ -77,7 +77,7 @@ public sealed class CountingTests(Shapes shapes) : IDisposable
             await RealDeployment.ShAsync(target.DataNodes.Single(n => n.Port == data.PrimaryPort).Control!.Restart!);
         }));
 
-        Assert.Contains("1 of the keys that were written aren't there", lost.Message, StringComparison.Ordinal);
+        MessageAssert.Contains("1 ... [keys-missing]", lost.Message);
     }
 
     [RedisFact]
@@ -88,7 +88,7 @@ public sealed class CountingTests(Shapes shapes) : IDisposable
 
         var lost = await Assert.ThrowsAsync<BackupException>(() => ImportAsync(source, target, AclUsers.Operator, TimeProvider.System, () => data.Database.KeyDelete("key-1")));
 
-        Assert.Contains("10 keys were written and 9 are there", lost.Message, StringComparison.Ordinal);
+        MessageAssert.Contains("10 ... 9 ... [key-count-differs]", lost.Message);
     }
 
     [RedisFact]
@@ -100,7 +100,7 @@ public sealed class CountingTests(Shapes shapes) : IDisposable
         var lost = await Assert.ThrowsAsync<BackupException>(() => ImportAsync(source, target, AclUsers.Operator, TimeProvider.System,
             () => RealDeployment.ShAsync(target.DataNodes.Single(n => n.Port == data.PrimaryPort).Control!.Restart).Wait()));
 
-        Assert.Contains("a node took over meanwhile", lost.Message, StringComparison.Ordinal);
+        MessageAssert.Contains("[failover-during-restore]", lost.Message);
     }
 
     [RedisFact]

@@ -109,7 +109,7 @@ public sealed class ImportTests(Shapes shapes) : IDisposable
                     before.Database.StringSet("last", "value");
                 RealDeployment.ShAsync(source.Nodes[0].Control!.Freeze!).Wait();
             }));
-            Assert.Contains("100 keys are copied, and what was written there since may be missing", failed.Message, StringComparison.Ordinal);
+            MessageAssert.Contains("100 ... --overwrite ... [source-lost]", failed.Message);
         }
         finally
         {
@@ -147,7 +147,7 @@ public sealed class ImportTests(Shapes shapes) : IDisposable
         await using var after = await Data.OfAsync(target);
         await after.Database.StringSetAsync("of a client here", "value");
         var refused = await Assert.ThrowsAsync<BackupException>(() => ImportAsync(source, target));
-        Assert.Contains("was interrupted, and its source may have changed since; add --overwrite", refused.Message, StringComparison.Ordinal);
+        MessageAssert.Contains("--overwrite ... [import-interrupted]", refused.Message);
         Assert.Equal("value", await after.Database.StringGetAsync("of a client here"));
 
         await ImportAsync(source, target, empties: true);
@@ -165,7 +165,7 @@ public sealed class ImportTests(Shapes shapes) : IDisposable
         try
         {
             var failed = await Assert.ThrowsAsync<BackupException>(() => ImportAsync(source, target, report: _ => before.MoveSlotAsync(0).Wait()));
-            Assert.Contains("slots moved there meanwhile", failed.Message, StringComparison.Ordinal);
+            Assert.Contains("[slots-moved]", failed.Message, StringComparison.Ordinal);
         }
         finally
         {
@@ -207,7 +207,7 @@ public sealed class ImportTests(Shapes shapes) : IDisposable
 
         var refused = await Assert.ThrowsAsync<BackupException>(() => import.FromFileAsync(
             _folder.Files.Single(f => f.EndsWith(".json", StringComparison.Ordinal)), empties: true, _ => { }, CancellationToken.None));
-        Assert.Contains("it is no snapshot of Redis", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("[not-an-rdb-file]", refused.Message, StringComparison.Ordinal);
         Assert.Equal(backup.Keys, await data.CountAsync());
     }
 

@@ -33,6 +33,6 @@ public sealed class RdbReaderTests
         byte[] Said(byte value) => [.. "REDIS0009"u8, 250, (byte)remark.Length, .. Encoding.ASCII.GetBytes(remark), 0xC0, value, 255, 0, 0, 0, 0, 0, 0, 0, 0];
         Assert.Empty(new RdbReader(new MemoryStream(Said(0))).Read(values: false));
         var refused = Assert.Throws<InvalidDataException>(() => new RdbReader(new MemoryStream(Said(1))).Read(values: false).Count());
-        Assert.Contains("the beginning of an append-only log", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("[aof-base-file]", refused.Message, StringComparison.Ordinal);
     }
 }

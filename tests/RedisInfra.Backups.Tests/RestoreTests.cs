@@ -87,7 +87,7 @@ public sealed class RestoreTests(Shapes shapes) : IDisposable
 
         var refused = await Assert.ThrowsAsync<BackupException>(() => RestoreAsync(backup, target, empties: true));
 
-        Assert.Contains($"holds 100 keys, and {backup.Path} none: nothing was deleted", refused.Message, StringComparison.Ordinal);
+        MessageAssert.Contains($"100 ... {backup.Path} ... [source-empty]", refused.Message);
         await using var data = await Data.OfAsync(target);
         Assert.Equal(100, await data.CountAsync());
     }
@@ -104,7 +104,7 @@ public sealed class RestoreTests(Shapes shapes) : IDisposable
 
         var refused = await Assert.ThrowsAsync<BackupException>(() => RestoreAsync(backup, source, empties: true));
 
-        Assert.Contains("is damaged", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("[backup-damaged]", refused.Message, StringComparison.Ordinal);
         await using var data = await Data.OfAsync(source);
         Assert.Equal(1000, await data.CountAsync());
     }
@@ -118,7 +118,7 @@ public sealed class RestoreTests(Shapes shapes) : IDisposable
         var failed = await Assert.ThrowsAsync<BackupException>(() => new RestoreRun(new BreakingStore(_folder.Store, after: 1000), TimeProvider.System)
             .RestoreAsync(backup, source, empties: true, _ => { }, CancellationToken.None));
 
-        Assert.Contains($"{_folder.Root}/{backup.Path} can't be read: the connection broke", failed.Message, StringComparison.Ordinal);
+        MessageAssert.Contains($"{_folder.Root}/{backup.Path} ... the connection broke ... [backup-unreadable]", failed.Message);
     }
 
     [RedisFact]
@@ -145,7 +145,7 @@ public sealed class RestoreTests(Shapes shapes) : IDisposable
     {
         var source = await FilledAsync(await shapes.StandaloneAsync(), async data => await data.Database.Multiplexer.GetDatabase(3).StringSetAsync("key", "value"));
         var refused = await Assert.ThrowsAsync<BackupException>(async () => await RestoreAsync(await TakeAsync(source), await shapes.ClusterAsync()));
-        Assert.Contains("there are keys in 3", refused.Message, StringComparison.Ordinal);
+        MessageAssert.Contains("3 ... [cluster-databases]", refused.Message);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -31,30 +31,30 @@ public sealed class CertificateRulesTests : IDisposable
     }
 
     [Fact]
-    public void One_that_isnt_for_a_host_is_refused_with_the_host() => Assert.Equal(
-        [$"tls.files.certificate: {_directory}/a.crt: isn't for {Node}, where clients and nodes reach it: have it issued with each as a subject alternative name"],
-        Told(_authority.Issue("a", days: 30, Service)));
+    public void One_that_isnt_for_a_host_is_refused_with_the_host() => MessageAssert.Verify(
+        $"tls.files.certificate: {_directory}/a.crt: ... {Node} ... [certificate-hosts]",
+        Assert.Single(Told(_authority.Issue("a", days: 30, Service))));
 
     [Fact]
-    public void One_that_has_ended_is_refused_with_its_end() => Assert.Matches(
-        $"^tls.files.certificate: {_directory}/a.crt: is valid from .* to .*, and not today: have it renewed$",
+    public void One_that_has_ended_is_refused_with_its_end() => MessageAssert.Contains(
+        $"tls.files.certificate: {_directory}/a.crt: ... [certificate-not-current]",
         Assert.Single(Told(_authority.Issue("a", days: -1, Node, Service))));
 
     [Fact]
-    public void One_of_another_authority_is_refused_with_who_signed_it() => Assert.Matches(
-        $"^tls.files.authority: .*/b-ca.crt: didn't sign {_directory}/a.crt \\(CN=authority .* did\\)",
+    public void One_of_another_authority_is_refused_with_who_signed_it() => MessageAssert.Contains(
+        $"tls.files.authority: {_directory}/b-ca.crt: ... {_directory}/a.crt ... CN=authority ... [wrong-ca]",
         Assert.Single(Told(_authority.Issue("a", days: 30, Node, Service) with { Authority = _other.Issue("b", days: 30, Node).Authority })));
 
     [Fact]
-    public void A_key_of_another_certificate_is_refused() => Assert.StartsWith(
-        $"tls.files.key: {_directory}/b.key: is not the private key of {_directory}/a.crt",
-        Assert.Single(Told(_authority.Issue("a", days: 30, Node, Service) with { Key = _authority.Issue("b", days: 30, Node).Key })), StringComparison.Ordinal);
+    public void A_key_of_another_certificate_is_refused() => MessageAssert.Verify(
+        $"tls.files.key: {_directory}/b.key: ... {_directory}/a.crt ... [key-mismatch]",
+        Assert.Single(Told(_authority.Issue("a", days: 30, Node, Service) with { Key = _authority.Issue("b", days: 30, Node).Key })));
 
     [Fact]
     public void One_for_servers_alone_is_refused_since_nodes_are_clients_too()
     {
         _authority.Usage = "1.3.6.1.5.5.7.3.1";
-        Assert.Contains("serverAuth and clientAuth", Assert.Single(Told(_authority.Issue("a", days: 30, Node, Service))), StringComparison.Ordinal);
+        MessageAssert.Verify("serverAuth ... clientAuth ... [certificate-usage]", Assert.Single(Told(_authority.Issue("a", days: 30, Node, Service))));
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class CertificateRulesTests : IDisposable
     {
         var files = _authority.Issue("a", days: 30, Node, Service);
         File.SetUnixFileMode(files.Key, UnixFileMode.UserRead | UnixFileMode.GroupRead);
-        Assert.Equal([$"tls.files.key: {files.Key}: may be read by others than its owner: `chmod 600 {files.Key}`"], Told(files));
+        MessageAssert.Verify($"tls.files.key: {files.Key}: ... chmod 600 {files.Key} ... [key-file-permissions]", Assert.Single(Told(files)));
     }
 
     [Fact]
@@ -71,8 +71,8 @@ public sealed class CertificateRulesTests : IDisposable
         var files = _authority.Issue("a", days: 30, Node, Service);
         var told = Told(files with { Certificate = files.Key, Authority = $"{_directory}/nobody" });
         Assert.Equal(2, told.Count);
-        Assert.Contains("can't be read", told[0], StringComparison.Ordinal);
-        Assert.Contains("holds no certificate as PEM", told[1], StringComparison.Ordinal);
+        MessageAssert.Contains("tls.files.authority: ... [file-unreadable]", told[0]);
+        MessageAssert.Verify("tls.files.certificate: ... [not-a-certificate]", told[1]);
     }
 
     [Fact]
@@ -81,9 +81,9 @@ public sealed class CertificateRulesTests : IDisposable
         var files = _authority.Issue("a", days: 30, Service);
         var refused = await Assert.ThrowsAnyAsync<Exception>(() => Deployed.Of(new StandaloneTopology(), new() { Tls = new() { Enabled = true, Issuer = TlsIssuer.Files, Files = files } }));
         Assert.Contains("orders.tls.files.certificate", refused.ToString(), StringComparison.Ordinal);
-        Assert.Contains("isn't for 127.0.0.1, localhost", refused.ToString(), StringComparison.Ordinal);
+        MessageAssert.Contains("127.0.0.1, localhost ... [certificate-hosts]", refused.ToString());
     }
 
     private static List<string> Told(TlsFiles files) => [.. CertificateRules.Validate(
-        new() { Enabled = true, Issuer = TlsIssuer.Files, Files = files }, [Node, Service], TimeProvider.System).Select(e => e.ToString())];
+        new() { Enabled = true, Issuer = TlsIssuer.Files, Files = files }, [Node, Service], TimeProvider.System).Select(e => e.Describe())];
 }

@@ -192,14 +192,14 @@ public sealed class DockerGraphTests
     [Theory]
     [InlineData("redis", "10.0.0.0/8", false, null, "platform.image: redis: ")]
     [InlineData("redis:7", "10.0.0.0/30", false, null, "platform.subnet: 10.0.0.0/30: ")]
-    [InlineData("redis:7", "10.0.0.0/8", false, "192.168.1.20", "platform.hostAddress: 192.168.1.20: is announced with published ports only")]
-    [InlineData("redis:7", "10.0.0.0/8", true, "somewhere", "platform.hostAddress: somewhere: must be an IPv4 address")]
-    [InlineData("redis:7", "10.0.0.0/8", true, "127.0.0.1", "platform.hostAddress: 127.0.0.1: means each container itself")]
+    [InlineData("redis:7", "10.0.0.0/8", false, "192.168.1.20", "platform.hostAddress: 192.168.1.20: ... [needs-other-setting]")]
+    [InlineData("redis:7", "10.0.0.0/8", true, "somewhere", "platform.hostAddress: somewhere: ... [invalid-value]")]
+    [InlineData("redis:7", "10.0.0.0/8", true, "127.0.0.1", "platform.hostAddress: 127.0.0.1: ... [loopback-address]")]
     public void What_cant_work_is_refused_with_the_words_that_help(string image, string subnet, bool ports, string? address, string expected)
     {
         var platform = s_platform with { Image = image, Subnet = subnet, HostPorts = ports, HostAddress = address };
         var error = Assert.Single(platform.Validate(new ReplicationTopology(), new RedisSettings()));
-        Assert.StartsWith(expected, error.ToString(), StringComparison.Ordinal);
+        MessageAssert.Verify(expected, error.Describe());
     }
 
     [Fact]

@@ -98,9 +98,9 @@ public sealed class KubernetesDrillTests
     }
 
     [Theory]
-    [InlineData(false, new[] { DrillKind.Crash, DrillKind.Restart }, "platform.drillPods: `crash` and `restart` can't be drilled without it")]
-    [InlineData(true, new[] { DrillKind.Graceful }, "platform.drillPods: the right to delete pods is given and no drill uses it")]
-    [InlineData(true, new[] { DrillKind.Crash, DrillKind.Freeze }, "platform.kind: `freeze` can't be drilled")]
+    [InlineData(false, new[] { DrillKind.Crash, DrillKind.Restart }, "platform.drillPods: ... crash ... restart")]
+    [InlineData(true, new[] { DrillKind.Graceful }, "platform.drillPods: ... redisinfra:verification.drills")]
+    [InlineData(true, new[] { DrillKind.Crash, DrillKind.Freeze }, "platform.kind: ... freeze")]
     [InlineData(true, new[] { DrillKind.Crash, DrillKind.Graceful }, null)]
     public void What_will_not_run_is_told_with_its_reason(bool granted, DrillKind[] drills, string? told)
     {
@@ -108,7 +108,7 @@ public sealed class KubernetesDrillTests
         if (told is null)
             Assert.Empty(advice);
         else
-            Assert.StartsWith(told, Assert.Single(advice), StringComparison.Ordinal);
+            MessageAssert.Verify(told, Assert.Single(advice));
     }
 
     private static RedisSettings Drilling(params DrillKind[] drills) => new() { Verification = new() { Drills = [.. drills] } };

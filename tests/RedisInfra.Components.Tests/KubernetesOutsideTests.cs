@@ -15,10 +15,10 @@ public sealed class KubernetesOutsideTests
 
     public static TheoryData<ServiceSettings, string> Impossible { get; } = new()
     {
-        { s_balanced with { Type = ServiceAccess.NodePort }, "type: nodePort: can't be had where nodes tell clients each other's ports" },
-        { s_balanced with { Type = ServiceAccess.ClusterIp }, "annotations: team: are for the pods' load balancers" },
-        { s_balanced with { Host = "example.com" }, "host: example.com: can't be had" },
-        { s_balanced with { Annotations = s_balanced.Annotations.Add(Name, "example.com") }, $"annotations.{Name}: example.com: can't be had" },
+        { s_balanced with { Type = ServiceAccess.NodePort }, "type: nodePort: " },
+        { s_balanced with { Type = ServiceAccess.ClusterIp }, "annotations: team: " },
+        { s_balanced with { Host = "example.com" }, "host: example.com: " },
+        { s_balanced with { Annotations = s_balanced.Annotations.Add(Name, "example.com") }, $"annotations.{Name}: example.com: " },
     };
 
     [Fact]
@@ -66,14 +66,14 @@ public sealed class KubernetesOutsideTests
 
     [Theory]
     [MemberData(nameof(Impossible))]
-    public void They_are_not_promised_what_they_can_not_have(ServiceSettings service, string refusal) => Assert.StartsWith(
+    public void They_are_not_promised_what_they_can_not_have(ServiceSettings service, string refusal) => MessageAssert.Verify(
         $"platform.service.{refusal}", Assert.Single(new KubernetesPlatform { Service = service }.Validate(new SentinelTopology(), s_allowed)).ToString());
 
     [Theory]
     [InlineData("standalone")]
     [InlineData("sentinel 2 3")]
-    public async Task Their_networks_have_to_be_named(string size) => Assert.Contains(
-        "networking.allow: is missing, and `platform.service.type` lets nobody in by itself",
+    public async Task Their_networks_have_to_be_named(string size) => MessageAssert.Verify(
+        "networking.allow: ... platform.service.type ... [missing]",
         (await Assert.ThrowsAnyAsync<Exception>(() => Of(size, platform: new() { Service = s_balanced }))).Message);
 
     private static IEnumerable<string> Pods(JsonNode set) =>

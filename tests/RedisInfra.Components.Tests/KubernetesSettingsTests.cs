@@ -90,7 +90,7 @@ public sealed class KubernetesSettingsTests
             Assert.Equal(policy, (string?)service["spec"]!["ipFamilyPolicy"]);
             Assert.Equal(families.Select(f => f.ToString()), service["spec"]!["ipFamilies"]!.AsArray().Select(f => (string?)f));
         });
-        Assert.Contains("names one twice", (await Assert.ThrowsAnyAsync<Exception>(() => Of("standalone", platform: new() { IpFamilies = [families[0], families[0]] }))).Message);
+        MessageAssert.Contains($"platform.ipFamilies: {families[0]}, {families[0]}:", (await Assert.ThrowsAnyAsync<Exception>(() => Of("standalone", platform: new() { IpFamilies = [families[0], families[0]] }))).Message);
     }
 
     [Fact]
@@ -119,8 +119,8 @@ public sealed class KubernetesSettingsTests
         };
         var message = (await Assert.ThrowsAnyAsync<Exception>(() => Of("standalone", platform: platform))).Message;
         Assert.All(
-            new[] { "platform.cpu.limit: 0.2: must be at least `platform.cpu.request`, 500m", "platform.resources.sentinel.memory: 1Mi", "platform.resources.jobs.cpu: half" },
-            refusal => Assert.Contains(refusal, message, StringComparison.Ordinal));
+            new[] { "platform.cpu.limit: 0.2: ... platform.cpu.request ... 500m", "platform.resources.sentinel.memory: 1Mi", "platform.resources.jobs.cpu: half" },
+            refusal => MessageAssert.Verify(refusal, message));
     }
 
     [Fact]
@@ -137,7 +137,7 @@ public sealed class KubernetesSettingsTests
         var set = Assert.Single(Manifests(await Of("standalone", platform: platform), "StatefulSet"))["spec"]!;
         Assert.Contains(set["template"]!["spec"]!["volumes"]!.AsArray(), v => (string?)v!["name"] == "data" && (string?)v["persistentVolumeClaim"]!["claimName"] == "data-of-before");
         Assert.Empty(set["volumeClaimTemplates"]?.AsArray() ?? []);
-        Assert.Contains("each node needs its own", (await Assert.ThrowsAnyAsync<Exception>(() => Of("replication 1", platform: platform))).Message);
+        MessageAssert.Verify("platform.storage.existingClaim: data-of-before: ... [needs-other-setting]", (await Assert.ThrowsAnyAsync<Exception>(() => Of("replication 1", platform: platform))).Message);
     }
 
     [Fact]
@@ -171,22 +171,22 @@ public sealed class KubernetesSettingsTests
     }
 
     [Theory]
-    [InlineData(null, "Equal", null, null, "key: must be a taint's key")]
-    [InlineData("a b", "Exists", null, null, "key: a b: must be")]
-    [InlineData("pool", "Exists", "redis", null, "value: redis: is for `operator: Equal`")]
-    [InlineData("pool", "Equal", "a b", null, "value: a b: must be")]
-    [InlineData("pool", "Equal", "redis", "noSchedule", "effect: noSchedule: must be NoSchedule")]
-    public void A_toleration_that_a_cluster_would_refuse_is_refused_before(string? key, string op, string? value, string? effect, string refusal) => Assert.StartsWith(
+    [InlineData(null, "Equal", null, null, "key: ... operator: Exists")]
+    [InlineData("a b", "Exists", null, null, "key: a b: ")]
+    [InlineData("pool", "Exists", "redis", null, "value: redis: ... [conflicting-settings]")]
+    [InlineData("pool", "Equal", "a b", null, "value: a b: ... [invalid-value]")]
+    [InlineData("pool", "Equal", "redis", "noSchedule", "effect: noSchedule: ... NoSchedule")]
+    public void A_toleration_that_a_cluster_would_refuse_is_refused_before(string? key, string op, string? value, string? effect, string refusal) => MessageAssert.Verify(
         $"platform.tolerations[1].{refusal}",
         Refusal(new() { Tolerations = [new() { Operator = "Exists" }, new() { Key = key, Operator = op, Value = value, Effect = effect }] }));
 
     [Fact]
-    public void Two_volumes_have_two_paths() => Assert.StartsWith(
-        "platform.volumes[1].path: /etc/logs: is another volume's",
+    public void Two_volumes_have_two_paths() => MessageAssert.Verify(
+        "platform.volumes[1].path: /etc/logs: ... [duplicate-path]",
         Refusal(new() { Volumes = [new() { Name = "a", Path = "/etc/logs", Secret = "a" }, new() { Name = "b", Path = "/etc/logs", Secret = "b" }] }));
 
     [Fact]
-    public void A_clusters_domain_is_a_name() => Assert.StartsWith("platform.clusterDomain: it's: must be", Refusal(new() { ClusterDomain = "it's" }));
+    public void A_clusters_domain_is_a_name() => MessageAssert.Verify("platform.clusterDomain: it's: ", Refusal(new() { ClusterDomain = "it's" }));
 
     [Theory]
     [InlineData("redis")]
@@ -223,5 +223,5 @@ public sealed class KubernetesSettingsTests
         Assert.DoesNotContain("platform.storage.class", message, StringComparison.Ordinal);
     }
 
-    private static string Refusal(KubernetesPlatform platform) => Assert.Single(platform.Validate(new StandaloneTopology(), new())).ToString();
+    private static string Refusal(KubernetesPlatform platform) => Assert.Single(platform.Validate(new StandaloneTopology(), new())).Describe();
 }

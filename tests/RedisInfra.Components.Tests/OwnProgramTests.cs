@@ -22,13 +22,13 @@ public sealed class OwnProgramTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task A_name_that_nothing_can_be_called_by_is_refused(string name, RedisPlatform platform) => Assert.Contains(
-        $"{name}: {name}: a deployment's name must be 1 to 40 lower-case letters, digits and hyphens, starting with a letter",
-        await Refused(() => New(name, platform)));
+    public async Task A_name_that_nothing_can_be_called_by_is_refused(string name, RedisPlatform platform) => MessageAssert.Contains(
+        $"{name}: {name}: ... [invalid-name]".ReplaceLineEndings(" "),
+        (await Refused(() => New(name, platform))).ReplaceLineEndings(" "));
 
     [Fact]
     public async Task No_name_is_refused_too() =>
-        Assert.Contains("name: a deployment's name must be", await Refused(() => New(null!, new LocalPlatform())));
+        MessageAssert.Verify("name: ... [invalid-name]", await Refused(() => New(null!, new LocalPlatform())));
 
     [Theory]
     [InlineData("sh, \"ort")]
@@ -38,7 +38,7 @@ public sealed class OwnProgramTests
     public async Task A_password_that_breaks_a_connection_string_is_refused_and_not_told(string password)
     {
         var said = await Refused(() => New("orders", new LocalPlatform(), password: Output.CreateSecret(password)));
-        Assert.Contains("orders.auth.password: must be 16 to 128 printable characters", said);
+        MessageAssert.Contains("orders.auth.password: ... 16 ... 128 ... [invalid-password]", said);
         Assert.DoesNotContain(password, said);
     }
 
@@ -51,8 +51,8 @@ public sealed class OwnProgramTests
             return "too short";
         }
 
-        Assert.Contains(
-            "orders.auth.password: must be 16 to 128",
+        MessageAssert.Contains(
+            "orders.auth.password: ... 16 ... 128 ... [invalid-password]",
             await Refused(() => New("orders", new LocalPlatform(), password: Output.Create(Later()))));
     }
 
@@ -60,19 +60,19 @@ public sealed class OwnProgramTests
     public async Task A_remote_engine_without_its_provider_is_refused_for_containers_would_be_made_here()
     {
         var far = s_docker with { Host = "ssh://far" };
-        Assert.Contains("orders.platform.host: ssh://far: needs the engine's provider", await Refused(() => New("orders", far)));
+        MessageAssert.Verify("orders.platform.host: ssh://far: ... [missing-provider]", await Refused(() => New("orders", far)));
         await Run(() => New("orders", far, options: new() { Providers = { new Pulumi.Docker.Provider("far", new() { Host = "ssh://far" }) } }));
     }
 
     [Fact]
     public async Task Missing_arguments_are_told_with_their_paths()
     {
-        Assert.Contains("orders.args: is null", await Refused(() => new Redis("orders", null!)));
+        MessageAssert.Verify("orders.args: ... [null-argument]", await Refused(() => new Redis("orders", null!)));
         var said = await Refused(() => new Redis("orders", new RedisArgs { Topology = null!, Platform = null!, Settings = null! }));
-        Assert.Contains("orders.topology: is null", said);
-        Assert.Contains("orders.platform: is null", said);
-        Assert.Contains("orders.settings: is null", said);
-        Assert.Contains("aks.args: is null", await Refused(() => new AksCluster("aks", null!)));
+        MessageAssert.Verify("orders.topology: ... [null-argument]", said);
+        MessageAssert.Verify("orders.platform: ... [null-argument]", said);
+        MessageAssert.Verify("orders.settings: ... [null-argument]", said);
+        MessageAssert.Verify("aks.args: ... [null-argument]", await Refused(() => new AksCluster("aks", null!)));
     }
 
     [Fact]
@@ -85,9 +85,9 @@ public sealed class OwnProgramTests
             Settings = new() { Auth = auth },
             UserPasswords = ImmutableSortedDictionary<string, Input<string>>.Empty.Add("shop", "a-password-of-the-user"),
         }));
-        Assert.Contains("orders.auth.users.shop.password: is given for a user that isn't there", await With(new()));
-        Assert.Contains(
-            "orders.auth.users.shop.password: is what `existingSecret` has: write it into s as `redis-password-shop`",
+        MessageAssert.Verify("orders.auth.users.shop.password: ... [unknown-user]", await With(new()));
+        MessageAssert.Verify(
+            "orders.auth.users.shop.password: ... redis-password-shop ... [conflicting-settings]",
             await With(new() { ExistingSecret = "s", Users = new AuthSettings().Users.Add("shop", new() { Keys = ["*"] }) }));
     }
 
@@ -122,7 +122,7 @@ public sealed class OwnProgramTests
             var key = WireName.OfKey(property);
             var path = value switch { RedisTopology => $"topology.{key}", RedisPlatform => $"platform.{key}", _ => key };
             var error = Assert.Single(value is AksSettings aks ? ArgumentRules.Validate(new AksClusterArgs { Settings = aks }) : ArgumentRules.Validate(args));
-            Assert.Equal($"{path}: is null; leave it out, or give it a value", error.ToString());
+            Assert.Equal((path, "null-argument"), (error.Path, error.Code));
         }
     }
 
@@ -138,18 +138,18 @@ public sealed class OwnProgramTests
         var settings = new RedisSettings { Persistence = new() { Mode = (PersistenceMode)9 } };
         Assert.Equal(
             [
-                "persistence.mode: 9: must be one of None, Rdb, Aof, Both",
-                "platform.labels.team: is null; leave it out, or give it a value",
-                "platform.networkPolicy.clientNamespaces: is null; leave it out, or give it a value",
-                "platform.tolerations[1]: is null; leave it out, or give it a value",
+                "persistence.mode: unknown-value",
+                "platform.labels.team: null-argument",
+                "platform.networkPolicy.clientNamespaces: null-argument",
+                "platform.tolerations[1]: null-argument",
             ],
             ArgumentRules.Validate(new RedisArgs { Topology = new StandaloneTopology(), Platform = platform, Settings = settings })
-                .Select(e => e.ToString()).Order(StringComparer.Ordinal));
+                .Select(e => $"{e.Path}: {e.Code}").Order(StringComparer.Ordinal));
     }
 
     [Fact]
     public void A_budget_that_is_null_is_told_by_its_drill() => Assert.Equal(
-        ["verification.budgets.own.crash: is null; leave it out, or give it a value"],
+        ["verification.budgets.own.crash: null-argument"],
         ArgumentRules.Validate(new RedisArgs
         {
             Topology = new StandaloneTopology(),
@@ -161,13 +161,13 @@ public sealed class OwnProgramTests
                     Budgets = new() { Own = ImmutableDictionary<DrillKind, DrillBudget>.Empty.Add(DrillKind.Graceful, new()).Add(DrillKind.Crash, null!) },
                 },
             },
-        }).Select(e => e.ToString()));
+        }).Select(e => $"{e.Path}: {e.Code}"));
 
     [Fact]
     public void Budgets_that_can_not_be_meant_are_refused_as_in_a_stack_file() => Assert.Equal(
         [
-            "verification.budgets.acknowledgedLost: -1: must be 0 or more: write 0 where none may be",
-            "verification.budgets.crash.writeGap: 0m: must be longer than nothing: write at least 1ms, or leave it out",
+            "verification.budgets.acknowledgedLost: out-of-range",
+            "verification.budgets.crash.writeGap: out-of-range",
         ],
         SettingsRules.Validate(new StandaloneTopology(), new()
         {
@@ -179,33 +179,33 @@ public sealed class OwnProgramTests
                     Own = ImmutableDictionary<DrillKind, DrillBudget>.Empty.Add(DrillKind.Crash, new() { WriteGap = TimeSpan.Zero }),
                 },
             },
-        }).Select(e => e.ToString()));
+        }).Select(e => $"{e.Path}: {e.Code}"));
 
     [Fact]
-    public async Task A_port_whose_bus_no_host_could_listen_on_is_refused() => Assert.Contains(
-        "orders.networking.port: 60000: must lie between 1024 and 55522",
+    public async Task A_port_whose_bus_no_host_could_listen_on_is_refused() => MessageAssert.Verify(
+        "orders.networking.port: 60000: ... 1024 ... 55522 ... [port-overflow]",
         await Refused(() => New("orders", new LocalPlatform(), new ClusterTopology(), port: 60000)));
 
     [Fact]
-    public async Task Two_deployments_on_one_port_are_refused_as_in_a_stack_file() => Assert.Contains(
-        "b.networking.port: 127.0.0.1:6379: b-node-0 would take what a-node-0 has; set `networking.port` to another value",
+    public async Task Two_deployments_on_one_port_are_refused_as_in_a_stack_file() => MessageAssert.Verify(
+        "b.networking.port: 127.0.0.1:6379: ... b-node-0 ... a-node-0 ... [address-conflict]",
         await Refused(() => New("a", new LocalPlatform()), () => New("b", new LocalPlatform())));
 
     [Fact]
-    public async Task Two_deployments_on_published_ports_of_one_host_are_refused() => Assert.Contains(
-        "b.networking.port: 127.0.0.1:6379: b-node-0 would take what a-node-0 has",
+    public async Task Two_deployments_on_published_ports_of_one_host_are_refused() => MessageAssert.Verify(
+        "b.networking.port: 127.0.0.1:6379: ... b-node-0 ... a-node-0 ... [address-conflict]",
         await Refused(() => New("a", s_docker), () => New("b", s_docker)));
 
     [Fact]
     public async Task A_network_that_is_taken_is_refused()
     {
         var narrow = s_docker with { HostPorts = false, Subnet = "10.1.2.0/24" };
-        Assert.Contains("b.platform.subnet: 10.1.2.0/24: b would take what a has", await Refused(() => New("a", narrow), () => New("b", narrow)));
+        MessageAssert.Verify("b.platform.subnet: 10.1.2.0/24: ... a ... [address-conflict]", await Refused(() => New("a", narrow), () => New("b", narrow)));
     }
 
     [Fact]
-    public async Task A_name_that_is_anothers_node_is_refused() => Assert.Contains(
-        "a-node-0: a-node-0: its name `a-node-0` collides with one of deployment a; rename one of them",
+    public async Task A_name_that_is_anothers_node_is_refused() => MessageAssert.Verify(
+        "a-node-0: a-node-0: ... [name-conflict]",
         await Refused(() => New("a", new LocalPlatform()), () => New("a-node-0", new LocalPlatform(), port: 7000)));
 
     [Fact]
@@ -213,8 +213,8 @@ public sealed class OwnProgramTests
     {
         var platform = new KubernetesPlatform { Alias = "redis-master" };
         ComponentResourceOptions On(ProviderResource cluster) => new() { Providers = { cluster } };
-        Assert.Contains(
-            "b.platform.alias: Service redis-master in namespace redis: b would take what a has",
+        MessageAssert.Verify(
+            "b.platform.alias: Service redis-master in namespace redis: ... a ... [address-conflict]",
             await Refused(() => New("a", platform), () => New("b", platform)));
         await Run(
             () => New("a", platform, options: On(new Pulumi.Kubernetes.Provider("east"))),

@@ -38,11 +38,11 @@ public sealed class PrometheusServerTests
     public async Task Deployments_of_several_places_are_refused_and_where_none_can_run_it_is_said_what_to_do()
     {
         async Task<string> Refused(params RedisPlatform[] platforms) => (await Assert.ThrowsAnyAsync<Exception>(() => Run(platforms))).Message;
-        Assert.Contains("b.monitoring.prometheus.enabled: true: one Prometheus looks at all, and it runs where a does", await Refused(new LocalPlatform(), s_docker));
-        Assert.Contains("b.monitoring.prometheus.enabled: true: one Prometheus looks at all", await Refused(s_docker, s_docker with { Host = "ssh://far" }));
-        Assert.Contains("a.monitoring.prometheus.enabled: true: the cluster's own Prometheus looks at pods: write `platform.scrape: podMonitor`", await Refused(new KubernetesPlatform()));
-        Assert.Contains("deployments: must have at least one", await Refused());
-        Assert.Contains("the service has metrics of its own", Assert.Single(WatchingRules.Validate(new ManagedRedisPlatform(), new() { Enabled = true }, 9090)).Message);
+        MessageAssert.Verify("b.monitoring.prometheus.enabled: true: ... [prometheus-out-of-reach]", await Refused(new LocalPlatform(), s_docker));
+        MessageAssert.Verify("b.monitoring.prometheus.enabled: true: ... [prometheus-out-of-reach]", await Refused(s_docker, s_docker with { Host = "ssh://far" }));
+        MessageAssert.Verify("a.monitoring.prometheus.enabled: true: ... platform.scrape: podMonitor ... [unsupported-on-platform]", await Refused(new KubernetesPlatform()));
+        MessageAssert.Verify("deployments: ... [missing]", await Refused());
+        MessageAssert.Verify("monitoring.prometheus.enabled: true: ... [unsupported-on-platform]", Assert.Single(WatchingRules.Validate(new ManagedRedisPlatform(), new() { Enabled = true }, 9090)).Describe());
     }
 
     /// <summary>By their names alone the engine would delete a network, to make another, under the server that is in it.</summary>

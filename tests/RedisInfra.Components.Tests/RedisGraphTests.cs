@@ -102,7 +102,7 @@ public sealed class RedisGraphTests
         var settings = new RedisSettings { Networking = new() { Port = 80 } };
         var error = await Assert.ThrowsAnyAsync<Exception>(
             () => Deployed.Of(new ClusterTopology { Shards = 2 }, settings));
-        Assert.Contains("orders.topology.shards: 2: must lie between 3 and 100", error.Message);
+        MessageAssert.Verify("orders.topology.shards: 2: ... 3 ... 100 ... [out-of-range]", error.Message);
         Assert.Contains("orders.networking.port: 80", error.Message);
     }
 

@@ -57,12 +57,12 @@ public sealed class TlsGraphTests
     }
 
     [Theory]
-    [InlineData("docker", TlsIssuer.CertManager, "tls.issuer: certManager: the platform `docker` can't take certificates from there: write selfSigned or files")]
-    [InlineData("kubernetes", TlsIssuer.Files, "tls.issuer: files: the platform `kubernetes` can't take certificates from there: write selfSigned or existingSecret or certManager")]
+    [InlineData("docker", TlsIssuer.CertManager, "tls.issuer: certManager: ... docker ... selfSigned ... files ... [unsupported-on-platform]")]
+    [InlineData("kubernetes", TlsIssuer.Files, "tls.issuer: files: ... kubernetes ... selfSigned ... existingSecret ... [unsupported-on-platform]")]
     public async Task A_platform_that_has_none_from_there_says_where_it_has_them_from(string platform, TlsIssuer issuer, string told)
     {
         var refused = await Assert.ThrowsAnyAsync<Exception>(() => Of(platform, new() { Enabled = true, Issuer = issuer, Source = "x" }));
-        Assert.Contains(told, refused.ToString(), StringComparison.Ordinal);
+        MessageAssert.Verify(told, refused.Message);
     }
 
     private static Task<Deployed> Of(string platform, TlsSettings tls) => Deployed.Of(new SentinelTopology(), new() { Tls = tls }, platform: platform switch

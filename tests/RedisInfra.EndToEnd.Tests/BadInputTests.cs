@@ -8,28 +8,28 @@ public sealed class BadInputTests
     public static TheoryData<string, string> Overrides { get; } = new()
     {
         { "redisinfra:deployments.events.topology.shards=2", "redisinfra:deployments.events.topology.shards" },
-        { "redisinfra:deployments.sessions.topology.sentinels=4", "odd" },
-        { "redisinfra:deployments.sessions.topology.quorum=1", "majority" },
+        { "redisinfra:deployments.sessions.topology.sentinels=4", "[even-sentinels]" },
+        { "redisinfra:deployments.sessions.topology.quorum=1", "topology.quorum: 1: ... [out-of-range]" },
         { "redisinfra:deployments.sessions.topology.replicas=0", "redisinfra:deployments.sessions.topology.replicas" },
         { "redisinfra:deployments.catalog.topology.replicas=-1", "-1" },
         { "redisinfra:defaults.memory.limit=12Qi", "redisinfra:defaults.memory.limit: 12Qi" },
-        { "redisinfra:defaults.memory.maxmemory=127Mi", "fits" },
-        { "redisinfra:defaults.memory.limt=1Gi", "did you mean `limit`?" },
-        { "redisinfra:defaults.platform.kind=moon", "unknown kind" },
-        { "redisinfra:deployments.events.topology.shards=three", "whole number" },
-        { "redisinfra:deployments.catalog.networking.port=12000", "would take what" },
-        { "redisinfra:deployments.Cache.topology.kind=standalone", "lower-case" },
-        { "redisinfra:deployments.cache-node-0.topology.kind=standalone", "collides" },
+        { "redisinfra:defaults.memory.maxmemory=127Mi", "memory.maxmemory: 127Mi: ... [out-of-range]" },
+        { "redisinfra:defaults.memory.limt=1Gi", "`limit` ... [unknown-key]" },
+        { "redisinfra:defaults.platform.kind=moon", "platform.kind: moon: ... [unknown-value]" },
+        { "redisinfra:deployments.events.topology.shards=three", "topology.shards: three: ... [wrong-type]" },
+        { "redisinfra:deployments.catalog.networking.port=12000", "[address-conflict]" },
+        { "redisinfra:deployments.Cache.topology.kind=standalone", "[invalid-name]" },
+        { "redisinfra:deployments.cache-node-0.topology.kind=standalone", "[name-conflict]" },
     };
 
     [Theory]
     [MemberData(nameof(Overrides))]
-    public async Task A_wrong_setting_ends_the_run_before_anything_starts(string setting, string words)
+    public async Task A_wrong_setting_ends_the_run_before_anything_starts(string setting, string facts)
     {
         await using var checkout = new Checkout();
         var run = await checkout.Run("up", "-c", setting);
         Assert.Equal(2, run.ExitCode);
-        Assert.Contains(words, run.Error);
+        MessageAssert.Contains(facts, run.Error);
         Assert.DoesNotContain("   at ", run.Error);
         Assert.Empty(checkout.Processes());
         Assert.False(File.Exists(checkout.StateFile));

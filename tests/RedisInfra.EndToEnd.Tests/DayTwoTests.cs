@@ -23,7 +23,7 @@ public sealed class DayTwoTests
 
         var restored = await checkout.Run("restore", "--deployment", "cache");
         Assert.True(restored.ExitCode == 0, restored.ToString());
-        Assert.Contains("restored cache: 10,000 keys", restored.Output);
+        MessageAssert.Contains("cache ... 10,000", restored.Output);
         Assert.Equal("10000", await checkout.Ask(Node, "cache", "DBSIZE"));
         await checkout.Succeeds("verify");
 
@@ -51,14 +51,14 @@ public sealed class DayTwoTests
         Assert.Equal(1, (await checkout.Run("up", "--skip-drills")).ExitCode);
         var shown = await checkout.Run("repair");
         Assert.Equal(1, shown.ExitCode);
-        Assert.Matches($"{Node}: the append-only file is damaged; its shard had 10,000 keys when it was last counted", shown.Output);
+        MessageAssert.Contains($"{Node} ... 10,000 ... [aof-damaged]", shown.Output);
 
         var repaired = await checkout.Run("repair", "--accept-loss");
         Assert.True(repaired.ExitCode == 0, repaired.ToString());
-        Assert.Matches("cache: goes on with [0-9,]+ keys", repaired.Output);
+        Assert.Matches("(?m)^cache: \\D*[0-9]", repaired.Output);
         Assert.DoesNotContain("well: ", repaired.Output, StringComparison.Ordinal);
         await checkout.Up();
-        Assert.Contains("Nothing is damaged", (await checkout.Run("repair")).Output);
+        Assert.Contains("[nothing-damaged]", (await checkout.Run("repair")).Output);
     }
 
     [RedisFact(Effort.Ci)]

@@ -22,7 +22,7 @@ public sealed class DirectiveTests
         checkout.WriteStack(With("{ databases: 16 }"));
         var refused = await checkout.Run("up");
         Assert.Contains("redisinfra:deployments.cache.redis.databases: 16: ", refused.Error, StringComparison.Ordinal);
-        Assert.Contains("write at least 31", refused.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("31 ... [databases-in-use]", refused.Error);
         Assert.Equal(servers, checkout.ServerIds());
 
         checkout.WriteStack(With("{ databases: 32 }"));
@@ -40,7 +40,7 @@ public sealed class DirectiveTests
         checkout.WriteStack(With("{ activedefrag: yes }")); // Debian's server has another allocator
         var failed = await checkout.Run("up");
         Assert.Equal(1, failed.ExitCode);
-        Assert.Contains("the server here wouldn't start: 'activedefrag yes'", failed.ToString(), StringComparison.Ordinal);
+        MessageAssert.Contains("'activedefrag yes' ... [config-rejected]", failed.ToString());
         Assert.Equal(servers, checkout.ServerIds());
         checkout.WriteStack(With("{}"));
         await checkout.Up();

@@ -18,8 +18,8 @@ public sealed class DriftTests
         Assert.Equal("OK", await checkout.Ask(node, "cache", "ACL", "SETUSER", "default", "+flushall"));
         var drift = await checkout.Run("drift");
         Assert.True(drift.ExitCode == 3, drift.ToString());
-        foreach (var told in (string[])["doesn't have maxmemory-policy noeviction in force", "doesn't have appendonly yes in force", "has a user default who isn't as planned"])
-            Assert.Contains(told, drift.Output, StringComparison.Ordinal);
+        foreach (var facts in (string[])["maxmemory-policy noeviction ... [setting-differs]", "appendonly yes ... [setting-differs]", "default ... [user-differs]"])
+            MessageAssert.Contains(facts, drift.Output);
 
         await checkout.Up();
         Assert.Equal(0, (await checkout.Run("drift")).ExitCode);

@@ -43,9 +43,11 @@ public sealed class DroppedShardTests
         checkout.WriteStack(With(3, Encrypted));
         using (var run = checkout.Start("up", "--skip-drills"))
         {
-            while (await run.StandardOutput.ReadLineAsync() is { } line && !line.Contains("updated Command cache-shard-0-0", StringComparison.Ordinal))
-            {
-            }
+            string? line;
+            do
+                line = await run.StandardOutput.ReadLineAsync();
+            while (line is not null && !MessageAssert.Has("updated ... Command cache-shard-0-0", line));
+            Assert.NotNull(line);
 
             await Eventually.TrueAsync(() => File.Exists(checkout.Home("cache", "cache-shard-3-0/enlisted")));
             run.Kill();

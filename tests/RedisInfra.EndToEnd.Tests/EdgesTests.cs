@@ -40,7 +40,8 @@ public sealed class EdgesTests
     public async Task With_64_open_files_at_most_the_limit_is_named()
     {
         var (code, _, told) = await InRepository("ulimit -n 64; exec ./redisinfra up --stack none");
-        Assert.Equal((1, "redisinfra: 64 open files at most, and 256 are needed: raise the limit, as in `ulimit -n 1024`\n"), (code, told));
+        Assert.Equal(1, code);
+        MessageAssert.Verify("64 ... 256 ... ulimit -n 1024", Assert.Single(told.TrimEnd().Split('\n')));
     }
 
     [RedisFact(Effort.Everyday, "flock")]
@@ -81,7 +82,7 @@ public sealed class EdgesTests
         Assert.Equal(0, await Host.Run("chmod", "-R", "a+rX", checkout.Root));
         var up = await checkout.Run("up");
         Assert.True(up.ExitCode == 1, up.ToString());
-        Assert.Contains($"{Path.Combine(checkout.Root, ".redisinfra")}: the state can't be written", up.Error);
+        MessageAssert.Contains($"{Path.Combine(checkout.Root, ".redisinfra")}: ... [state-unwritable]", up.Error);
         Assert.Empty(checkout.Processes());
     }
 
@@ -100,8 +101,8 @@ public sealed class EdgesTests
                 var full = await checkout.Run("up");
                 Assert.True(full.ExitCode == 1, full.ToString());
                 Assert.Contains("No space left", full.Error);
-                Assert.DoesNotContain("in use", full.Error);
-                Assert.DoesNotContain("unexpected", full.Error);
+                Assert.DoesNotContain(Codes.StackLocked, full.Error);
+                Assert.DoesNotContain(Codes.InternalError, full.Error);
             }
 
             Assert.Equal(0, await Host.Run("mount", "-o", "remount,size=64m", checkout.Root));
@@ -153,9 +154,8 @@ public sealed class EdgesTests
         var up = await checkout.Run("up", "--skip-drills");
 
         Assert.Equal(2, up.ExitCode);
-        Assert.Contains(
-            "redisinfra:deployments.cache.networking.port: 12101: the port for cache-node-0 is that of cache-node-1 now; "
-            + "set `networking.port` so that no node gets another's port",
+        MessageAssert.Contains(
+            "redisinfra:deployments.cache.networking.port: 12101: ... cache-node-0 ... cache-node-1 ... [port-of-other-node]",
             up.Error);
         Assert.Equal(servers, checkout.Servers());
     }
@@ -174,7 +174,7 @@ public sealed class EdgesTests
             {
                 var run = await checkout.Run(command);
                 Assert.True(run.ExitCode == 1, run.ToString());
-                Assert.Contains($"{checkout.StateFile}: damaged", run.Error);
+                MessageAssert.Contains($"{checkout.StateFile}: ... [state-damaged]", run.Error);
             }
         }
 
@@ -233,9 +233,9 @@ public sealed class EdgesTests
     private static async Task DeploysAndDestroys(Checkout checkout)
     {
         await checkout.Succeeds("up");
-        var second = await checkout.Run("up");
+        var second = await checkout.Run("up", "--json");
         Assert.True(second.ExitCode == 0, second.ToString());
-        Assert.DoesNotContain("updated", second.Output);
+        Assert.DoesNotContain("update", second.Operations());
         await checkout.Succeeds("destroy", "--yes");
         AssertNothingIsLeft(checkout);
     }

@@ -53,7 +53,7 @@ public sealed partial class ForesightTests
             Assert.Equal(before.Keys.Except(after.Keys).Order(), nodes["leaves"].Order());
             Assert.Equal(after.Keys.Except(before.Keys).Order(), nodes["starts"].Order());
             if (foreseen is not null && !(bool)foreseen["interrupts"]!)
-                Assert.True((int)foreseen["handovers"]! == Handover().Count(up.ToString()), $"{stack}\n{preview}\n{up}");
+                Assert.True((int)foreseen["handovers"]! == up.ToString().AsSpan().Count(Codes.Switchover), $"{stack}\n{preview}\n{up}");
             Assert.Equal(Keys, await checkout.Ask(node, "cache", "DBSIZE"));
         }
     }
@@ -71,8 +71,4 @@ public sealed partial class ForesightTests
 
     [GeneratedRegex("run_id:[0-9a-f]+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex RunId();
-
-    /// <summary>Who leads hands over before it stops; from who is dropped a planned node takes over.</summary>
-    [GeneratedRegex("hands over to|, which the plan has dropped", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex Handover();
 }

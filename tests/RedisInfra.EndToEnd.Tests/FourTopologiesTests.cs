@@ -16,11 +16,9 @@ public sealed class FourTopologiesTests
         Assert.Equal(Servers, checkout.Servers().Count());
         await NoSecretIsToBeSeen(checkout, first);
 
-        var second = await checkout.Run("up");
+        var second = await checkout.Run("up", "--json");
         Assert.True(second.ExitCode == 0, second.ToString());
-        Assert.Contains("unchanged", second.Output);
-        Assert.DoesNotContain("created", second.Output);
-        Assert.DoesNotContain("updated", second.Output);
+        Assert.Equal(["same"], second.Operations().Distinct(StringComparer.Ordinal));
 
         await AChangeIsAppliedInPlace(checkout);
         await ADeadNodeIsMadeAgain(checkout);
@@ -91,9 +89,9 @@ public sealed class FourTopologiesTests
     private static async Task AChangeIsAppliedInPlace(Checkout checkout)
     {
         var before = checkout.ServerIds();
-        var changed = await checkout.Run("up", "--skip-drills", "-c", "redisinfra:defaults.memory.limit=256Mi");
+        var changed = await checkout.Run("up", "--json", "--skip-drills", "-c", "redisinfra:defaults.memory.limit=256Mi");
         Assert.True(changed.ExitCode == 0, changed.ToString());
-        Assert.Contains("updated", changed.Output);
+        Assert.Contains("update", changed.Operations());
         Assert.Equal(before, checkout.ServerIds());
         // 256Mi less 59.2Mi for the process and its buffers, divided by 1.45 to leave room for a fork.
         Assert.Equal("142317568", (await checkout.Ask("sessions-node-1", "sessions", "CONFIG", "GET", "maxmemory")).Split('\n')[1]);

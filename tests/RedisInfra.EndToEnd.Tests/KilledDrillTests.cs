@@ -37,7 +37,7 @@ public sealed class KilledDrillTests
 
         var healed = await checkout.Run(next);
         Assert.True(healed.ExitCode == 0, healed.ToString());
-        Assert.Contains("healed what an interrupted drill left of cache: cache-node-0 was started again", healed.Output);
+        MessageAssert.Contains("cache ... cache-node-0 ... [drill-healed]", healed.Output);
         Assert.False(File.Exists(journal));
         Assert.Equal(5, checkout.Servers().Count());
         Assert.Equal("PONG", await checkout.Ask("cache-node-0", "cache", "PING"));

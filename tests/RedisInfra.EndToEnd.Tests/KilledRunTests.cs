@@ -60,12 +60,12 @@ public sealed class KilledRunTests
         await using var checkout = new Checkout(Checkout.One);
         var both = await Task.WhenAll(checkout.Run("up"), checkout.Run("up"));
         Assert.Contains(both, run => run.ExitCode == 0);
-        Assert.All(both.Where(run => run.ExitCode != 0), run => Assert.Contains("in use by another run", run.Error));
+        Assert.All(both.Where(run => run.ExitCode != 0), run => Assert.Contains(Codes.StackLocked, run.Error));
         Assert.Single(checkout.Servers());
 
         var mixed = await Task.WhenAll(checkout.Run("destroy", "--yes"), checkout.Run("up"));
         Assert.Contains(mixed, run => run.ExitCode == 0);
-        Assert.All(mixed.Where(run => run.ExitCode != 0), run => Assert.Contains("in use by another run", run.Error));
+        Assert.All(mixed.Where(run => run.ExitCode != 0), run => Assert.Contains(Codes.StackLocked, run.Error));
         var up = await checkout.Run("up");
         Assert.True(up.ExitCode == 0, up.ToString());
         Assert.Single(checkout.Servers());

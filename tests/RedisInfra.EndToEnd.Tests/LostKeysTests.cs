@@ -19,7 +19,7 @@ public sealed class LostKeysTests
         Directory.Delete(data, recursive: true);
         var up = await checkout.Run("up");
         Assert.True(up.ExitCode == 1, up.ToString());
-        Assert.Contains($"failed: cache: keys: {Node} holds 0 keys, its shard had 10000 when last counted", up.Output);
+        MessageAssert.Contains($"failed: cache: keys: ... {Node} ... 10000 ... [shard-empty]", up.Output);
         Assert.Contains(data, up.Output);
 
         Assert.Equal(1, (await checkout.Run("verify")).ExitCode);
@@ -116,7 +116,7 @@ public sealed class LostKeysTests
         checkout.WriteStack(Checkout.Cache("{ kind: cluster, shards: 3, replicasPerShard: 0 }", "", port: 12110));
         var up = await checkout.Run("up", "--skip-drills");
         Assert.True(up.ExitCode == 1, up.ToString());
-        Assert.Contains("cache would lose all data", up.Error);
+        MessageAssert.Contains("cache ... --yes ... [confirmation-required]", up.Error);
         Assert.Contains("--yes", up.Error);
         Assert.Equal("10000", await checkout.Ask(Node, "cache", "DBSIZE"));
 
@@ -136,8 +136,8 @@ public sealed class LostKeysTests
         {
             var run = await checkout.Run(command, "-c", "redisinfra:deployments.cache.memory.limit=64Mi");
             Assert.True(run.ExitCode == 2, run.ToString());
-            Assert.Contains("error: redisinfra:deployments.cache.memory.limit: 64Mi: leaves maxmemory", run.Error);
-            Assert.Matches($@"{Node} has (5\d|6\d)\.\dMi in use; write at least \d+Mi", run.Error);
+            MessageAssert.Contains("error: redisinfra:deployments.cache.memory.limit: 64Mi: ... [memory-in-use]", run.Error);
+            Assert.Matches($@"{Node}\D+(5\d|6\d)\.\dMi\D+\d+Mi", run.Error);
         }
 
         Assert.Equal(state, await File.ReadAllTextAsync(checkout.StateFile));

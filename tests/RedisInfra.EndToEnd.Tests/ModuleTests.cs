@@ -17,17 +17,17 @@ public sealed class ModuleTests
         var before = checkout.ServerIds();
 
         checkout.WriteStack(With("[/nowhere/notes.so]"));
-        Assert.Contains("redisinfra:deployments.cache.modules: /nowhere/notes.so: isn't there", (await checkout.Run("up")).Error, StringComparison.Ordinal);
+        MessageAssert.Contains("redisinfra:deployments.cache.modules: /nowhere/notes.so: ... [file-not-found]", (await checkout.Run("up")).Error);
         var broken = Path.Combine(checkout.Root, "broken.so");
         await File.WriteAllTextAsync(broken, "no module");
         File.SetUnixFileMode(broken, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         checkout.WriteStack(With($"[{broken}]"));
         var refused = await checkout.Run("up");
-        Assert.Contains("the server here wouldn't start", refused.Output + refused.Error, StringComparison.Ordinal);
+        Assert.Contains("[config-rejected]", refused.Output + refused.Error, StringComparison.Ordinal);
         Assert.Equal(before, checkout.ServerIds());
 
         checkout.WriteStack(With($"[{await NotesModule.BuildIn(checkout.Root)}]"));
-        Assert.Contains("restart, one after the other", (await checkout.Run("preview")).Output, StringComparison.Ordinal);
+        Assert.Equal(2, (await checkout.Run("preview", "--json")).RestartingNodes().Count());
         await checkout.Up();
         var (primary, replica) = ("cache-node-0", "cache-node-1"); // though both have restarted
         Assert.StartsWith("master", await checkout.Ask(primary, "cache", "ROLE"), StringComparison.Ordinal);
@@ -40,7 +40,7 @@ public sealed class ModuleTests
         await checkout.Succeeds("verify", "--drill", "restore");
         await checkout.Succeeds("backup");
         await checkout.Ask(primary, "cache", "FLUSHALL");
-        Assert.Contains("restored cache: 1,001 keys", (await checkout.Run("restore", "--deployment", "cache")).Output, StringComparison.Ordinal);
+        MessageAssert.Contains("cache ... 1,001", (await checkout.Run("restore", "--deployment", "cache")).Output);
         Assert.Equal("text", await checkout.Ask(primary, "cache", "NOTE.GET", "note"));
     }
 
@@ -61,7 +61,7 @@ public sealed class ModuleTests
         var servers = checkout.ServerIds();
 
         checkout.WriteStack(Loading(""));
-        Assert.Contains("delete the keys of what goes", (await checkout.Run("up")).Error, StringComparison.Ordinal);
+        Assert.Contains("[data-unloadable]", (await checkout.Run("up")).Error, StringComparison.Ordinal);
         Assert.Equal(servers, checkout.ServerIds());
 
         File.Move(module, $"{module}.2.so");

@@ -19,20 +19,20 @@ public sealed class OtherServerTests
         File.Copy(Programs.Find("redis-server")!, Path.Combine(other, "house-server"));
 
         checkout.WriteStack(With("server: other/house-serve"));
-        Assert.Contains("redisinfra:deployments.cache.platform.server: other/house-serve: must be the path of", (await checkout.Run("up")).Error, StringComparison.Ordinal);
+        MessageAssert.Contains("redisinfra:deployments.cache.platform.server: other/house-serve: ... [invalid-value]", (await checkout.Run("up")).Error);
         checkout.WriteStack(With("server: others/house-server"));
-        Assert.Contains("isn't there", (await checkout.Run("up")).Error, StringComparison.Ordinal);
+        MessageAssert.Contains("platform.server: ... [file-not-found]", (await checkout.Run("up")).Error);
         Assert.Equal(before, checkout.ServerIds());
 
         checkout.WriteStack(With("server: other/house-server"));
         var format = Path.Combine(checkout.Home("cache", "cache-node-0"), "data", "format");
         var written = await File.ReadAllTextAsync(format);
         await File.WriteAllTextAsync(format, "79");
-        Assert.Contains("go back to that version", (await checkout.Run("up")).Error, StringComparison.Ordinal);
+        Assert.Contains("[data-too-new]", (await checkout.Run("up")).Error, StringComparison.Ordinal);
         Assert.Equal(before, checkout.ServerIds());
 
         await File.WriteAllTextAsync(format, written);
-        Assert.Contains("restart, one after the other", (await checkout.Run("preview")).Output, StringComparison.Ordinal);
+        Assert.Equal(before.Count, (await checkout.Run("preview", "--json")).RestartingNodes().Count());
         await checkout.Up();
         Assert.Empty(before.Intersect(checkout.ServerIds()));
         foreach (var node in new[] { "cache-node-0", "cache-node-1" })

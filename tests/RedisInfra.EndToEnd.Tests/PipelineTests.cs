@@ -48,14 +48,14 @@ public sealed class PipelineTests
         await Git("commit", "-qam", "more memory");
         await Succeeds("dev");
         await Succeeds("prod");
-        Assert.Contains("Redis verification passed", await File.ReadAllTextAsync(In("bin/summary.md")), StringComparison.Ordinal);
+        Assert.Contains("## ✅", await File.ReadAllTextAsync(In("bin/summary.md")), StringComparison.Ordinal);
 
         Prod("128Mi", "persistence: { mode: rdb }");
         await Git("commit", "-qam", "less persistence than dev has");
         await Succeeds("dev");
         var refused = await pipeline.Run("prod");
         Assert.Equal(2, refused.ExitCode);
-        Assert.Contains("cache.persistence.mode: aof was proven, rdb is to be deployed", refused.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("cache.persistence.mode: ... aof ... rdb", refused.Error);
         Assert.Equal(0, await Exit(In("redisinfra"), ["destroy", "--stack", "prod", "--yes", "--cwd", checkout.Root]));
     }
 

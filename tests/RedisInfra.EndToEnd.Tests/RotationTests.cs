@@ -74,7 +74,7 @@ public sealed class RotationTests
         checkout.WriteStack(Checkout.Cache(topology, "auth: { rotation: 5 }").Replace("failover:", "tls: { enabled: true, rotation: 2 }\n      failover:", StringComparison.Ordinal));
         var refused = await checkout.Run("up");
         Assert.Equal(2, refused.ExitCode);
-        Assert.Contains("cache.tls.rotation: 2: isn't the next number", refused.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("cache.tls.rotation: 2: ... [rotation-skipped]", refused.Error);
         Assert.Equal("PONG", await checkout.Ask(node, "cache", "PING"));
     }
 

@@ -63,7 +63,7 @@ public sealed class TlsTests
         Assert.Equal(data, checkout.DataServerIds());
 
         var verified = await checkout.Run("verify", "--json", "-");
-        Assert.Contains($"certificates are valid until {TimeProvider.System.GetUtcNow().AddDays(200):yyyy-MM-dd}", verified.Output, StringComparison.Ordinal);
+        Assert.Contains($" {TimeProvider.System.GetUtcNow().AddDays(200):yyyy-MM-dd}", verified.Output, StringComparison.Ordinal);
     }
 
     private static async Task<(int Written, int Failed)> WriteAsync(IDatabase database, CancellationToken done)

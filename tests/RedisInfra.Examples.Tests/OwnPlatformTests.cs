@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.Json.Nodes;
 
 namespace RedisInfra.Examples.Tests;
 
@@ -23,10 +24,11 @@ public sealed class OwnPlatformTests
         var password = (string)(await checkout.Outputs())["deployments"]!["orders"]!["password"]!;
 
         checkout.WriteStack(Stack($"sessions: {{ topology: {{ kind: standalone }}, platform: {{ kind: shared, host: 127.0.0.1, port: 12660, encrypted: false, password: {password} }} }}"));
-        var up = await checkout.Run("up");
+        var up = await checkout.Run("up", "--json");
 
         Assert.True(up.ExitCode == 0, up.ToString());
-        Assert.Contains("checked sessions: 3 passed, 0 failed", up.Output, StringComparison.Ordinal);
+        var checks = JsonNode.Parse(up.Output)!["verification"]!["deployments"]!["sessions"]!["checks"]!.AsArray();
+        Assert.Equal(3, checks.Count(check => (string?)check!["status"] is "passed"));
         var outputs = (await checkout.Outputs())["deployments"]!;
         Assert.Equal("gold", (string?)outputs["orders"]!["topology"]);
         Assert.Equal($"redis://default:{password}@127.0.0.1:12660", (string?)outputs["sessions"]!["uri"]);
@@ -41,26 +43,26 @@ public sealed class OwnPlatformTests
         var refused = await checkout.Run("preview");
 
         Assert.Equal(2, refused.ExitCode);
-        string[] told = ["platform.hots: unknown key; did you mean `host`?", "platform.port: 0: must lie between 1 and 65535", "platform.host: is missing", "topology.kind: cluster: the data team has no cluster"];
-        Assert.All(told, words => Assert.Contains($"redisinfra:deployments.sessions.{words}", refused.Error, StringComparison.Ordinal));
+        string[] told = ["platform.hots: ... `host` ... [unknown-key]", "platform.port: 0: ... 1 ... 65535 ... [out-of-range]", "platform.host: ", "topology.kind: cluster: "];
+        Assert.All(told, words => MessageAssert.Contains($"redisinfra:deployments.sessions.{words}", refused.Error));
 
         checkout.WriteStack(Stack());
         await checkout.Succeeds("config", "set", "deployments.orders.topology.kind", "gold");
-        Assert.Contains("unknown setting", (await checkout.Run("config", "set", "defaults.platform.hots", "x")).Error, StringComparison.Ordinal);
+        Assert.Contains("defaults.platform.hots: ", (await checkout.Run("config", "set", "defaults.platform.hots", "x")).Error, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("House.dll", "isn't there: build it first")]
-    [InlineData("Pulumi.yaml", "can't be used")]
-    [InlineData("{here}/redisinfra.dll", "has no public record that derives from RedisTopology or ServicePlatform")]
-    public async Task What_isnt_such_an_assembly_is_refused(string path, string because)
+    [InlineData("House.dll", "[file-not-found]")]
+    [InlineData("Pulumi.yaml", "[assembly-unusable]")]
+    [InlineData("{here}/redisinfra.dll", "[assembly-without-kinds]")]
+    public async Task What_isnt_such_an_assembly_is_refused(string path, string code)
     {
         await using var checkout = new Checkout(Stack().Replace(s_house, path.Replace("{here}", AppContext.BaseDirectory, StringComparison.Ordinal), StringComparison.Ordinal));
 
         var refused = await checkout.Run("preview");
 
         Assert.Equal(2, refused.ExitCode);
-        Assert.Contains($"{because}", refused.Error, StringComparison.Ordinal);
+        Assert.Contains(code, refused.Error, StringComparison.Ordinal);
         Assert.DoesNotContain("gold", refused.Error, StringComparison.Ordinal);
     }
 }

@@ -219,7 +219,7 @@ public sealed class ScenarioTests
         await cluster.ServeAsync();
         await cluster.ApplyAsync(Stacks.Of(topology, Patient, Deleting, "{ drills: [crash, restart, freeze] }"));
         var said = await cluster.RunJobsAsync();
-        Assert.Matches($"data: crash: passed: data-node-0 came back by itself before another took over, whole again after .*; {Numbers}", said);
+        Assert.Matches($"data: crash: passed: data-node-0 .*\\[no-failover\\].*; {Numbers}", said);
         Assert.Matches($"data: restart: passed: every node was killed and started again, .*; {Numbers}", said);
         Assert.Contains("data: freeze: notapplicable: the platform can't stop a node's process", said, StringComparison.Ordinal);
         Assert.Equal(cluster.Pods.Select(p => p.Name).Order(StringComparer.Ordinal), cluster.Api!.Deleted.Skip(1).Order(StringComparer.Ordinal));

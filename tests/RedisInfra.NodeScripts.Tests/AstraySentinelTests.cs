@@ -70,7 +70,7 @@ public sealed class AstraySentinelTests
 
     [RedisFact]
     public Task Sentinels_that_ask_nobody_since_their_clock_was_set_back_are_not_formed() => FormsWithClocksSetBack(async lab =>
-        Assert.Contains("its clock was set back", (await lab.Formed()).Output, StringComparison.Ordinal));
+        Assert.Contains("[clock-set-back]", (await lab.Formed()).Output, StringComparison.Ordinal));
 
     private static async Task FormsWithClocksSetBack(Func<Lab, Task> then)
     {

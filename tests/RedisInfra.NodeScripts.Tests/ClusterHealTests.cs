@@ -39,7 +39,7 @@ public sealed class ClusterHealTests
         var (exitCode, output) = await lab.Formed();
 
         Assert.Equal(1, exitCode);
-        Assert.Contains($"{dropped[0].Address}, which the plan has dropped, is dead and owns 4096 slots: plan it again", output, StringComparison.Ordinal);
+        MessageAssert.Contains($"{dropped[0].Address} ... 4096 ... [dropped-owner-down]", output);
     }
 
     [RedisFact]

@@ -24,7 +24,7 @@ public sealed class ContainerTests
         await first.WaitForExitAsync();
 
         Assert.Equal(0, first.ExitCode);
-        Assert.True(lab.First.Said("hands over to"), lab.Logs());
+        Assert.True(lab.First.Said(Codes.Switchover), lab.Logs());
         Assert.Equal(("master", "20"), (lab.Nodes[1].Role, lab.Nodes[1].Ask("DBSIZE")));
     }
 

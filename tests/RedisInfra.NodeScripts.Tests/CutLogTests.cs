@@ -47,7 +47,7 @@ public sealed class CutLogTests
         await Cut(lab.First, BetweenTwoWrites);
         lab.Nodes[1].Start();
         lab.First.Start();
-        await Eventually.Equal(true, () => lab.First.Said("waits for") || lab.First.Role is not null);
+        await Eventually.Equal(true, () => lab.First.Said("[awaiting-role]") || lab.First.Role is not null);
         lab.Nodes[2].Start();
         await lab.Form();
         Assert.Equal(Keys, lab.Count());
@@ -68,7 +68,7 @@ public sealed class CutLogTests
         await Noted(lab.First);
         Lab.Crash([lab.First], filesStay: true);
         await lab.Form();
-        Assert.Single(await File.ReadAllLinesAsync(lab.First.LogFile), line => line.Contains("bytes shorter than it was", StringComparison.Ordinal));
+        Assert.Single(await File.ReadAllLinesAsync(lab.First.LogFile), line => line.Contains("[aof-shortened]", StringComparison.Ordinal));
     }
 
     private static async Task Write(Lab lab, int keys)

@@ -81,7 +81,7 @@ public sealed class DamageTests
             await Eventually.Equal(false, () => lab.First.Running);
         }
         lab.First.Start();
-        await Eventually.Equal(true, () => lab.Logs().Contains("the server ended 3 times in a row before it served", StringComparison.Ordinal));
+        await Eventually.Equal(true, () => MessageAssert.Has("3 ... [crash-loop]", lab.Logs()));
         Assert.True(lab.First.Running);
 
         lab.First.Kill();
@@ -113,7 +113,7 @@ public sealed class DamageTests
         var files = Path.Combine(lab.First.DataDirectory, "appendonlydir");
         Directory.Move(files, files + ".new");
         lab.First.Start();
-        await Eventually.Equal(true, () => lab.First.Said("isn't in its place yet"));
+        await Eventually.Equal(true, () => lab.First.Said("[repair-unfinished]"));
         var (exitCode, output) = await lab.First.Run("accept-loss");
         Assert.True(exitCode == 0, output);
         await lab.Form();

@@ -25,12 +25,12 @@ public sealed class DecisionTests
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_renewed_certificate_is_offered_until_it_is_taken_and_then_no_more(string shell) => Assert.Equal(
-        "restart for another certificate\nrefuses its new certificate: its log says why\nfailed\ntls-cert-file",
+        "restart\nlog [certificate-rejected]\nfailed\ntls-cert-file",
         await Functions.Run(shell, "renew", Files + """
             TLS=yes SECRETS_DIR=.
             touch tls.crt tls.key ca.crt
-            say() { echo "$*"; }
-            needs_restart() { echo "restart for $1"; }
+            say() { echo "$WHO: $*"; }
+            needs_restart() { echo restart; }
             NODE_KIND=sentinel; renew
             call() { false; }
             NODE_KIND=data; (renew) || echo failed
@@ -78,7 +78,7 @@ public sealed class DecisionTests
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_handover_that_one_replica_refuses_is_offered_to_the_next(string shell) => Assert.Equal(
-        "b:1 leads\nnode: hands over to a:1\nnode: hands over to b:1",
+        "b:1 leads\nlog a:1 [switchover]\nlog b:1 [switchover]",
         await Functions.Run(shell, "replicate handover", """
             FIRST=$ME PEERS='a:1 b:1' REPLICAS='a:1 b:1' HANDOVER_SECONDS=60 ENDS=$(($(now) + 60)) role=master
             call() { [ "$4" != b ] || role=slave; }
@@ -90,7 +90,7 @@ public sealed class DecisionTests
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Forming_that_gets_nowhere_ends_and_says_what_is_missing(string shell) => Assert.Equal(
-        "failed at 60\nnode: not formed, and nothing got on for 60 s:\nnode: a:1 is silent",
+        "failed at 60\nlog [no-progress]\nlog a:1",
         await Functions.Run(shell, "form", """
             FAILOVER=manual FORM_SECONDS=60 PATIENCE=1 clock=0
             now() { echo "$clock"; }
@@ -100,5 +100,29 @@ public sealed class DecisionTests
             repair_replication() { :; }
             keep_all_as_planned() { :; }
             form || echo "failed at $clock"
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task A_primary_whose_switchover_fails_logs_that_and_stops(string shell) => Assert.Equal(
+        $"stops\nlog {Codes.SwitchoverFailed}",
+        await Functions.Run(shell, "stop", """
+            NODE_KIND=data
+            as_it_started() { :; }
+            relieve_dropped_leaders() { :; }
+            hand_over() { false; }
+            note_place_now() { :; }
+            shut_down() { echo stops; }
+            stop
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task A_failure_of_the_cluster_manager_is_logged_with_its_error(string shell) => Assert.Equal(
+        $"log a:1 {Codes.ClusterManagerFailed}",
+        await Functions.Run(shell, "form-slots", """
+            ENDS=$(now)
+            cli() { printf '%s\n' '[ERR] Node a:1 is not empty' 'last line' && false; }
+            manage --cluster fix a:1
             """));
 }

@@ -83,7 +83,7 @@ public sealed class DirectiveTests
             await File.WriteAllTextAsync(configuration, $"{sound}{line}\n");
             var (exitCode, output) = await lab.First.Run("readable", configuration);
             Assert.Equal(1, exitCode);
-            Assert.Contains($"the server here wouldn't start: '{line}'", output, StringComparison.Ordinal);
+            MessageAssert.Contains($"'{line}' ... [config-rejected]", output);
         }
     }
 

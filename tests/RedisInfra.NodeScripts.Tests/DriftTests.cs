@@ -28,8 +28,8 @@ public sealed class DriftTests
             Assert.Equal("OK", lab.Nodes[1].Ask(["CONFIG", "SET", .. change]));
         Assert.Equal("OK", lab.Sentinels[1].Ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", "60000"));
         await AreTakenBack(lab, [
-            .. planned.Select(directive => $"{lab.Nodes[1].Address} doesn't have {directive} in force"),
-            $"{lab.Sentinels[1].Address} doesn't have down-after-milliseconds 2000 in force",
+            .. planned.Select(directive => $"{lab.Nodes[1].Address} ... {directive} ... [setting-differs]"),
+            $"{lab.Sentinels[1].Address} ... down-after-milliseconds 2000 ... [setting-differs]",
         ]);
     }
 
@@ -48,7 +48,7 @@ public sealed class DriftTests
         ];
         foreach (var change in changes)
             Assert.Contains(change.Node.Ask(["ACL", .. change.Change]), (string?[])["OK", "1"]);
-        await AreTakenBack(lab, changes.Select(change => $"{change.Node.Address} has a user {change.User} who isn't as planned"));
+        await AreTakenBack(lab, changes.Select(change => $"{change.Node.Address} ... {change.User} ... [user-differs]"));
     }
 
     // A server tells them in an order that changes while it runs.
@@ -88,11 +88,13 @@ public sealed class DriftTests
         Assert.Equal(100, lab.Count());
     }
 
-    private static async Task AreTakenBack(Lab lab, IEnumerable<string> told)
+    private static async Task AreTakenBack(Lab lab, IEnumerable<string> differences)
     {
+        var expected = differences.ToList();
         var (exitCode, output) = await lab.Formed();
         Assert.Equal(1, exitCode);
-        Assert.Equal(told.Select(line => $"lab: {line}").Order(StringComparer.Ordinal), output.TrimEnd().Split('\n').Order(StringComparer.Ordinal));
+        Assert.Equal(expected.Count, output.TrimEnd().Split('\n').Length);
+        Assert.All(expected, facts => MessageAssert.Contains(facts, output));
         await lab.Form();
         Assert.Equal((0, ""), await lab.Formed());
     }

@@ -38,11 +38,12 @@ public sealed class FirstStartTests
         using var lab = Lab.Sentinel();
         foreach (var node in lab.Everybody.Except([lab.First]))
             node.Start();
-        await Eventually.Equal(true, () => lab.Sentinels.All(node => node.Said("waits for the deployment to begin") || node.Said("watches")), seconds: 90);
+        await Eventually.Equal(true, () => lab.Sentinels.All(node => node.Said("[awaiting-primary]") || node.Said(Codes.Monitoring)), seconds: 90);
 
-        Assert.All(lab.Sentinels, node => Assert.False(node.Said("watches"), lab.Logs()));
+        Assert.All(lab.Sentinels, node => Assert.False(node.Said(Codes.Monitoring), lab.Logs()));
         lab.First.Start();
         await lab.Form();
+        Assert.All(lab.Sentinels, node => Assert.True(node.Said(Codes.Monitoring), lab.Logs()));
     }
 
     [RedisFact]
@@ -62,7 +63,7 @@ public sealed class FirstStartTests
     {
         using var lab = await Lab.Sentinel(auth: false).Up();
         var (exitCode, output) = await lab.First.Run("stop");
-        Assert.True(exitCode == 0 && output.Contains("hands over to", StringComparison.Ordinal), output);
+        Assert.True(exitCode == 0 && output.Contains(Codes.Switchover, StringComparison.Ordinal), output);
         lab.First.Start();
         await lab.Form();
     }

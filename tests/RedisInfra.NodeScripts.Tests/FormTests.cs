@@ -30,8 +30,8 @@ public sealed class FormTests
         lab.Sentinels[1].Kill();
         var (exitCode, output) = await lab.Formed();
         Assert.Equal(1, exitCode);
-        Assert.Contains($"lab: {lab.Nodes[2].Address} doesn't answer", output, StringComparison.Ordinal);
-        Assert.Contains($"sentinel {lab.Sentinels[1].Address} doesn't answer", output, StringComparison.Ordinal);
+        MessageAssert.Contains($"{lab.Nodes[2].Address} ... [no-answer]", output);
+        MessageAssert.Contains($"{lab.Sentinels[1].Address} ... [no-answer]", output);
     }
 
     [RedisFact]

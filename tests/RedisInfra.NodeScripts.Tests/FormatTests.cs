@@ -14,7 +14,7 @@ public sealed class FormatTests
         lab.Write(10);
         var format = await Stopped(lab.First);
         lab.First.Start();
-        await Eventually.Equal(expected: true, () => lab.First.Said("go back to that version"));
+        await Eventually.Equal(expected: true, () => lab.First.Said("[data-too-new]"));
         Assert.Null(lab.First.Role);
 
         lab.First.Kill();

@@ -20,7 +20,7 @@ public sealed class GapTests
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_shard_that_owns_none_gets_its_planned_ones(string shell) => Assert.Equal(
-        "node: gives the slots 5461-10922, which nobody owns, to 10.0.0.1:6379\nasks 10.0.0.1:6379 CLUSTER ADDSLOTSRANGE 5461 10922",
+        "log 10.0.0.1:6379\nasks 10.0.0.1:6379 CLUSTER ADDSLOTSRANGE 5461 10922",
         await AssignAsync(shell, "owns 0 0-5460; owns 2 10923-16383; OWNERS='10.0.0.0:6379 10.0.0.2:6379'"));
 
     [RedisTheory(Effort.Everyday, "busybox")]
@@ -28,10 +28,10 @@ public sealed class GapTests
     public async Task What_is_no_shards_planned_part_goes_to_one_that_has_none_or_to_the_first(string shell)
     {
         Assert.Equal(
-            "node: gives the slots 7-9, which nobody owns, to 10.0.0.1:6379\nasks 10.0.0.1:6379 CLUSTER ADDSLOTSRANGE 7 9",
+            "log 10.0.0.1:6379\nasks 10.0.0.1:6379 CLUSTER ADDSLOTSRANGE 7 9",
             await AssignAsync(shell, "owns 0 '0-6 10-8000'; owns 2 8001-16383; OWNERS='10.0.0.0:6379 10.0.0.2:6379'"));
         Assert.Equal(
-            "node: gives the slots 16383-16383, which nobody owns, to 10.0.0.0:6379\nasks 10.0.0.0:6379 CLUSTER ADDSLOTSRANGE 16383 16383",
+            "log 10.0.0.0:6379\nasks 10.0.0.0:6379 CLUSTER ADDSLOTSRANGE 16383 16383",
             await AssignAsync(shell, "owns 0 0-5460; owns 1 5461-10922; owns 2 10923-16382; OWNERS='10.0.0.0:6379 10.0.0.1:6379 10.0.0.2:6379'"));
     }
 

@@ -73,7 +73,7 @@ public sealed class GuardTests
             await Eventually.Equal(true, () => lab.Nodes.Exists(node => node != old && node.Role is "master"));
             old.Thaw();
             await Eventually.Equal("slave", () => old.Role);
-            first = old.Said($"follows {lab.Primary().Address}, which the sentinels name");
+            first = old.Said($"{lab.Primary().Address} ... [demoted]");
             await lab.Form();
         }
 
@@ -97,7 +97,7 @@ public sealed class GuardTests
         await Eventually.Equal(primary.Address, () => replicas[0].Follows);
 
         replicas[0].Kill();
-        Assert.Contains($"follows {primary.Address}, which the sentinels name", (await guard).Output, StringComparison.Ordinal);
+        MessageAssert.Contains($"{primary.Address} ... [demoted]", (await guard).Output);
     }
 
     [RedisFact]

@@ -31,7 +31,7 @@ public sealed class HandoverTests
         using var lab = await Lab.Manual().Up();
         var path = FaultyClient.Path(lab, "case $* in *' FAILOVER '*) redis-cli \"$@\" >/dev/null; exit 124 ;; esac");
         var (exitCode, output) = await lab.First.Run(["stop"], new() { ["PATH"] = path });
-        Assert.True(exitCode == 0 && !output.Contains("without having handed over", StringComparison.Ordinal), output);
+        Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
         Assert.Single(lab.FirstShard, node => node.Role is "master");
     }
 
@@ -46,7 +46,7 @@ public sealed class HandoverTests
         await Disconnect(lab, old);
         var (exitCode, output) = await old.Run("stop");
         Assert.True(exitCode == 0, output);
-        Assert.Contains("hands over to", output, StringComparison.Ordinal);
+        Assert.Contains(Codes.Switchover, output, StringComparison.Ordinal);
         Assert.Contains(lab.FirstShard, node => node.Role is "master");
     }
 
@@ -64,7 +64,7 @@ public sealed class HandoverTests
         await Eventually.Equal("OK", () => old.Ask("SET", "late", "1"));
         var (exitCode, output) = await old.Run("stop");
         Assert.True(exitCode == 0, output);
-        Assert.Contains("hands over to", output, StringComparison.Ordinal);
+        Assert.Contains(Codes.Switchover, output, StringComparison.Ordinal);
         Assert.Equal("1", lab.Primary().Ask("GET", "late"));
         Assert.Equal("slave", behind.Role);
     }
@@ -81,7 +81,7 @@ public sealed class HandoverTests
         await File.WriteAllTextAsync(facts, Regex.Replace(await File.ReadAllTextAsync(facts), $"(?<=PEERS=.*) ?{dropped.Address}", "", RegexOptions.None, TimeSpan.FromSeconds(1)));
         var (exitCode, output) = await old.Run("stop");
         Assert.True(exitCode == 0, output);
-        Assert.Contains("hands over to", output, StringComparison.Ordinal);
+        Assert.Contains(Codes.Switchover, output, StringComparison.Ordinal);
         Assert.Equal("slave", dropped.Role);
     }
 
@@ -92,7 +92,7 @@ public sealed class HandoverTests
         // The primary follows its heir before the sentinel has said a word of it.
         var path = FaultyClient.Path(lab, $"case $* in *' REPLICAOF '*) kill -KILL \"$(cat '{lab.Sentinels[0].Home}/run/pid')\" ;; esac");
         var (exitCode, output) = await lab.First.Run(["stop"], new() { ["PATH"] = path });
-        Assert.True(exitCode == 0 && !output.Contains("without having handed over", StringComparison.Ordinal), output);
+        Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
         var heir = lab.Primary();
         Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal($"127.0.0.1\n{heir.Port}", sentinel.Ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")));
     }
@@ -173,7 +173,7 @@ public sealed class HandoverTests
             await Eventually.Equal(true, () => writer.Acknowledged > before + 200);
             var old = lab.Primary();
             var (exitCode, output) = await old.Run("stop");
-            Assert.True(exitCode == 0 && !output.Contains("without having handed over", StringComparison.Ordinal), output);
+            Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
             old.Start();
             await lab.Form();
         }

@@ -22,8 +22,7 @@ public sealed class LanguageTests
     [MemberData(nameof(Shells))]
     public async Task It_is_told_whom_it_waits_for_and_goes_on_once_they_are_gone(string shell)
     {
-        const string told = "node: waits for 10.0.0.1:6379, which has the port, encryption or authentication of before: "
-            + "these change with all pods at once, so delete them all; their data stay\n5";
+        const string told = "log 10.0.0.1:6379 [transport-change]\n5";
         Assert.Equal(told, await WaitAsync(shell, "TLS=yes"));
         Assert.Equal(told, await WaitAsync(shell, "encrypted=yes answer='Error: Connection reset by peer'"));
         Assert.Equal(told, await WaitAsync(shell, "AUTH=yes"));

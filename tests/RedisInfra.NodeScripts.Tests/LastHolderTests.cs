@@ -14,7 +14,7 @@ public sealed class LastHolderTests
         Assert.Equal("OK", holder.Ask("REPLICAOF", "NO", "ONE"));
         Assert.Equal("OK", lab.First.Ask("FLUSHALL"));
         lab.Shrink(1);
-        await Stays(lab, holder, "holds data that no planned node has");
+        await Stays(lab, holder, "[last-copy]");
         Assert.Equal("300", holder.Ask("DBSIZE"));
     }
 
@@ -27,14 +27,14 @@ public sealed class LastHolderTests
         lab.Shrink(2);
         foreach (var node in lab.Nodes)
             node.Kill();
-        await Stays(lab, holder, "owns slots, and no other primary answers that could take them");
+        await Stays(lab, holder, "[last-slot-owner]");
         Assert.Equal(keys, holder.Ask("DBSIZE"));
     }
 
-    private static async Task Stays(Lab lab, Node holder, string because)
+    private static async Task Stays(Lab lab, Node holder, string code)
     {
         var (exitCode, output) = await holder.Run(["leave"], new() { ["DEPLOYMENT_HOME"] = lab.DeploymentHome });
         Assert.Equal(4, exitCode);
-        Assert.Contains($"{because}: it stays", output, StringComparison.Ordinal);
+        Assert.Contains(code, output, StringComparison.Ordinal);
     }
 }

@@ -136,7 +136,7 @@ public sealed class MovedTests
         await Eventually.Equal(expected: true, () => lab.Nodes.TrueForAll(node => node == primary || node.Ask("CLUSTER", "NODES")!.Contains("master,fail ", StringComparison.Ordinal)));
 
         primary.Start();
-        await Eventually.Equal(expected: true, () => primary.Said("is held for dead"), story: lab.Logs);
+        await Eventually.Equal(expected: true, () => primary.Said("[awaiting-promotion]"), story: lab.Logs);
         Assert.Null(primary.Role);
         Assert.Equal("OK", replica.Ask("CONFIG", "SET", "cluster-replica-no-failover", "no"));
 

@@ -51,7 +51,7 @@ public sealed class PersistenceTests
         {
             var (exitCode, output) = await node.Run([verb], new() { ["KEEPS_DATA"] = "yes" });
             Assert.True(exitCode == 0, output);
-            Assert.DoesNotContain("moves its slots", output, StringComparison.Ordinal);
+            Assert.DoesNotContain(Codes.SlotsMoving, output, StringComparison.Ordinal);
             node.Start();
         }
 

@@ -29,7 +29,7 @@ public sealed class PromotedTests
         Assert.Equal(0, (await lab.First.Run("stop")).ExitCode);
         lab.First.Start();
         await Eventually.Equal("up", () => lab.First.Info("master_link_status"), story: lab.Logs);
-        Assert.Contains($"leads, and clients write to {lab.First.Address}", (await lab.Formed()).Output, StringComparison.Ordinal);
+        MessageAssert.Contains($"{lab.First.Address} ... [wrong-primary]", (await lab.Formed()).Output);
 
         await lab.Form();
         Assert.Equal((0, ""), await lab.Formed());

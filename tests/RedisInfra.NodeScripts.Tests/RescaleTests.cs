@@ -15,8 +15,8 @@ public sealed class RescaleTests
             node.Start();
         var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["form"], environment: new() { ["TELL_SECONDS"] = "0.1" });
         Assert.True(exitCode == 0, output);
-        Assert.DoesNotContain("redis-cli: ", output, StringComparison.Ordinal);
-        Assert.Matches(@"\[#*\.*\] [0-9]+ of 4096 slots, [0-9]+ keys, [0-9]+ slots/s, [0-9]+ s left", output);
+        Assert.DoesNotContain(Codes.ClusterManagerFailed, output, StringComparison.Ordinal);
+        Assert.Matches(@"\[#*\.*\] [0-9]+\D+4096(\D+[0-9]+){3}", output);
         Assert.Equal(lab.Nodes[6].Address, lab.Nodes[7].Follows);
         AssertComplete(lab);
 
@@ -39,7 +39,7 @@ public sealed class RescaleTests
             await cli.StandardOutput.ReadToEndAsync();
         }
 
-        Assert.Contains("shard 3 owns 96 slots of 4096", (await lab.Formed()).Output, StringComparison.Ordinal);
+        MessageAssert.Contains("3 ... 96 ... 4096 ... [slots-uneven]", (await lab.Formed()).Output);
         await lab.Form();
         Assert.Equal((0, ""), await lab.Formed());
         AssertComplete(lab);
@@ -51,11 +51,15 @@ public sealed class RescaleTests
         using var lab = await Lab.Cluster(shards: 4).Up();
         Fill(lab);
         var removed = lab.Shrink(2);
+        var log = new List<string>();
         foreach (var node in removed)
         {
             var (exitCode, output) = await node.Run("leave");
             Assert.True(exitCode == 0, output);
+            log.Add(output);
         }
+
+        Assert.Contains(Codes.SlotsMoving, string.Concat(log), StringComparison.Ordinal);
         await lab.Form();
         AssertComplete(lab);
     }

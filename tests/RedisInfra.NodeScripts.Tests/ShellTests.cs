@@ -34,7 +34,7 @@ public sealed class ShellTests
         using var lab = await create(shell).Up();
         var old = lab.Primary();
         var (exitCode, output) = await old.Run("stop");
-        Assert.True(exitCode == 0 && output.Contains("hands over to", StringComparison.Ordinal), output);
+        Assert.True(exitCode == 0 && output.Contains(Codes.Switchover, StringComparison.Ordinal), output);
         old.Start();
         await lab.Form();
         Assert.Equal((0, ""), await lab.Formed());

@@ -29,7 +29,7 @@ public sealed class TendTests
     {
         const string stranger = "me='cccc000000000000000000000000000000000000 10.0.0.9:6379@16379,failsafe-shard-0-1 myself,master - 0 1 0 connected'\n";
         Assert.Equal(
-            "node: follows who leads its shard\nasks 10.0.0.9:6379 CLUSTER REPLICATE aaaa000000000000000000000000000000000000", await FindEachOther(shell, stranger));
+            "log\nasks 10.0.0.9:6379 CLUSTER REPLICATE aaaa000000000000000000000000000000000000", await FindEachOther(shell, stranger));
         Assert.Equal("", await FindEachOther(shell, stranger + "me=\"$me 16383\"\n"));
         Assert.DoesNotContain("REPLICATE", await FindEachOther(shell, stranger + "first=$(echo \"$first\" | sed 's/ master/ master,fail/')\n"), StringComparison.Ordinal);
     }
@@ -38,7 +38,7 @@ public sealed class TendTests
     [MemberData(nameof(Shells))]
     public async Task A_peer_that_is_lost_is_met_where_it_is_now(string shell)
     {
-        const string met = "node: meets failsafe-shard-1-0:6379 at its new address 10.0.0.33\nasks 10.0.0.9:6379 CLUSTER MEET 10.0.0.33 6379 16379";
+        const string met = "log failsafe-shard-1-0:6379\nasks 10.0.0.9:6379 CLUSTER MEET 10.0.0.33 6379 16379";
         Assert.Equal(met, await FindEachOther(shell, "second=$(echo \"$second\" | sed 's/ master - / master,fail - /')\n"));
         Assert.Equal(met, await FindEachOther(shell, "second='bbbb000000000000000000000000000000000000 10.0.0.2:6379@16379 master,fail - 0 1 2 disconnected'\n"));
     }
@@ -46,7 +46,7 @@ public sealed class TendTests
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_replica_goes_where_its_primary_went(string shell) => Assert.Equal(
-        "node: follows its primary to 10.0.0.11:6379\nasks 10.0.0.9:6379 CLUSTER REPLICATE aaaa000000000000000000000000000000000000",
+        "log 10.0.0.11:6379\nasks 10.0.0.9:6379 CLUSTER REPLICATE aaaa000000000000000000000000000000000000",
         await FindEachOther(shell, "first=$(echo \"$first\" | sed 's/10.0.0.1:/10.0.0.11:/')\n"));
 
     [RedisTheory(Effort.Everyday, "busybox")]
@@ -60,7 +60,7 @@ public sealed class TendTests
             turn=0 rounds=$SPREAD_ROUNDS NODE_HOST=two
 
             """;
-        Assert.Equal("node: takes over from its primary: one has 2 of 2 primaries\nasks 10.0.0.9:6379 CLUSTER FAILOVER", await FindEachOther(shell, hosts));
+        Assert.Equal("log\nasks 10.0.0.9:6379 CLUSTER FAILOVER", await FindEachOther(shell, hosts));
         Assert.Equal("", await FindEachOther(shell, hosts + "turn=$((SPREAD_ROUNDS * 2))\n")); // another's
         Assert.Equal("", await FindEachOther(shell, hosts + "NODE_HOST=one\n"));
     }
@@ -79,7 +79,7 @@ public sealed class TendTests
             """;
         Assert.Equal("renews", await Functions.Run(shell, "renew tend", renewal + "NODE_KIND=data\ntake_renewed"));
         Assert.Equal(
-            "node: starts again with its new certificate\nasks 10.0.0.9:6379 SHUTDOWN",
+            "log\nasks 10.0.0.9:6379 SHUTDOWN",
             await Functions.Run(shell, "renew tend", renewal + "NODE_KIND=sentinel\nfor turn in 0 60 120; do take_renewed; done"));
     }
 
@@ -93,7 +93,7 @@ public sealed class TendTests
         lab.Write(20);
         Assert.Equal("OK", lab.First.Ask("FAILOVER"));
         await Support.Eventually.Equal(
-            (true, "master", lab.First.Address), () => (lab.First.Said("takes the lead back"), lab.First.Role, lab.Nodes[1].Follows), story: lab.Logs);
+            (true, "master", lab.First.Address), () => (lab.First.Said("[failback]"), lab.First.Role, lab.Nodes[1].Follows), story: lab.Logs);
         Assert.Equal(20, lab.Count());
     }
 

@@ -55,7 +55,7 @@ public sealed class TwoPrimariesTests
         var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["form"]);
         Assert.True(exitCode == 0, output + lab.Logs());
         // Told by whoever came first: where there are sentinels the loser's own guard may.
-        Assert.Contains($"{loser.Address} led, too, and follows {winner.Address} now: 1 of its 101 keys {winner.Address} doesn't have, and they are lost", output + lab.Logs(), StringComparison.Ordinal);
+        MessageAssert.Contains($"{loser.Address} ... {winner.Address} ... 1 ... 101 ... [split-brain]", output + lab.Logs());
         Assert.Equal(leads ?? winner, lab.Primary());
         Assert.All(lab.Nodes, node => Assert.Equal(("101", "value"), (node.Ask("DBSIZE"), node.Ask("GET", "of the new one"))));
         Assert.Equal((0, ""), await lab.Formed());

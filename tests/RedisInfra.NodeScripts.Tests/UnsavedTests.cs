@@ -19,7 +19,7 @@ public sealed class UnsavedTests
         lab.Keep("rdb");
         var (exitCode, output) = await lab.First.Run("apply", planned);
         Assert.NotEqual(0, exitCode);
-        Assert.Contains("can't save", output, StringComparison.Ordinal);
+        Assert.Contains("[save-failed]", output, StringComparison.Ordinal);
 
         lab.First.Kill();
         Directory.Delete(snapshots, recursive: true);
@@ -36,7 +36,7 @@ public sealed class UnsavedTests
         var snapshots = Obstruct(lab.First);
         var (exitCode, output) = await lab.First.Run(["stop"], new() { ["STOP_SECONDS"] = "2" });
         Assert.Equal(4, exitCode);
-        Assert.Contains("can't save its data, so it runs on", output, StringComparison.Ordinal);
+        Assert.Contains("[save-failed]", output, StringComparison.Ordinal);
         Assert.Equal(Keys, lab.Count());
 
         Directory.Delete(snapshots, recursive: true);
@@ -82,7 +82,7 @@ public sealed class UnsavedTests
         Assert.Equal((0, ""), await lab.Nodes[1].Run("savable")); // its primary has the same
         var (exitCode, output) = await lab.First.Run("savable");
         Assert.Equal(4, exitCode);
-        Assert.Contains("can't save", output, StringComparison.Ordinal);
+        Assert.Contains("[save-failed]", output, StringComparison.Ordinal);
 
         Directory.Delete(snapshots[0], recursive: true);
         Assert.Equal((0, ""), await lab.First.Run("savable"));
@@ -96,7 +96,7 @@ public sealed class UnsavedTests
         Assert.Equal("OK", lab.First.Ask("CLIENT", "PAUSE", "60000", "ALL"));
         var (exitCode, output) = await lab.First.Run("savable");
         Assert.Equal(4, exitCode);
-        Assert.Contains("doesn't answer, and may hold what nobody else has", output, StringComparison.Ordinal);
+        Assert.Contains("[no-answer]", output, StringComparison.Ordinal);
     }
 
     [RedisFact]
@@ -107,7 +107,7 @@ public sealed class UnsavedTests
         Assert.Equal("OK", lab.First.Ask("CONFIG", "SET", "rdb-key-save-delay", "20000"));
         var (exitCode, output) = await lab.First.Run(["stop"], new() { ["STOP_SECONDS"] = "1" });
         Assert.Equal(4, exitCode);
-        Assert.Contains("still saves its data", output, StringComparison.Ordinal);
+        Assert.Contains("[still-saving]", output, StringComparison.Ordinal);
         await Eventually.Equal(expected: false, () => lab.First.Running);
 
         lab.First.Start();

@@ -62,7 +62,7 @@ public sealed class UsersTests
             await File.WriteAllTextAsync(acl, sound + $"user shop reset on #{new string('0', 64)} ~shop:* +nosuch\n");
             var (exitCode, output) = await lab.First.Run("apply", ConfOf(lab, lab.First));
             Assert.Equal(1, exitCode);
-            Assert.Contains("refuses users: ERR Error in ACL SETUSER modifier '+nosuch'", output, StringComparison.Ordinal);
+            MessageAssert.Contains("ERR Error in ACL SETUSER modifier '+nosuch' ... [acl-rejected]", output);
         }
         await File.WriteAllTextAsync(acl, sound);
         await Succeeds(lab.First, ["apply", ConfOf(lab, lab.First)]);

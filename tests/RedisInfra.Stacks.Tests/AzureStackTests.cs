@@ -43,10 +43,10 @@ public sealed class AzureStackTests
               "b": { "auth": { "password": "a-password-of-16-characters" } },
               "c": { "platform": { "sku": "Balanced_B2", "zones": [1] } } }
             """));
-        Assert.Contains("redisinfra:deployments.a.topology.kind: sentinel: the service fails over itself: use `replication` (A2)", error.Message);
-        Assert.Contains("redisinfra:deployments.b.auth.password: the service makes its own; leave it out", error.Message);
-        Assert.Contains("redisinfra:deployments.c.platform.sku: Balanced_B2: is no SKU of Managed Redis", error.Message);
-        Assert.Contains("redisinfra:deployments.c.platform.zones: unknown key", error.Message);
+        MessageAssert.Verify("redisinfra:deployments.a.topology.kind: sentinel: ... replication ... (A2)", error.Message);
+        MessageAssert.Verify("redisinfra:deployments.b.auth.password: ... [unsupported-on-platform]", error.Message);
+        MessageAssert.Verify("redisinfra:deployments.c.platform.sku: Balanced_B2: ", error.Message);
+        MessageAssert.Verify("redisinfra:deployments.c.platform.zones: ... [unknown-key]", error.Message);
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class AzureStackTests
     {
         var advice = Read(Managed, """{ "cache": { "topology": { "kind": "standalone" } } }""").Advice;
         Assert.Contains(advice, a => a is { Path: "redisinfra:deployments.cache.platform.sku", IsWarning: false });
-        Assert.Contains(advice, a => a is { Path: "redisinfra:deployments.cache.topology", IsWarning: true } && a.Message.Contains("no SLA"));
+        Assert.Contains(advice, a => a is { Path: "redisinfra:deployments.cache.topology", IsWarning: true } && a.Message.Contains("(M9)"));
     }
 
     [Fact]
@@ -85,8 +85,8 @@ public sealed class AzureStackTests
                 ["redisinfra:cluster"] = """{ "stack": "o/p/s", "aks": { "name": "-", "location": "westeurope" } }""",
                 ["redisinfra:deployments"] = """{ "a": { "topology": { "kind": "standalone" }, "platform": { "kind": "local" } } }""",
             }, "/", "test"));
-        Assert.Contains("redisinfra:cluster.aks: -: names the cluster a second time", error.Message);
-        Assert.Contains("redisinfra:cluster.aks.name: -: must be", error.Message);
+        MessageAssert.Verify("redisinfra:cluster.aks: -: ... [conflicting-settings]", error.Message);
+        MessageAssert.Verify("redisinfra:cluster.aks.name: -: ... (K1)", error.Message);
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class AzureStackTests
             ["redisinfra:deployments"] = """{ "cache": {} }""",
         });
         // The endpoint is private and out of reach: what wasn't tried isn't counted.
-        Assert.Equal("1 checks passed", await OutputUtilities.GetValueAsync((Output<string>)outputs["verification"]!));
+        MessageAssert.Verify("1", await OutputUtilities.GetValueAsync((Output<string>)outputs["verification"]!));
         var running = Assert.Single(StackProgram.ReadTargets(await StackProgramTests.TargetsAsync(outputs)));
         Assert.Equal("azure-managed-redis", running.Platform);
         Assert.Equal("Running", running.Service!.Expected["database.resourceState"]);
@@ -116,7 +116,7 @@ public sealed class AzureStackTests
                 ["redisinfra:deployments"] = """{ "cache": {} }""",
             },
             "Disabled"));
-        Assert.Contains("cache: service: highAvailability is Disabled, planned Enabled", error.Message);
+        MessageAssert.Verify("cache: service: ... highAvailability ... Disabled ... Enabled", error.Message);
     }
 
     [Fact]

@@ -14,23 +14,23 @@ public sealed class BackupTests
     public void Each_platform_has_its_places(string platform, string backup) => Assert.Empty(Errors(platform, backup));
 
     [Theory]
-    [InlineData(""" "kind": "local" """, """{ "to": { "pvc": "backups" } }""", "to.pvc", "write `directory`")]
-    [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a" }, "schedule": "0 3 * * *" }""", "schedule", "have cron or a timer run `redisinfra backup`")]
-    [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a", "s3": "b" } }""", "to", "must have one of")]
-    [InlineData(""" "kind": "local" """, """{ "to": { "s3": "s3://b" } }""", "to.s3", "as in `backups/redis`")]
+    [InlineData(""" "kind": "local" """, """{ "to": { "pvc": "backups" } }""", "to.pvc", "directory ... [unsupported-on-platform]")]
+    [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a" }, "schedule": "0 3 * * *" }""", "schedule", "redisinfra backup ... [unsupported-on-platform]")]
+    [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a", "s3": "b" } }""", "to", "[backup-target-count]")]
+    [InlineData(""" "kind": "local" """, """{ "to": { "s3": "s3://b" } }""", "to.s3", "backups/redis")]
     [InlineData(""" "kind": "local" """, """{ "to": { "azureBlob": "container" } }""", "to.azureBlob", "https://ACCOUNT")]
-    [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a", "region": "eu" } }""", "to.region", "is about `s3`")]
-    [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a" }, "keep": 0 }""", "keep", "between 1 and 1000")]
+    [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a", "region": "eu" } }""", "to.region", "[needs-other-setting]")]
+    [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a" }, "keep": 0 }""", "keep", "1 ... 1000 ... [out-of-range]")]
     [InlineData(Pods, """{ "to": { "directory": "a" }, "schedule": "0 3 * * *" }""", "to.directory", "{ pvc: NAME }")]
     [InlineData(Pods, """{ "to": { "pvc": "a" } }""", "schedule", "0 3 * * *")]
-    [InlineData(Pods, """{ "to": { "pvc": "a" }, "schedule": "0 25 * * *" }""", "schedule", "five fields")]
+    [InlineData(Pods, """{ "to": { "pvc": "a" }, "schedule": "0 25 * * *" }""", "schedule", "0 25 * * * ... 0 3 * * *")]
     [InlineData(Pods, """{ "schedule": "0 3 * * *" }""", "to", "{ s3: bucket/path }")]
-    [InlineData(""" "kind": "azure-managed-redis" """, """{ "to": { "s3": "b" } }""", "", "leave this out")]
-    public void What_can_not_be_is_refused_with_what_to_write(string platform, string backup, string path, string words)
+    [InlineData(""" "kind": "azure-managed-redis" """, """{ "to": { "s3": "b" } }""", "", "[unsupported-on-platform]")]
+    public void What_can_not_be_is_refused_with_what_to_write(string platform, string backup, string path, string facts)
     {
         var error = Assert.Single(Errors(platform, backup), e => e.Path.Contains(".backup", StringComparison.Ordinal));
         Assert.Equal($"redisinfra:deployments.cache.backup{(path.Length > 0 ? "." : "")}{path}", error.Path);
-        Assert.Contains(words, error.Message, StringComparison.Ordinal);
+        MessageAssert.Verify(facts, error.Describe());
     }
 
     private static IReadOnlyCollection<SettingError> Errors(string platform, string backup)

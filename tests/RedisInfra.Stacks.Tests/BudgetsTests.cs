@@ -44,23 +44,23 @@ public sealed class BudgetsTests
         [drill], Read($$"""{ "{{WireName.Of(drill)}}": { "staleReads": 1 } }""").Own.Keys);
 
     [Theory]
-    [InlineData("""{ "writeGapp": "4s" }""", "writeGapp", null, "did you mean `writeGap`?")]
-    [InlineData("""{ "crush": {} }""", "crush", null, "did you mean `crash`?")]
-    [InlineData("""{ "crash": { "graceful": {} } }""", "crash.graceful", null, "Allowed: acknowledgedLost, readGap,")]
-    [InlineData("""{ "crash": "4s" }""", "crash", "4s", "must be an object")]
-    [InlineData("""{ "writeGap": 4 }""", "writeGap", "4", "such as 5s")]
-    [InlineData("""{ "writeGap": "-1s" }""", "writeGap", "-1s", "such as 5s")]
-    [InlineData("""{ "twoPrimaries": "0ms" }""", "twoPrimaries", "0ms", "write at least 1ms, or leave it out")]
-    [InlineData("""{ "freeze": { "redundancy": "0s" } }""", "freeze.redundancy", "0s", "write at least 1ms, or leave it out")]
-    [InlineData("""{ "acknowledgedLost": -1 }""", "acknowledgedLost", "-1", "write 0")]
-    [InlineData("""{ "staleReads": "7" }""", "staleReads", "7", "without quotes")]
-    [InlineData("""{ "staleReads": 1.5 }""", "staleReads", "1.5", "whole number")]
-    public void What_can_not_be_meant_is_refused_with_its_path_and_what_to_write(string budgets, string path, string? found, string words)
+    [InlineData("""{ "writeGapp": "4s" }""", "writeGapp", null, "`writeGap` ... [unknown-key]")]
+    [InlineData("""{ "crush": {} }""", "crush", null, "`crash` ... [unknown-key]")]
+    [InlineData("""{ "crash": { "graceful": {} } }""", "crash.graceful", null, "acknowledgedLost, readGap, ... [unknown-key]")]
+    [InlineData("""{ "crash": "4s" }""", "crash", "4s", "[wrong-type]")]
+    [InlineData("""{ "writeGap": 4 }""", "writeGap", "4", "5s ... [wrong-type]")]
+    [InlineData("""{ "writeGap": "-1s" }""", "writeGap", "-1s", "5s ... [wrong-type]")]
+    [InlineData("""{ "twoPrimaries": "0ms" }""", "twoPrimaries", "0ms", "1ms ... [out-of-range]")]
+    [InlineData("""{ "freeze": { "redundancy": "0s" } }""", "freeze.redundancy", "0s", "1ms ... [out-of-range]")]
+    [InlineData("""{ "acknowledgedLost": -1 }""", "acknowledgedLost", "-1", "0 ... [out-of-range]")]
+    [InlineData("""{ "staleReads": "7" }""", "staleReads", "7", "[wrong-type]")]
+    [InlineData("""{ "staleReads": 1.5 }""", "staleReads", "1.5", "[wrong-type]")]
+    public void What_can_not_be_meant_is_refused_with_its_path_and_what_to_write(string budgets, string path, string? found, string facts)
     {
         var error = Assert.Single(Errors(budgets));
         Assert.Equal($"redisinfra:verification.budgets.{path}", error.Path);
         Assert.Equal(found, error.Found);
-        Assert.Contains(words, error.Message, StringComparison.Ordinal);
+        MessageAssert.Verify(facts, error.Describe());
     }
 
     [Fact]

@@ -17,7 +17,7 @@ public sealed class ChangeAdviceTests
         var advice = Assert.Single(Change($$"""{ "persistence": { "mode": "{{mode}}" } }""", """{ "persistence": { "mode": "none" } }"""));
         Assert.True(advice.IsWarning);
         Assert.Equal(Cache + "persistence.mode", advice.Path);
-        Assert.Contains("gives up what is on disk", advice.Message);
+        Snapshot.HasMessage(advice.ToString());
     }
 
     [Theory]
@@ -29,7 +29,7 @@ public sealed class ChangeAdviceTests
         var advice = Assert.Single(Change(before, after));
         Assert.False(advice.IsWarning);
         Assert.Equal(Cache + path, advice.Path);
-        Assert.Contains("clients wait", advice.Message);
+        Snapshot.HasMessage(advice.ToString());
     }
 
     [Theory]

@@ -13,17 +13,17 @@ public sealed class EnvironmentRulesTests
     [InlineData("""{ "auth": { "enabled": false } }""", "auth.enabled: false")]
     [InlineData("""{ "persistence": { "mode": "none" } }""", "persistence.mode: none")]
     [InlineData("""{ "monitoring": { "enabled": false } }""", "monitoring.enabled: false")]
-    [InlineData("""{ "platform": { "kind": "docker" }, "monitoring": { "ui": { "enabled": true } } }""", "monitoring.ui.enabled: true: production's keys aren't for a browser: leave it out")]
-    [InlineData("""{ "tls": { "enabled": false } }""", "tls.enabled: false: production's connections are encrypted: write true, or say in `tls.because` why not")]
+    [InlineData("""{ "platform": { "kind": "docker" }, "monitoring": { "ui": { "enabled": true } } }""", "monitoring.ui.enabled: true: ")]
+    [InlineData("""{ "tls": { "enabled": false } }""", "tls.enabled: false: ... tls.because")]
     [InlineData("""{ "platform": { "protect": false } }""", "platform.protect: false")]
-    [InlineData("""{ "platform": { "drillPods": true } }""", "platform.drillPods: true: production's pods must not be deleted by a drill: leave it out, or write false")]
+    [InlineData("""{ "platform": { "drillPods": true } }""", "platform.drillPods: true: ")]
     [InlineData("""{ "platform": { "image": "redis:latest" } }""", "platform.image: redis:latest")]
     [InlineData("""{ "topology": { "kind": "standalone" } }""", "topology: standalone")]
     [InlineData("""{ "topology": { "kind": "cluster", "replicasPerShard": 0 } }""", "topology: cluster")]
-    public void Production_refuses_what_it_can_not_afford(string deployment, string told)
+    public void Production_refuses_what_it_can_not_afford(string deployment, string facts)
     {
         var error = Assert.Throws<SettingsException>(() => Read("prod", deployment));
-        Assert.Contains($"redisinfra:deployments.cache.{told}", error.Message, StringComparison.Ordinal);
+        MessageAssert.Verify($"redisinfra:deployments.cache.{facts}", error.Message);
     }
 
     [Theory]
@@ -58,13 +58,13 @@ public sealed class EnvironmentRulesTests
     }
 
     [Theory]
-    [InlineData("false", "`crash` can't be drilled without it")]
-    [InlineData("true", null)]
-    public void A_drill_that_deletes_pods_takes_the_grant_and_that_is_told(string granted, string? told)
+    [InlineData("false", true)]
+    [InlineData("true", false)]
+    public void A_drill_that_deletes_pods_takes_the_grant_and_that_is_told(string granted, bool warned)
     {
         var staging = Read("staging", $$"""{ "platform": { "verificationImage": "verifier:1", "drillPods": {{granted}} } }""", drills: "[\"crash\"]");
         var advice = staging.Advice.SingleOrDefault(a => a.Path == "redisinfra:deployments.cache.platform.drillPods");
-        Assert.Equal(told is not null, advice?.Message.StartsWith(told!, StringComparison.Ordinal) == true);
+        Assert.Equal(warned, MessageAssert.Has("crash", advice?.Message));
     }
 
     [Fact]

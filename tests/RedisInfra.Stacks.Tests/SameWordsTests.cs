@@ -77,7 +77,7 @@ public sealed class SameWordsTests
     {
         var error = Assert.Single(Refused(
             """{ "a": { "topology": { "kind": "cluster" } } }""", """{ "platform": { "kind": "local" }, "networking": { "port": 60000 } }"""));
-        Assert.StartsWith("redisinfra:defaults.networking.port: 60000: must lie between 1024 and 55522", error.ToString(), StringComparison.Ordinal);
+        MessageAssert.Verify("redisinfra:defaults.networking.port: 60000: ... 1024 ... 55522", error.ToString());
     }
 
     private static Task Same(string name, string deployment, RedisArgs args) => Same($$"""{ "{{name}}": {{deployment}} }""", () => { _ = new Redis(name, args); });
@@ -87,7 +87,7 @@ public sealed class SameWordsTests
         var errors = Refused(deployments, """{ "platform": { "kind": "local" } }""");
         var said = await Assert.ThrowsAnyAsync<Exception>(() => Deployment.TestAsync(new Mocks(), new TestOptions { IsPreview = false }, program));
         Assert.NotEmpty(errors);
-        Assert.All(errors, e => Assert.Contains(e.ToString().Replace("redisinfra:deployments.", "", StringComparison.Ordinal), said.Message, StringComparison.Ordinal));
+        Assert.All(errors, e => Assert.Contains(e.Describe().Replace("redisinfra:deployments.", "", StringComparison.Ordinal), said.Message, StringComparison.Ordinal));
     }
 
     private static ImmutableArray<SettingError> Refused(string deployments, string defaults) => Assert.Throws<SettingsException>(() => JudgedConfig.Read(

@@ -71,42 +71,42 @@ public sealed class StackConfigTests
 
     public static TheoryData<string, string, string> Wrong { get; } = new()
     {
-        { """{ "topology": { "kind": "cluster", "shards": 2 } }""", "topology.shards", "between 3 and 100" },
-        { """{ "topology": { "kind": "cluster", "shards": "3" } }""", "topology.shards", "without quotes" },
-        { """{ "topology": { "kind": "cluster", "shards": 3.5 } }""", "topology.shards", "whole number" },
-        { """{ "topology": { "kind": "sentinel", "sentinels": 4 } }""", "topology.sentinels", "odd" },
-        { """{ "topology": { "kind": "sentinel", "quorum": 1 } }""", "topology.quorum", "majority" },
-        { """{ "topology": { "kind": "sentinel", "replicas": 0 } }""", "topology.replicas", "between 1 and 10" },
-        { """{ "topology": { "kind": "replication", "replicas": -1 } }""", "topology.replicas", "between 1 and 10" },
-        { """{ "topology": { "kind": "standalone", "replicas": 2 } }""", "topology.replicas", "unknown key" },
-        { """{ "topology": { "kind": "sentinal" } }""", "topology.kind", "did you mean `sentinel`?" },
-        { """{ "topology": { "replicas": 2 } }""", "topology.kind", "is missing" },
-        { """{ "topology": "cluster" }""", "topology.kind", "is missing" },
+        { """{ "topology": { "kind": "cluster", "shards": 2 } }""", "topology.shards", "3 ... 100 ... [out-of-range]" },
+        { """{ "topology": { "kind": "cluster", "shards": "3" } }""", "topology.shards", "[wrong-type]" },
+        { """{ "topology": { "kind": "cluster", "shards": 3.5 } }""", "topology.shards", "[wrong-type]" },
+        { """{ "topology": { "kind": "sentinel", "sentinels": 4 } }""", "topology.sentinels", "[even-sentinels]" },
+        { """{ "topology": { "kind": "sentinel", "quorum": 1 } }""", "topology.quorum", "2 ... 3 ... [out-of-range]" },
+        { """{ "topology": { "kind": "sentinel", "replicas": 0 } }""", "topology.replicas", "1 ... 10 ... [out-of-range]" },
+        { """{ "topology": { "kind": "replication", "replicas": -1 } }""", "topology.replicas", "1 ... 10 ... [out-of-range]" },
+        { """{ "topology": { "kind": "standalone", "replicas": 2 } }""", "topology.replicas", "[unknown-key]" },
+        { """{ "topology": { "kind": "sentinal" } }""", "topology.kind", "`sentinel` ... [unknown-value]" },
+        { """{ "topology": { "replicas": 2 } }""", "topology.kind", "[missing]" },
+        { """{ "topology": "cluster" }""", "topology.kind", "[missing]" },
         { """{ "topology": { "kind": "standalone" }, "platform": { "kind": "moon" } }""", "platform.kind", "local" },
-        { """{ "topology": { "kind": "standalone" }, "memroy": {} }""", "memroy", "did you mean `memory`?" },
-        { """{ "topology": { "kind": "standalone" }, "memory": { "limt": "1Gi" } }""", "memory.limt", "did you mean `limit`?" },
+        { """{ "topology": { "kind": "standalone" }, "memroy": {} }""", "memroy", "`memory` ... [unknown-key]" },
+        { """{ "topology": { "kind": "standalone" }, "memory": { "limt": "1Gi" } }""", "memory.limt", "`limit` ... [unknown-key]" },
         { """{ "topology": { "kind": "standalone" }, "memory": { "limit": "12Qi" } }""", "memory.limit", "256Mi" },
-        { """{ "topology": { "kind": "standalone" }, "memory": { "maxmemory": "127Mi" } }""", "memory.maxmemory", "what fits" },
+        { """{ "topology": { "kind": "standalone" }, "memory": { "maxmemory": "127Mi" } }""", "memory.maxmemory", "memory.limit ... [out-of-range]" },
         { """{ "topology": { "kind": "standalone" }, "memory": { "policy": "lru" } }""", "memory.policy", "allkeys-lru" },
-        { """{ "topology": { "kind": "standalone" }, "memory": 5 }""", "memory", "must be an object" },
+        { """{ "topology": { "kind": "standalone" }, "memory": 5 }""", "memory", "[wrong-type]" },
         { """{ "topology": { "kind": "standalone" }, "persistence": { "mode": "disk" } }""", "persistence.mode", "aof, both, none, rdb" },
-        { """{ "topology": { "kind": "standalone" }, "auth": { "enabled": "yes" } }""", "auth.enabled", "true or false" },
-        { """{ "topology": { "kind": "standalone" }, "auth": { "password": "pass,word-of-16-characters" } }""", "auth.password", "commas" },
-        { """{ "topology": { "kind": "standalone" }, "failover": { "downAfter": 5 } }""", "failover.downAfter", "duration" },
+        { """{ "topology": { "kind": "standalone" }, "auth": { "enabled": "yes" } }""", "auth.enabled", "true ... false ... [wrong-type]" },
+        { """{ "topology": { "kind": "standalone" }, "auth": { "password": "pass,word-of-16-characters" } }""", "auth.password", "[invalid-password]" },
+        { """{ "topology": { "kind": "standalone" }, "failover": { "downAfter": 5 } }""", "failover.downAfter", "5s ... [wrong-type]" },
         { """{ "topology": { "kind": "standalone" }, "networking": { "port": 70000 } }""", "networking.port", "65000" },
-        { """{ "topology": { "kind": "standalone" }, "monitoring": { "ui": { "enabled": true } } }""", "monitoring.ui.enabled", "on Docker alone" },
-        { """{ "topology": { "kind": "standalone" }, "monitoring": { "prometheus": { "enabled": true } } }""", "monitoring.prometheus.enabled", "write `monitoring.enabled: true`" },
-        { """{ "topology": { "kind": "standalone" }, "monitoring": { "enabled": true, "prometheus": { "enabled": true, "port": 80 } } }""", "monitoring.prometheus.port", "need root" },
-        { """{ "topology": { "kind": "standalone" }, "monitoring": { "enabled": true, "prometheus": { "enabled": true, "port": 6379 } } }""", "networking.port", "would take what prometheus has" },
+        { """{ "topology": { "kind": "standalone" }, "monitoring": { "ui": { "enabled": true } } }""", "monitoring.ui.enabled", "[unsupported-on-platform]" },
+        { """{ "topology": { "kind": "standalone" }, "monitoring": { "prometheus": { "enabled": true } } }""", "monitoring.prometheus.enabled", "monitoring.enabled: true ... [needs-other-setting]" },
+        { """{ "topology": { "kind": "standalone" }, "monitoring": { "enabled": true, "prometheus": { "enabled": true, "port": 80 } } }""", "monitoring.prometheus.port", "1024 ... [out-of-range]" },
+        { """{ "topology": { "kind": "standalone" }, "monitoring": { "enabled": true, "prometheus": { "enabled": true, "port": 6379 } } }""", "networking.port", "prometheus ... [address-conflict]" },
     };
 
     [Theory]
     [MemberData(nameof(Wrong))]
-    public void A_wrong_setting_is_refused_with_its_path_and_what_to_write(string deployment, string path, string words)
+    public void A_wrong_setting_is_refused_with_its_path_and_what_to_write(string deployment, string path, string facts)
     {
         var error = Assert.Single(Errors(Local, $$"""{ "cache": {{deployment}} }"""));
         Assert.Equal($"redisinfra:deployments.cache.{path}", error.Path);
-        Assert.Contains(words, error.Message);
+        MessageAssert.Verify(facts, error.Describe());
     }
 
     [Fact]
@@ -164,7 +164,7 @@ public sealed class StackConfigTests
         var error = Assert.Single(Errors("""{ "platform": { "kind": "local" }, "monitoring": { "enabled": true, "prometheus": { "enabled": true } } }""", """
             { "a": { "topology": { "kind": "standalone" } }, "b": { "topology": { "kind": "cluster" }, "monitoring": { "prometheus": { "port": 9091 } } } }
             """));
-        Assert.Equal("redisinfra:deployments.b.monitoring.prometheus.port: 9091: a stack has one Prometheus, and a has it on 9090: write the port once, under `redisinfra:defaults`", error.ToString());
+        MessageAssert.Verify("redisinfra:deployments.b.monitoring.prometheus.port: 9091: ... 9090 ... redisinfra:defaults ... [prometheus-port-differs]", error.Describe());
     }
 
     [Fact]
@@ -173,7 +173,7 @@ public sealed class StackConfigTests
         var error = Assert.Single(Errors(
             """{ "platform": { "kind": "kubernetes" }, "monitoring": { "enabled": true, "prometheus": { "enabled": true } } }""", """{ "a": { "topology": { "kind": "standalone" } } }"""));
         Assert.Equal("redisinfra:defaults.monitoring.prometheus.enabled", error.Path);
-        Assert.Contains("write `platform.scrape: podMonitor`", error.Message);
+        MessageAssert.Verify("platform.scrape: podMonitor", error.Message);
     }
 
     [Fact]
@@ -197,7 +197,7 @@ public sealed class StackConfigTests
               "a-node-0": { "topology": { "kind": "standalone" }, "networking": { "port": 7000 } }
             }
             """).First();
-        Assert.Contains("collides", error.Message);
+        Assert.Equal("name-conflict", error.Code);
     }
 
     [Theory]

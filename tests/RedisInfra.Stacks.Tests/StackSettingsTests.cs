@@ -33,25 +33,34 @@ public sealed class StackSettingsTests
         Assert.Equal(found, string.Join(", ", StackSettings.Find(path).Select(p => $"{p.Path} of {p.Kind}")));
 
     [Theory]
-    [InlineData("memory.polcy", "did you mean `policy`? Allowed: limit, maxmemory, policy")]
-    [InlineData("polcy", "did you mean `memory.policy`?")]
-    [InlineData("quorum", "did you mean `topology.quorum`?")]
-    [InlineData("topology.sentinals", "did you mean `sentinels`?")]
-    [InlineData("memory.limit.whatever", "Allowed: none here")]
-    public void What_isnt_there_is_told_with_what_may_be_meant(string path, string words) =>
-        Assert.Contains(words, Assert.Throws<FormatException>(() => StackSettings.Find(path)).Message, StringComparison.Ordinal);
+    [InlineData("memory.polcy", "`policy` ... limit, maxmemory, policy")]
+    [InlineData("polcy", "`memory.policy`")]
+    [InlineData("quorum", "`topology.quorum`")]
+    [InlineData("topology.sentinals", "`sentinels`")]
+    public void What_isnt_there_is_told_with_what_may_be_meant(string path, string facts) =>
+        MessageAssert.Verify(facts, Assert.Throws<FormatException>(() => StackSettings.Find(path)).Message);
+
+    [Fact]
+    public void A_single_value_has_no_settings_below_it() =>
+        Snapshot.HasMessage(Assert.Throws<FormatException>(() => StackSettings.Find("memory.limit.whatever")).Message);
 
     [Fact]
     public void Every_example_is_one_that_a_platform_takes_or_says_what_it_needs_beside_it()
     {
-        var refused = from place in StackSettings.Places
-                      where place.OfDeployment && place.Setting.Example is not null
-                      let tried = SettingSample.Try(place, place.Setting.Example!).ToList()
-                      where tried.All(t => t.Refusal is not null)
-                      select $"{place.Path}: {tried[0].Refusal}";
-        // A wrong example is told in other words.
-        string[] needs = ["is for `issuer:", "is about `s3`", "is announced with published ports", "is missing, so a backup has no place", "is no SKU of Azure Cache", "must have one of", "each node needs its own"];
-        Assert.True(refused.All(r => needs.Any(words => r.Contains(words, StringComparison.Ordinal))), string.Join('\n', refused));
+        var refused = (from place in StackSettings.Places
+                       where place.OfDeployment && place.Setting.Example is not null
+                       let tried = SettingSample.Try(place, place.Setting.Example!).ToList()
+                       where tried.All(t => t.Refusal is not null)
+                       select (place.Path, tried[0].Refusal)).ToList();
+        // These examples are valid only beside another setting, which the refusal names.
+        foreach (var (path, refusal) in refused)
+            Snapshot.HasMessage($"{path}: {refusal}");
+        Assert.Equal(
+            [
+                "platform.sku", "platform.hostAddress", "platform.storage.existingClaim", "backup.to.credentials", "backup.to.endpoint",
+                "backup.to.region", "tls.files", "tls.source",
+            ],
+            refused.Select(r => r.Path));
     }
 
     [Fact]

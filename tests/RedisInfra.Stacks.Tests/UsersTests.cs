@@ -23,22 +23,22 @@ public sealed class UsersTests
     }
 
     [Theory]
-    [InlineData("""{ "shop": { "keys": ["a b"] } }""", "auth.users.shop.keys[0]: a b: must be")]
-    [InlineData("""{ "shop": { "keys": "shop:*" } }""", "auth.users.shop.keys: shop:*: must be a list")]
-    [InlineData("""{ "shop": { "key": ["shop:*"] } }""", "auth.users.shop.key: unknown key; did you mean `keys`?")]
-    [InlineData("""{ "shop": { "keys": ["*"], "commands": "readonly" } }""", "auth.users.shop.commands[0]: readonly: must be queue, read")]
+    [InlineData("""{ "shop": { "keys": ["a b"] } }""", "auth.users.shop.keys[0]: a b: ... [invalid-pattern]")]
+    [InlineData("""{ "shop": { "keys": "shop:*" } }""", "auth.users.shop.keys: shop:*: ... [wrong-type]")]
+    [InlineData("""{ "shop": { "key": ["shop:*"] } }""", "auth.users.shop.key: ... `keys` ... [unknown-key]")]
+    [InlineData("""{ "shop": { "keys": ["*"], "commands": "readonly" } }""", "auth.users.shop.commands[0]: readonly: ... queue ... [invalid-acl-rule]")]
     [InlineData("""{ "shop": { "keys": ["*"], "commands": { "get": true } } }""", "auth.users.shop.commands: {")]
-    [InlineData("""{ "shop": null, "operator": { "keys": ["*"] } }""", "auth.users.operator: operator: is a user that every deployment has")]
-    [InlineData("""{ "shop": { "keys": ["*"], "password": "short" } }""", "auth.users.shop.password: must be 16 to 128")]
-    [InlineData("""["shop"]""", "auth.users: [\"shop\"]: must be an object of settings by name")]
+    [InlineData("""{ "shop": null, "operator": { "keys": ["*"] } }""", "auth.users.operator: operator: ... [reserved-name]")]
+    [InlineData("""{ "shop": { "keys": ["*"], "password": "short" } }""", "auth.users.shop.password: ... 16 ... 128 ... [invalid-password]")]
+    [InlineData("""["shop"]""", "auth.users: [\"shop\"]: ... [wrong-type]")]
     public void What_is_wrong_is_told_where_it_stands(string users, string error)
     {
-        Assert.Contains(Refused(users, "{}"), e => e.StartsWith($"redisinfra:deployments.x.{error}", StringComparison.Ordinal));
-        Assert.Contains(Refused("{}", users), e => e.StartsWith($"redisinfra:defaults.{error}", StringComparison.Ordinal));
+        MessageAssert.Verify($"redisinfra:deployments.x.{error}", Refused(users, "{}"));
+        MessageAssert.Contains($"redisinfra:defaults.{error}", Refused("{}", users));
     }
 
-    private static IEnumerable<string> Refused(string users, string defaults) =>
-        Assert.Throws<SettingsException>(() => Read(users, defaults)).Errors.Select(e => e.ToString());
+    private static string Refused(string users, string defaults) =>
+        Assert.Throws<SettingsException>(() => Read(users, defaults)).Message;
 
     private static DeploymentConfig Read(string users, string defaults = "{}") => Assert.Single(JudgedConfig.Read(
         new Dictionary<string, string>(StringComparer.Ordinal)

@@ -18,19 +18,19 @@ public sealed class UsesTests
     }
 
     [Theory]
-    [InlineData("""{ "lok": {} }""", "lok", null, "did you mean `lock`?")]
-    [InlineData("""{ "lock": { "hitRate": 80 } }""", "lock.hitRate", "80", "`lock` measures no such thing. Allowed: deployments, excess, latency, throughput")]
-    [InlineData("""{ "lock": { "deployments": ["cash"] } }""", "lock.deployments", """["cash"]""", "did you mean `cache`?")]
-    [InlineData("""{ "cacheAside": { "hitRate": 101 } }""", "cacheAside.hitRate", "101", "must lie between 1 and 100")]
-    [InlineData("""{ "queue": { "lost": -1 } }""", "queue.lost", "-1", "must lie between 0 and 1000000")]
-    [InlineData("""{ "queue": { "latency": "0s" } }""", "queue.latency", "0s", "must lie between 1ms and 1m")]
-    [InlineData("""{ "queue": true }""", "queue", "true", "must be an object")]
-    public void What_can_not_be_meant_is_refused_with_its_path(string workloads, string path, string? found, string words)
+    [InlineData("""{ "lok": {} }""", "lok", null, "`lock` ... [unknown-key]")]
+    [InlineData("""{ "lock": { "hitRate": 80 } }""", "lock.hitRate", "80", "deployments, excess, latency, throughput ... [unknown-key]")]
+    [InlineData("""{ "lock": { "deployments": ["cash"] } }""", "lock.deployments", """["cash"]""", "`cache` ... [unknown-value]")]
+    [InlineData("""{ "cacheAside": { "hitRate": 101 } }""", "cacheAside.hitRate", "101", "1 ... 100 ... [out-of-range]")]
+    [InlineData("""{ "queue": { "lost": -1 } }""", "queue.lost", "-1", "0 ... 1000000 ... [out-of-range]")]
+    [InlineData("""{ "queue": { "latency": "0s" } }""", "queue.latency", "0s", "1ms ... 1m ... [out-of-range]")]
+    [InlineData("""{ "queue": true }""", "queue", "true", "[wrong-type]")]
+    public void What_can_not_be_meant_is_refused_with_its_path(string workloads, string path, string? found, string facts)
     {
         var error = Assert.Single(Assert.Throws<SettingsException>(() => Read(workloads)).Errors);
         Assert.Equal($"redisinfra:verification.workloads.{path}", error.Path);
         Assert.Equal(found, error.Found);
-        Assert.Contains(words, error.Message, StringComparison.Ordinal);
+        MessageAssert.Verify(facts, error.Describe());
     }
 
     private static ImmutableSortedDictionary<WorkloadKind, WorkloadSettings> Read(string workloads) => JudgedConfig.Read(

@@ -8,15 +8,15 @@ public sealed class BackupRulesTests
         { new() { S3 = "backups/redis", Region = "eu-central-1", Endpoint = "https://s3.example.com" }, null },
         { new() { AzureBlob = "https://shop.example.com/b" }, null },
         { new() { AzureBlob = "http://localhost/shop/b", Credentials = "key" }, null },
-        { new(), "backup.to: must have one of" },
-        { new() { Directory = "a", Pvc = "b", S3 = "c", AzureBlob = "https://shop.example.com/b" }, "backup.to: directory, pvc, s3, azureBlob: must have one of" },
-        { new() { AzureBlob = "https://shop.example.com/b?sig=secret" }, "backup.to.azureBlob: https://shop.example.com/b: must be a container's address without a token" },
+        { new(), "backup.to ... [backup-target-count]" },
+        { new() { Directory = "a", Pvc = "b", S3 = "c", AzureBlob = "https://shop.example.com/b" }, "backup.to: directory, pvc, s3, azureBlob ... [backup-target-count]" },
+        { new() { AzureBlob = "https://shop.example.com/b?sig=secret" }, "backup.to.azureBlob: https://shop.example.com/b: " },
         { new() { AzureBlob = "https://shop.example.com/" }, "backup.to.azureBlob" },
         { new() { AzureBlob = "http://shop.example.com/b" }, "backup.to.azureBlob" },
-        { new() { S3 = "s3://backups" }, "backup.to.s3: s3://backups: must be a bucket's name" },
+        { new() { S3 = "s3://backups" }, "backup.to.s3: s3://backups: " },
         { new() { S3 = "/backups" }, "backup.to.s3" },
-        { new() { Pvc = "a", Region = "north" }, "backup.to.region: north: is about `s3`" },
-        { new() { Pvc = "a", Endpoint = "there" }, "backup.to.endpoint: there: is about `s3`" },
+        { new() { Pvc = "a", Region = "north" }, "backup.to.region: north: ... s3 ... [needs-other-setting]" },
+        { new() { Pvc = "a", Endpoint = "there" }, "backup.to.endpoint: there: ... s3 ... [needs-other-setting]" },
     };
 
     [Theory]
@@ -26,7 +26,7 @@ public sealed class BackupRulesTests
         if (refusal is null)
             Assert.Empty(Errors(new() { To = to }));
         else
-            Assert.StartsWith(refusal, Assert.Single(Errors(new() { To = to })));
+            MessageAssert.Verify(refusal, Assert.Single(Errors(new() { To = to })));
     }
 
     [Theory]
@@ -45,11 +45,11 @@ public sealed class BackupRulesTests
     [InlineData("0 3-24 * * *")]
     [InlineData("0 3 * * 7")]
     [InlineData("0 22-2 * * *")]
-    public void A_schedule_that_Kubernetes_would_refuse_is_refused_before(string schedule) => Assert.StartsWith(
-        $"backup.schedule: {schedule}: must be cron's five fields", Assert.Single(Errors(new() { To = new() { Pvc = "a" }, Schedule = schedule })));
+    public void A_schedule_that_Kubernetes_would_refuse_is_refused_before(string schedule) => MessageAssert.Verify(
+        $"backup.schedule: {schedule}: ", Assert.Single(Errors(new() { To = new() { Pvc = "a" }, Schedule = schedule })));
 
     [Fact]
-    public void A_schedule_needs_a_place() => Assert.StartsWith("backup.to: is missing", Assert.Single(Errors(new() { Schedule = "0 3 * * *" })));
+    public void A_schedule_needs_a_place() => MessageAssert.Verify("backup.to: ... [missing]", Assert.Single(Errors(new() { Schedule = "0 3 * * *" })));
 
     [Fact]
     public void Paths_begin_at_the_project()
@@ -58,5 +58,5 @@ public sealed class BackupRulesTests
         Assert.Equal(new() { S3 = "backups" }, new BackupTarget { S3 = "backups" }.In("/shop"));
     }
 
-    private static IEnumerable<string> Errors(BackupSettings backup) => SettingsRules.Validate(new StandaloneTopology(), new() { Backup = backup }).Select(e => e.ToString());
+    private static IEnumerable<string> Errors(BackupSettings backup) => SettingsRules.Validate(new StandaloneTopology(), new() { Backup = backup }).Select(e => e.Describe());
 }

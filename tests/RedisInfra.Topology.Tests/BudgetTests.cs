@@ -18,9 +18,9 @@ public sealed class BudgetTests
             Own = new DrillBudgets().Own.Add(DrillKind.Crash, new() { StaleReads = -1 }),
         };
         Assert.Collection(
-            BudgetRules.Validate(budgets).Select(e => e.ToString()),
-            error => Assert.Matches("^verification.budgets.writeGap: 0.*: must be longer than nothing", error),
-            error => Assert.StartsWith("verification.budgets.crash.staleReads: -1: must be 0 or more", error));
+            BudgetRules.Validate(budgets).Select(e => e.Describe()),
+            error => MessageAssert.Verify("verification.budgets.writeGap: 0m: ... 1ms ... [out-of-range]", error),
+            error => MessageAssert.Verify("verification.budgets.crash.staleReads: -1: ... 0 ... [out-of-range]", error));
     }
 
     private static DrillBudget Of(int bound)

@@ -4,33 +4,33 @@ public sealed class DirectiveTests
 {
     public static TheoryData<string, string, string> Impossible { get; } = new()
     {
-        { "maxclient", "100", "did you mean `maxclients`?" },
-        { "maxmemory", "1Gi", "follows from `memory.maxmemory`" },
-        { "slave-priority", "1", "is called replica-priority by now" },
-        { "dir", "/data", "follows from `platform`" },
-        { "replica-read-only", "no", "the plan sets it by itself" },
-        { "loadmodule", "/opt/search.so", "follows from `modules`" },
-        { "maxclients", "many", "must be a whole number between 1 and 4294967295" },
-        { "maxclients", "0", "must be a whole number between 1 and 4294967295" },
-        { "activedefrag", "on", "must be yes or no" },
-        { "client-query-buffer-limit", "1k", "must be a quantity such as 64Mi, at least 1Mi" },
-        { "maxmemory-clients", "101%", "a share such as 5%" },
-        { "notify-keyspace-events", "x", "`K` or `E` among them" },
-        { "notify-keyspace-events", "K?", "some of the letters" },
-        { "notify-keyspace-events", "AKEn", "`n` not beside `A`" },
-        { "notify-keyspace-events", "Eg$lshzxetdn", "`n` not beside `A`" },
-        { "client-output-buffer-limit", "replica 0 0 0", "replicas' follows from `memory.limit`" },
-        { "client-output-buffer-limit", "", "such as `pubsub 64Mi 16Mi 60`" },
-        { "loglevel", "notice\nport 1", "must be debug or verbose or notice or warning" },
+        { "maxclient", "100", "`maxclients` ... [unknown-key]" },
+        { "maxmemory", "1Gi", "memory.maxmemory ... [reserved-directive]" },
+        { "slave-priority", "1", "replica-priority ... [reserved-directive]" },
+        { "dir", "/data", "platform ... [reserved-directive]" },
+        { "replica-read-only", "no", "[reserved-directive]" },
+        { "loadmodule", "/opt/search.so", "modules ... [reserved-directive]" },
+        { "maxclients", "many", "1 ... 4294967295 ... [invalid-value]" },
+        { "maxclients", "0", "1 ... 4294967295 ... [invalid-value]" },
+        { "activedefrag", "on", "yes ... no ... [invalid-value]" },
+        { "client-query-buffer-limit", "1k", "1Mi ... [invalid-value]" },
+        { "maxmemory-clients", "101%", "5% ... [invalid-value]" },
+        { "notify-keyspace-events", "x", "`K` ... `E` ... [invalid-value]" },
+        { "notify-keyspace-events", "K?", "[invalid-value]" },
+        { "notify-keyspace-events", "AKEn", "`n` ... `A` ... [invalid-value]" },
+        { "notify-keyspace-events", "Eg$lshzxetdn", "`n` ... `A` ... [invalid-value]" },
+        { "client-output-buffer-limit", "replica 0 0 0", "memory.limit ... [invalid-value]" },
+        { "client-output-buffer-limit", "", "pubsub 64Mi 16Mi 60 ... [invalid-value]" },
+        { "loglevel", "notice\nport 1", "debug ... verbose ... notice ... warning ... [invalid-value]" },
     };
 
     [Theory]
     [MemberData(nameof(Impossible))]
-    public void What_a_stack_file_cannot_say_is_refused_with_what_to_write(string name, string value, string words)
+    public void What_a_stack_file_cannot_say_is_refused_with_what_to_write(string name, string value, string facts)
     {
         var error = Assert.Single(SettingsRules.Validate(new SentinelTopology(), With(name, value)));
         Assert.Equal($"redis.{name}", error.Path);
-        Assert.Contains(words, error.Message);
+        MessageAssert.Verify(facts, error.Describe().ReplaceLineEndings(" "));
     }
 
     [Theory]
@@ -62,7 +62,7 @@ public sealed class DirectiveTests
 
     [Fact]
     public void A_cluster_has_one_database() =>
-        Assert.Contains("database 0 alone", Assert.Single(SettingsRules.Validate(new ClusterTopology(), With("databases", "32"))).Message);
+        MessageAssert.Verify("redis.databases: 32: ... [cluster-databases]", Assert.Single(SettingsRules.Validate(new ClusterTopology(), With("databases", "32"))).Describe());
 
     [Theory]
     [InlineData("hz", "20", false)]

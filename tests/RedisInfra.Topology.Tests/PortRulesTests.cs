@@ -19,9 +19,9 @@ public sealed class PortRulesTests
     public void A_port_whose_bus_no_host_could_listen_on_is_refused_with_what_is_allowed()
     {
         var error = Assert.Single(PortRules.Validate(Plan(new ClusterTopology(), 60000)));
-        Assert.Equal(
-            "networking.port: 60000: must lie between 1024 and 55522: orders-shard-2-1 would listen on 70013, and no port lies beyond 65535",
-            error.ToString());
+        MessageAssert.Verify(
+            "networking.port: 60000: ... 1024 ... 55522 ... orders-shard-2-1 ... 70013 ... [port-overflow]",
+            error.Describe());
         Assert.Empty(PortRules.Validate(Plan(new ClusterTopology(), 55522)));
         Assert.Single(PortRules.Validate(Plan(new ClusterTopology(), 55523)));
     }
@@ -30,9 +30,9 @@ public sealed class PortRulesTests
     public void Sentinels_have_a_setting_of_their_own()
     {
         var settings = new RedisSettings { Networking = new() { SentinelPort = 65534 } };
-        Assert.StartsWith(
-            "networking.sentinelPort: 65534: must lie between 1024 and 65533: orders-sentinel-2 would listen on 65536",
-            Assert.Single(PortRules.Validate(Samples.Plan(new SentinelTopology(), settings))).ToString());
+        MessageAssert.Verify(
+            "networking.sentinelPort: 65534: ... 1024 ... 65533 ... orders-sentinel-2 ... 65536 ... [port-overflow]",
+            Assert.Single(PortRules.Validate(Samples.Plan(new SentinelTopology(), settings))).Describe());
     }
 
     [Fact]

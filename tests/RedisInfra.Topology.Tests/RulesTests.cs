@@ -7,26 +7,26 @@ public sealed class RulesTests
 {
     public static TheoryData<string, string, RedisTopology> Impossible { get; } = new()
     {
-        { "topology.replicas", "between 1 and 10", new ReplicationTopology { Replicas = -1 } },
-        { "topology.replicas", "between 1 and 10", new ReplicationTopology { Replicas = 0 } },
-        { "topology.replicas", "nobody to promote", new SentinelTopology { Replicas = 0 } },
-        { "topology.sentinels", "must be odd", new SentinelTopology { Sentinels = 4 } },
-        { "topology.sentinels", "between 3 and 9", new SentinelTopology { Sentinels = 1 } },
-        { "topology.quorum", "the majority of 3", new SentinelTopology { Quorum = 1 } },
-        { "topology.quorum", "and 3", new SentinelTopology { Quorum = 4 } },
-        { "topology.master", "letters", new SentinelTopology { Master = "my master" } },
-        { "topology.shards", "three primaries", new ClusterTopology { Shards = 2 } },
-        { "topology.replicasPerShard", "between 0 and 5", new ClusterTopology { ReplicasPerShard = -1 } },
+        { "topology.replicas", "1 ... 10 ... [out-of-range]", new ReplicationTopology { Replicas = -1 } },
+        { "topology.replicas", "1 ... 10 ... [out-of-range]", new ReplicationTopology { Replicas = 0 } },
+        { "topology.replicas", "1 ... 10 ... [out-of-range]", new SentinelTopology { Replicas = 0 } },
+        { "topology.sentinels", "3 ... 5 ... [even-sentinels]", new SentinelTopology { Sentinels = 4 } },
+        { "topology.sentinels", "3 ... 9 ... [out-of-range]", new SentinelTopology { Sentinels = 1 } },
+        { "topology.quorum", "2 ... 3 ... [out-of-range]", new SentinelTopology { Quorum = 1 } },
+        { "topology.quorum", "2 ... 3 ... [out-of-range]", new SentinelTopology { Quorum = 4 } },
+        { "topology.master", "[invalid-name]", new SentinelTopology { Master = "my master" } },
+        { "topology.shards", "3 ... 100 ... [out-of-range]", new ClusterTopology { Shards = 2 } },
+        { "topology.replicasPerShard", "0 ... 5 ... [out-of-range]", new ClusterTopology { ReplicasPerShard = -1 } },
     };
 
     [Theory]
     [MemberData(nameof(Impossible))]
     public void An_impossible_topology_is_refused_with_its_path_and_a_remedy(
-        string path, string words, RedisTopology topology)
+        string path, string facts, RedisTopology topology)
     {
         var error = Assert.Single(SettingsRules.Validate(topology, new()));
         Assert.Equal(path, error.Path);
-        Assert.Contains(words, error.Message);
+        MessageAssert.Verify(facts, error.Describe());
         Assert.NotNull(error.Found);
     }
 
@@ -67,7 +67,7 @@ public sealed class RulesTests
         var error = Assert.Single(SettingsRules.Validate(
             new SentinelTopology(), new() { Failover = new() { Timeout = TimeSpan.FromSeconds(9) } }));
         Assert.Equal("failover.timeout", error.Path);
-        Assert.Contains("twice `downAfter` (5s)", error.Message);
+        MessageAssert.Verify("downAfter ... 5s", error.Message);
     }
 
     // Sentinel's first PING to a promoted node comes after a second; measured: two failovers in three seconds, 448 writes lost.
@@ -77,7 +77,7 @@ public sealed class RulesTests
         var error = Assert.Single(SettingsRules.Validate(
             new SentinelTopology(), new() { Failover = new() { DownAfter = TimeSpan.FromSeconds(1) } }));
         Assert.Equal("failover.downAfter", error.Path);
-        Assert.Contains("between 2s and", error.Message);
+        MessageAssert.Verify("2s", error.Message);
     }
 
     [Fact]
@@ -132,6 +132,6 @@ public sealed class RulesTests
         var alerts = new AlertSettings { Off = ["RedisForkSlow", "RedisForkSlo"], Thresholds = new AlertSettings().Thresholds.Add("RedisFrokSlow", 1) };
         var errors = SettingsRules.Validate(new StandaloneTopology(), new() { Monitoring = new() { Alerts = alerts } }).ToList();
         Assert.Equal(["monitoring.alerts.off[1]", "monitoring.alerts.thresholds.RedisFrokSlow"], errors.Select(e => e.Path));
-        Assert.All(errors, e => Assert.StartsWith("unknown alert; did you mean `RedisForkSlow`?", e.Message));
+        Assert.All(errors, e => MessageAssert.Verify("`RedisForkSlow` ... [unknown-value]", e.Describe()));
     }
 }

@@ -29,21 +29,21 @@ public sealed class TlsTests
 
     public static TheoryData<TlsSettings, string> Mistakes { get; } = new()
     {
-        { new() { Enabled = true, Because = "slow" }, "tls.because: slow: says why there is no TLS, but `tls.enabled` is true" },
-        { new() { Ciphers = "A B" }, "tls.ciphers: A B: must be names as `openssl ciphers` prints them" },
-        { new() { CipherSuites = "" }, "tls.cipherSuites: : must be names" },
-        { new() { Source = "x" }, "tls.source: x: is for `issuer: existingSecret` and `issuer: certManager`, not for `selfSigned`" },
-        { new() { Issuer = TlsIssuer.ExistingSecret }, "tls.source: is missing: with `issuer: existingSecret` it names a Secret with tls.crt, tls.key and ca.crt" },
-        { new() { Issuer = TlsIssuer.CertManager }, "tls.source: is missing: with `issuer: certManager` it names the ClusterIssuer that signs" },
-        { new() { Files = new() }, "tls.files: is for `issuer: files`, not for `selfSigned`" },
-        { new() { Issuer = TlsIssuer.Files, Files = new() { Certificate = "a", Authority = "b" } }, "tls.files.key: is missing: with `issuer: files` it names the PEM file of its private key" },
+        { new() { Enabled = true, Because = "slow" }, "tls.because: slow: ... tls.enabled" },
+        { new() { Ciphers = "A B" }, "tls.ciphers: A B: " },
+        { new() { CipherSuites = "" }, "tls.cipherSuites: : " },
+        { new() { Source = "x" }, "tls.source: x: ... existingSecret ... certManager ... selfSigned ... [needs-other-setting]" },
+        { new() { Issuer = TlsIssuer.ExistingSecret }, "tls.source: ... existingSecret ... tls.crt ... tls.key ... ca.crt ... [missing]" },
+        { new() { Issuer = TlsIssuer.CertManager }, "tls.source: ... certManager ... ClusterIssuer ... [missing]" },
+        { new() { Files = new() }, "tls.files: ... issuer: files ... selfSigned ... [needs-other-setting]" },
+        { new() { Issuer = TlsIssuer.Files, Files = new() { Certificate = "a", Authority = "b" } }, "tls.files.key: ... issuer: files ... [missing]" },
     };
 
     [Theory]
     [MemberData(nameof(Mistakes))]
-    public void A_mistake_is_told_with_what_to_write(TlsSettings tls, string told)
+    public void A_mistake_is_told_with_what_to_write(TlsSettings tls, string facts)
     {
         var error = Assert.Single(SettingsRules.Validate(new StandaloneTopology(), new() { Tls = tls }));
-        Assert.StartsWith(told, error.ToString(), StringComparison.Ordinal);
+        MessageAssert.Verify(facts, error.Describe());
     }
 }

@@ -10,41 +10,41 @@ public sealed class UserRulesTests
 
     public static TheoryData<string, string, AuthSettings> Impossible { get; } = new()
     {
-        { "auth.users.default", "choose another name", With("default", s_shop) },
-        { "auth.users.operator", "choose another name", With("operator", s_shop) },
-        { "auth.users.replication", "choose another name", With("replication", s_shop) },
-        { "auth.users.monitor", "choose another name", With("monitor", s_shop) },
-        { "auth.users.Shop", "lower-case letters", With("Shop", s_shop) },
-        { "auth.users.a b", "lower-case letters", With("a b", s_shop) },
-        { "auth.users.shop.keys", "write patterns such as `[\"shop:*\"]`", With("shop", new()) },
-        { "auth.users.shop.keys[1]", "without blanks", With("shop", s_shop with { Keys = ["a", "b c"] }) },
-        { "auth.users.shop.keys[0]", "without blanks, quotes", With("shop", s_shop with { Keys = ["\"a"] }) },
-        { "auth.users.shop.keys[0]", "brackets", With("shop", s_shop with { Keys = ["[ab]*"] }) },
-        { "auth.users.shop.channels[0]", "without blanks", With("shop", s_shop with { Channels = ["a\nb"] }) },
-        { "auth.users.shop.commands", "leave it out to get `readwrite`", With("shop", s_shop with { Commands = [] }) },
-        { "auth.users.shop.commands[0]", "must be queue, read, readwrite, write or rules", With("shop", s_shop with { Commands = ["everything"] }) },
-        { "auth.users.shop.commands[0]", "must be", With("shop", s_shop with { Commands = ["get"] }) },
-        { "auth.users.shop.commands[1]", "no category", With("shop", s_shop with { Commands = ["read", "+@hashes"] }) },
-        { "auth.users.shop.commands[0]", "no command", With("shop", s_shop with { Commands = ["+gett"] }) },
-        { "auth.users.shop.commands[0]", "operator's alone", With("shop", s_shop with { Commands = ["+flushall"] }) },
-        { "auth.users.shop.commands[0]", "operator's alone", With("shop", s_shop with { Commands = ["+@admin"] }) },
-        { "auth.users.shop.commands[0]", "operator's alone", With("shop", s_shop with { Commands = ["+client"] }) },
-        { "auth.users.shop.commands[0]", "operator's alone", With("shop", s_shop with { Commands = ["+function|load"] }) },
-        { "auth.users.shop.commands[0]", "operator's alone", With("shop", s_shop with { Commands = ["+script"] }) },
-        { "auth.disabledCommands[1]", "no command", new() { DisabledCommands = ["eval", "EVAL"] } },
-        { "auth.disabledCommands[0]", "is needed to connect", new() { DisabledCommands = ["hello"] } },
-        { "auth.disabledCommands[0]", "is needed to connect", new() { DisabledCommands = ["client"] } },
-        { "auth.users", "write `enabled: true`", With("shop", s_shop) with { Enabled = false } },
-        { "auth.disabledCommands", "write `enabled: true`", new() { Enabled = false, DisabledCommands = ["eval"] } },
+        { "auth.users.default", "[reserved-name]", With("default", s_shop) },
+        { "auth.users.operator", "[reserved-name]", With("operator", s_shop) },
+        { "auth.users.replication", "[reserved-name]", With("replication", s_shop) },
+        { "auth.users.monitor", "[reserved-name]", With("monitor", s_shop) },
+        { "auth.users.Shop", "[invalid-name]", With("Shop", s_shop) },
+        { "auth.users.a b", "[invalid-name]", With("a b", s_shop) },
+        { "auth.users.shop.keys", "[\"shop:*\"] ... [missing]", With("shop", new()) },
+        { "auth.users.shop.keys[1]", "[invalid-pattern]", With("shop", s_shop with { Keys = ["a", "b c"] }) },
+        { "auth.users.shop.keys[0]", "[invalid-pattern]", With("shop", s_shop with { Keys = ["\"a"] }) },
+        { "auth.users.shop.keys[0]", "[invalid-pattern]", With("shop", s_shop with { Keys = ["[ab]*"] }) },
+        { "auth.users.shop.channels[0]", "[invalid-pattern]", With("shop", s_shop with { Channels = ["a\nb"] }) },
+        { "auth.users.shop.commands", "readwrite", With("shop", s_shop with { Commands = [] }) },
+        { "auth.users.shop.commands[0]", "queue ... read ... readwrite ... write ... [invalid-acl-rule]", With("shop", s_shop with { Commands = ["everything"] }) },
+        { "auth.users.shop.commands[0]", "[invalid-acl-rule]", With("shop", s_shop with { Commands = ["get"] }) },
+        { "auth.users.shop.commands[1]", "[unknown-acl-category]", With("shop", s_shop with { Commands = ["read", "+@hashes"] }) },
+        { "auth.users.shop.commands[0]", "[unknown-redis-command]", With("shop", s_shop with { Commands = ["+gett"] }) },
+        { "auth.users.shop.commands[0]", "[operator-command]", With("shop", s_shop with { Commands = ["+flushall"] }) },
+        { "auth.users.shop.commands[0]", "[operator-command]", With("shop", s_shop with { Commands = ["+@admin"] }) },
+        { "auth.users.shop.commands[0]", "[operator-command]", With("shop", s_shop with { Commands = ["+client"] }) },
+        { "auth.users.shop.commands[0]", "[operator-command]", With("shop", s_shop with { Commands = ["+function|load"] }) },
+        { "auth.users.shop.commands[0]", "[operator-command]", With("shop", s_shop with { Commands = ["+script"] }) },
+        { "auth.disabledCommands[1]", "[unknown-redis-command]", new() { DisabledCommands = ["eval", "EVAL"] } },
+        { "auth.disabledCommands[0]", "[required-command]", new() { DisabledCommands = ["hello"] } },
+        { "auth.disabledCommands[0]", "[required-command]", new() { DisabledCommands = ["client"] } },
+        { "auth.users", "enabled: true ... [needs-auth]", With("shop", s_shop) with { Enabled = false } },
+        { "auth.disabledCommands", "enabled: true ... [needs-auth]", new() { Enabled = false, DisabledCommands = ["eval"] } },
     };
 
     [Theory]
     [MemberData(nameof(Impossible))]
-    public void What_no_server_takes_or_no_application_may_have_is_refused_with_its_path_and_a_remedy(string path, string words, AuthSettings auth)
+    public void What_no_server_takes_or_no_application_may_have_is_refused_with_its_path_and_a_remedy(string path, string facts, AuthSettings auth)
     {
         var error = Assert.Single(Errors(auth));
         Assert.Equal(path, error.Path);
-        Assert.Contains(words, error.Message, StringComparison.Ordinal);
+        MessageAssert.Verify(facts, error.Describe().ReplaceLineEndings(" "));
     }
 
     [Fact]

@@ -17,19 +17,17 @@ public sealed class WorkloadRulesTests
         WorkloadKind.CacheAside, new() { Deployments = ["cache"], HitRate = 80, Speedup = 20, Excess = 0, Latency = TimeSpan.FromMilliseconds(5), Throughput = 100 }, ["cache"]));
 
     [Fact]
-    public void A_target_that_another_use_has_is_refused_with_its_own() => Assert.Equal(
-        ["stale: `cacheAside` measures no such thing. Allowed: deployments, excess, hitRate, latency, speedup, throughput"],
-        Texts(WorkloadKind.CacheAside, new() { Stale = 0 }));
+    public void A_target_that_another_use_has_is_refused_with_its_own() => MessageAssert.Verify(
+        "stale: ... cacheAside ... deployments, excess, hitRate, latency, speedup, throughput ... [unknown-key]",
+        Assert.Single(Texts(WorkloadKind.CacheAside, new() { Stale = 0 })));
 
     [Fact]
-    public void All_errors_are_told_at_once_and_name_what_may_have_been_meant() => Assert.Equal(
-        [
-            "hitRate: 101: must lie between 1 and 100",
-            "lost: `queryCache` measures no such thing. Allowed: deployments, hitRate, latency, stale, throughput",
-            "deployments: cahce: unknown deployment; did you mean `cache`? Allowed: cache, sessions",
-        ],
-        Texts(WorkloadKind.QueryCache, new() { HitRate = 101, Lost = 1, Deployments = ["cahce", "sessions"] }));
+    public void All_errors_are_told_at_once_and_name_what_may_have_been_meant() => Assert.Collection(
+        Texts(WorkloadKind.QueryCache, new() { HitRate = 101, Lost = 1, Deployments = ["cahce", "sessions"] }),
+        error => MessageAssert.Verify("hitRate: 101: ... 1 ... 100 ... [out-of-range]", error),
+        error => MessageAssert.Verify("lost: ... queryCache ... deployments, hitRate, latency, stale, throughput ... [unknown-key]", error),
+        error => MessageAssert.Verify("deployments: cahce: ... `cache` ... cache, sessions ... [unknown-value]", error));
 
     private static IEnumerable<string> Texts(WorkloadKind kind, WorkloadSettings settings) =>
-        WorkloadRules.Validate(kind, settings, ["sessions", "cache"]).Select(e => e.ToString());
+        WorkloadRules.Validate(kind, settings, ["sessions", "cache"]).Select(e => e.Describe());
 }

@@ -26,12 +26,13 @@ public sealed class TargetsTests
     public void While_a_drill_runs_what_it_costs_is_only_told() => Assert.Empty(new Targets(new(), disturbed: true).Missed(s_seen, "3 timeout"));
 
     [Fact]
-    public void Else_nothing_may_go_wrong() => Assert.Equal(
-        [
-            "3 of 1003 operations failed: 3 timeout", "40 % of reads found what they looked for, at least 50", "2 lost, at most 0", "1 too many, at most 0",
-            "4 reads were stale, at most 0",
-        ],
-        new Targets(new(), disturbed: false).Missed(s_seen, "3 timeout"));
+    public void Else_nothing_may_go_wrong() => Assert.Collection(
+        new Targets(new(), disturbed: false).Missed(s_seen, "3 timeout"),
+        missed => MessageAssert.Verify("1003 ... 3 timeout ... [operations-failed]", missed),
+        missed => MessageAssert.Verify("40 ... 50 ... [hit-rate]", missed),
+        missed => MessageAssert.Verify("2 ... 0 ... [lost]", missed),
+        missed => MessageAssert.Verify("1 ... 0 ... [excess]", missed),
+        missed => MessageAssert.Verify("4 ... 0 ... [stale]", missed));
 
     [Fact]
     public void What_the_stack_file_says_counts_in_either_case()
@@ -44,6 +45,7 @@ public sealed class TargetsTests
     }
 
     [Fact]
-    public void Whoever_was_answered_nothing_has_failed() => Assert.Equal(
-        ["nothing was answered: 9 connection"], new Targets(new(), disturbed: true).Missed(new() { Name = "lock", Status = VerificationStatus.Failed, Detail = "", Operations = 0 }, "9 connection"));
+    public void Whoever_was_answered_nothing_has_failed() => MessageAssert.Verify(
+        "9 connection ... [no-answers]",
+        Assert.Single(new Targets(new(), disturbed: true).Missed(new() { Name = "lock", Status = VerificationStatus.Failed, Detail = "", Operations = 0 }, "9 connection")));
 }

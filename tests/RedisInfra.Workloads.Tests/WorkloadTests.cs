@@ -40,15 +40,15 @@ public sealed class WorkloadTests
         var saboteur = await Saboteur.OfAsync(deployment.Running);
         var expected = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            ["cacheAside"] = "% of reads found what they looked for, at least 50",
-            ["session"] = "lost, at most 0",
-            ["rateLimit"] = "too many, at most 0",
-            ["lock"] = "too many, at most 0",
-            ["counter"] = "lost, at most 0",
-            ["leaderboard"] = "lost, at most 0",
-            ["queue"] = "lost, at most 0",
-            ["pubsub"] = "lost, at most 0",
-            ["queryCache"] = "reads were stale, at most 0",
+            ["cacheAside"] = "[hit-rate]",
+            ["session"] = "[lost]",
+            ["rateLimit"] = "[excess]",
+            ["lock"] = "[excess]",
+            ["counter"] = "[lost]",
+            ["leaderboard"] = "[lost]",
+            ["queue"] = "[lost]",
+            ["pubsub"] = "[lost]",
+            ["queryCache"] = "[stale]",
         };
 
         // What is held for two milliseconds isn't hit in every run, and a subscription may be cut before it is one.
@@ -58,7 +58,7 @@ public sealed class WorkloadTests
             await saboteur.DuringAsync(running);
             foreach (var result in (await running).Where(result => result.Status == VerificationStatus.Failed))
             {
-                if (expected.TryGetValue(result.Name, out var words) && result.Detail.Contains(words, StringComparison.Ordinal))
+                if (expected.TryGetValue(result.Name, out var code) && result.Detail.Contains(code, StringComparison.Ordinal))
                     expected.Remove(result.Name);
             }
         }

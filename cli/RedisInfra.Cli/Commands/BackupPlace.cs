@@ -29,5 +29,6 @@ internal static class BackupPlace
     };
 
     public static CliException Missing(string deployment, string option) => CliException.Usage(
+        "no-backup-target",
         $"{deployment}: nothing says where its backups are: write `backup: {{ to: {{ directory: backups }} }}` for it or under redisinfra:defaults, or add {option} backups");
 }

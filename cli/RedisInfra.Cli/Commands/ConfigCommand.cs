@@ -18,9 +18,9 @@ internal static class ConfigCommand
         command.Validators.Add(result =>
         {
             if (result.GetValue(secret) && result.GetValue(value) is not null)
-                result.AddError("--secret: others see what stands on a command line: leave VALUE out, it is asked for, or read from standard input");
+                result.AddError("--secret: others see what stands on a command line: leave VALUE out, it is asked for, or read from standard input [secret-in-arguments]");
             else if (!result.GetValue(secret) && result.GetValue(value) is null)
-                result.AddError("VALUE is missing, or --secret");
+                result.AddError("VALUE is missing, or --secret [missing-value]");
         });
         common.AddPlaceTo(command);
         command.SetAction(parsed =>

@@ -22,9 +22,9 @@ internal static class ConnectCommand
             var session = common.Open(parsed, services);
             var chosen = await choice.ReadAsync(parsed, session, stop);
             if (chosen is not [var (deployment, nodes)])
-                throw CliException.Usage($"--deployment is missing: write one of {string.Join(", ", chosen.Select(c => c.Deployment.Name))}");
+                throw CliException.Usage("missing-option", $"--deployment is missing: write one of {string.Join(", ", chosen.Select(c => c.Deployment.Name))}");
             if (!deployment.ReachableFromHere)
-                throw CliException.Usage($"{deployment.Name}: its pods can't be reached from here; `kubectl exec` opens one");
+                throw CliException.Usage("unsupported-on-platform", $"{deployment.Name}: its pods can't be reached from here; `kubectl exec` opens one");
             var node = nodes.Count == 1 ? nodes[0] : await PrimaryAsync(session, deployment);
             return await RunAsync(deployment, node, parsed.GetRequiredValue(user), parsed.GetValue(words) ?? [], stop);
         });
@@ -35,7 +35,7 @@ internal static class ConnectCommand
     {
         var status = await session.Services.Status(deployment);
         var primary = status.Nodes.FirstOrDefault(n => n.Role == NodeRole.Primary)?.Name;
-        return deployment.Nodes.FirstOrDefault(n => n.Name == primary) ?? throw CliException.Failed($"{deployment.Name}: no node leads; `redisinfra status` shows them, and --node NAME opens one");
+        return deployment.Nodes.FirstOrDefault(n => n.Name == primary) ?? throw CliException.Failed("no-primary", $"{deployment.Name}: no node leads; `redisinfra status` shows them, and --node NAME opens one");
     }
 
     private static async Task<int> RunAsync(RunningDeployment deployment, RunningNode node, string user, string[] words, CancellationToken stop)
@@ -60,7 +60,7 @@ internal static class ConnectCommand
         }
         catch (Win32Exception)
         {
-            throw CliException.Failed("redis-cli isn't installed (Debian: apt-get install redis-tools)");
+            throw CliException.Failed("program-not-found", "redis-cli isn't installed (Debian: apt-get install redis-tools)");
         }
         finally
         {
@@ -74,7 +74,7 @@ internal static class ConnectCommand
         AclUsers.Application => deployment.Password,
         AclUsers.Operator => deployment.OperatorPassword,
         _ => deployment.Users?.GetValueOrDefault(user)?.Password
-            ?? throw CliException.Usage($"--user {user}: there is {string.Join(", ", new[] { AclUsers.Application, AclUsers.Operator }.Concat(deployment.Users?.Keys ?? []))}"),
+            ?? throw CliException.Usage("unknown-user", $"--user {user}: there is {string.Join(", ", new[] { AclUsers.Application, AclUsers.Operator }.Concat(deployment.Users?.Keys ?? []))}"),
     };
 
     private static string[] Trust(string directory, RunningCertificates? certificates)

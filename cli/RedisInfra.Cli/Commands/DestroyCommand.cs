@@ -24,7 +24,7 @@ internal static class DestroyCommand
         var loaded = session.Read();
         if (loaded.Generation == 0)
         {
-            session.Services.Terminal.Out.WriteLine($"Nothing to destroy: stack '{session.Stack}' isn't deployed");
+            session.Services.Terminal.Out.WriteLine($"Nothing to destroy: stack '{session.Stack}' isn't deployed [not-deployed]");
             return ExitCodes.Done;
         }
 

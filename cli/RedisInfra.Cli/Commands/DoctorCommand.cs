@@ -33,7 +33,7 @@ internal static class DoctorCommand
         Write(session.Console, platforms);
         var errors = Errors(config.CheckHosts).Concat(Errors(config.CheckCluster)).ToList();
         foreach (var error in errors)
-            session.Error(error.ToString());
+            session.Error(error.Describe());
         return errors.Count == 0 && platforms.All(p => p.Needs.All(need => need.Optional || need.Found is not null)) ? ExitCodes.Done : ExitCodes.Failed;
     }
 

@@ -17,5 +17,6 @@ internal static class DroppedShardRules
         let switched = now.Tls != deployment.Settings.Tls.Enabled ? "tls" : (now.OperatorPassword is not null) != deployment.Settings.Auth.Enabled ? "auth" : null
         where switched is not null
         select new SettingError($"redisinfra:deployments.{deployment.Name}.topology.shards", shards.ToString(CultureInfo.InvariantCulture),
-            $"drops shards while `{switched}.enabled` changes, and they couldn't give their keys to the others: keep {now.Shape.Primaries} until that is in force");
+            $"drops shards while `{switched}.enabled` changes, and they couldn't give their keys to the others: keep {now.Shape.Primaries} until that is in force")
+        { Code = "shard-removal-with-transport-change" };
 }

@@ -27,7 +27,7 @@ internal static class ImportCommand
             var place = parsed.GetRequiredValue(from);
             var source = SourceOf(place) is { } server ? server with { Password = Read(password), Authority = Read(authority) } : null;
             if (source is null && parsed.GetValue(follow))
-                throw CliException.Usage("--follow: nobody writes to a file: leave it out, or name a server with --from");
+                throw CliException.Usage("conflicting-options", "--follow: nobody writes to a file: leave it out, or name a server with --from");
             var target = await refill.TargetAsync(parsed, session, stop);
             var import = new ImportRun(target, services.Time);
             return await refill.RunAsync(parsed, session, $"importing to {target.Name}", $"imported to {target.Name}", all: null, (overwrite, report, view) => source is null
@@ -43,7 +43,7 @@ internal static class ImportCommand
         if (!Uri.TryCreate(place, UriKind.Absolute, out var address) || address.Scheme is not ("redis" or "rediss"))
             return null;
         return address.UserInfo.Contains(':', StringComparison.Ordinal)
-            ? throw CliException.Usage("--from: a password on the command line is for everybody on this machine to read: write it to a file, and add --password-file FILE")
+            ? throw CliException.Usage("secret-in-arguments", "--from: a password on the command line is for everybody on this machine to read: write it to a file, and add --password-file FILE")
             : new() { Address = new(address.Host, address.Port > 0 ? address.Port : DefaultPort), Tls = address.Scheme == "rediss", User = address.UserInfo is { Length: > 0 } user ? user : null };
     }
 
@@ -55,7 +55,7 @@ internal static class ImportCommand
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw CliException.Usage($"{option} {path}: can't be read: {e.Message}");
+            throw CliException.Usage("file-unreadable", $"{option} {path}: can't be read: {e.Message}");
         }
     }
 }

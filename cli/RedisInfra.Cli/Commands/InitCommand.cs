@@ -34,7 +34,7 @@ internal static class InitCommand
         var project = ProjectFile.TryFind(directory) ?? ProjectFile.New(directory);
         var path = project.StackFile(StatePaths.Of(project.StateDirectory, stack.Name).Stack); // refuses names that can't be one
         if (File.Exists(path))
-            throw CliException.Usage($"{path}: is there already: name another stack with --stack, or change it with `redisinfra config set`");
+            throw CliException.Usage("stack-exists", $"{path}: is there already: name another stack with --stack, or change it with `redisinfra config set`");
         var text = stack.Text;
         services.Definition.Read(StackFile.Of(project, path, YamlFile.Parse(text, path), [], new Passphrases(services.Environment)).Values, project.Directory, stack.Name);
 
@@ -68,6 +68,6 @@ internal static class InitCommand
 
         return given is null || words.Count == 0 || words.Contains(given, StringComparer.Ordinal)
             ? given ?? standard
-            : throw CliException.Usage($"{given}: {Nearest.Message("value", given, words)}");
+            : throw CliException.Usage("unknown-value", $"{given}: {Nearest.Message("value", given, words)}");
     }
 }

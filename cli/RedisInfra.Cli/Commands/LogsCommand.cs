@@ -19,7 +19,7 @@ internal static class LogsCommand
         {
             var (deployment, node) = await choice.ReadOneAsync(parsed, common.Open(parsed, services), stop);
             return await Foreground.RunAsync(
-                "/bin/sh", ["-c", node.Control?.Log ?? throw CliException.Usage($"{node.Name}: the platform `{deployment.Platform}` has a command of its own for that, such as `kubectl logs`")],
+                "/bin/sh", ["-c", node.Control?.Log ?? throw CliException.Usage("unsupported-on-platform", $"{node.Name}: the platform `{deployment.Platform}` has a command of its own for that, such as `kubectl logs`")],
                 new Dictionary<string, string>(StringComparer.Ordinal)
                 {
                     ["LINES"] = parsed.GetValue(lines).ToString(CultureInfo.InvariantCulture),

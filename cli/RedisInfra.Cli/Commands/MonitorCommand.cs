@@ -30,7 +30,7 @@ internal static class MonitorCommand
                 CertificatesEnd = running.FirstOrDefault(r => r.Name == d.Name)?.Certificates is { } certificates ? RunningCertificates.EndOf(certificates.Certificate) : null,
             })).ToList();
         if (watched.Count == 0)
-            throw CliException.Usage($"stack '{session.Stack}' has no nodes with an exporter: write `monitoring: {{ enabled: true }}` for a deployment, or under redisinfra:defaults");
+            throw CliException.Usage("monitoring-disabled", $"stack '{session.Stack}' has no nodes with an exporter: write `monitoring: {{ enabled: true }}` for a deployment, or under redisinfra:defaults");
 
         var directory = Path.GetFullPath(output, session.Services.WorkingDirectory);
         new RenderDirectory(directory).Write(

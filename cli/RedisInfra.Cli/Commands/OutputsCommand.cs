@@ -34,7 +34,7 @@ internal static class OutputsCommand
         else if (format == OutputsFormat.Json)
             output.WriteLine(RunJson.Text(OutputsText.Json(session.Stack, shown, outputs.Failures)));
         else if (!secrets && OutputsFormat.Write(format, masked) != OutputsFormat.Write(format, Only(outputs.Plain, deployment)))
-            throw CliException.Usage($"--format {format}: holds passwords: add --show-secrets, and see who can read where they go");
+            throw CliException.Usage("needs-show-secrets", $"--format {format}: holds passwords: add --show-secrets, and see who can read where they go");
         else
             output.Write(OutputsFormat.Write(format, shown));
         return ExitCodes.Done;
@@ -47,6 +47,6 @@ internal static class OutputsCommand
         var all = (JsonObject)outputs["deployments"]!;
         return all[deployment] is { } one
             ? new() { ["deployments"] = new JsonObject { [deployment] = one.DeepClone() } }
-            : throw CliException.Usage($"--deployment {deployment}: {Nearest.Message("deployment", deployment, all.Select(d => d.Key))}");
+            : throw CliException.Usage("unknown-deployment", $"--deployment {deployment}: {Nearest.Message("deployment", deployment, all.Select(d => d.Key))}");
     }
 }

@@ -53,6 +53,6 @@ internal sealed class ProofOption
         var written = new JsonObject(config.Deployments.Select(d => KeyValuePair.Create(
             d.Name, (JsonNode?)new JsonObject(d.Written.Select(s => KeyValuePair.Create(s.Key, (JsonNode?)JsonValue.Create(s.Value.Value)))))));
         if (!JsonNode.DeepEquals(deployed, written))
-            throw CliException.Usage($"--proof: what runs isn't what the stack file says, so nothing is proven of that: run `redisinfra up --stack {session.Stack} --proof FILE`");
+            throw CliException.Usage("changes-not-applied", $"--proof: what runs isn't what the stack file says, so nothing is proven of that: run `redisinfra up --stack {session.Stack} --proof FILE`");
     }
 }

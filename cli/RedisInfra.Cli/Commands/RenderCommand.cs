@@ -42,7 +42,7 @@ internal static class RenderCommand
         var rendered = s_writers.Select(w => w.Write([.. resources.Where(r => PackageOf(r) == w.Package)], withSecrets)).ToList();
         var files = rendered.SelectMany(r => r.Files).ToList();
         if (files.Count == 0)
-            throw CliException.Usage($"stack '{session.Stack}' has nothing to render: {string.Join(", ", s_writers.Select(w => w.Package))} is rendered, the rest is deployed");
+            throw CliException.Usage("nothing-to-render", $"stack '{session.Stack}' has nothing to render: {string.Join(", ", s_writers.Select(w => w.Package))} is rendered, the rest is deployed");
 
         var refusals = s_writers.SelectMany(w => w.Refusals([.. resources.Where(r => PackageOf(r) == w.Package)], directory)).ToList();
         if (refusals.Count > 0)

@@ -42,7 +42,7 @@ internal static class RepairCommand
             {
                 output.WriteLine($"{node.Name}: {damage}{Known(then, node)}");
                 if (accept && await new ShellCommands(session.Services.Time).RunAsync(node.Control!.AcceptLoss!, s_reading, stop) is { } failed)
-                    throw CliException.Failed($"{node.Name}: {failed}");
+                    throw CliException.Failed("repair-failed", $"{node.Name}: {failed}");
             }
 
             if (accept && found.Count > 0 && await new Verifier(session.Services.Time).CountAsync(deployment, settles: true, stop) is { } now)
@@ -55,7 +55,7 @@ internal static class RepairCommand
         if (accept && damaged > 0)
             store.SetCounts(KeyRecords.Write(recorded));
         if (damaged == 0)
-            output.WriteLine("Nothing is damaged");
+            output.WriteLine("Nothing is damaged [nothing-damaged]");
         else if (!accept)
             output.WriteLine("Where another node has the data, or a backup (`redisinfra backups`), nothing need be lost. To go on with what can still be read: redisinfra repair --accept-loss");
         return damaged == 0 || accept ? ExitCodes.Done : ExitCodes.Failed;

@@ -17,7 +17,7 @@ internal sealed record ReportFile<T>(string Option, string Path, Func<T, string>
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw CliException.Usage($"{Option} {Path}: can't be written ({e.Message})");
+            throw CliException.Usage("file-unwritable", $"{Option} {Path}: can't be written ({e.Message})");
         }
     }
 

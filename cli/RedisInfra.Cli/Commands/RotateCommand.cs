@@ -55,7 +55,7 @@ internal static class RotateCommand
         {
             await Task.Delay(time, session.Services.Time, stop);
             if (rotation.Counted(session.ReadConfiguration().Config) != rotated)
-                throw CliException.Failed("somebody rotated them again meanwhile");
+                throw CliException.Failed("concurrent-rotation", "somebody rotated them again meanwhile");
             await session.RefuseHalfDoneAsync(", since somebody edited it");
         }
         catch (Exception)

@@ -29,7 +29,7 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
     {
         var names = config.Deployments.Select(d => d.Name).ToList();
         if (Deployment is not null && !names.Contains(Deployment, StringComparer.Ordinal))
-            throw CliException.Usage($"--deployment {Deployment}: {Nearest.Message("deployment", Deployment, names)}");
+            throw CliException.Usage("unknown-deployment", $"--deployment {Deployment}: {Nearest.Message("deployment", Deployment, names)}");
         var chosen = config.Deployments.Where(d => Deployment is null || d.Name == Deployment).ToLookup(ObstacleOf, StringComparer.Ordinal);
         return chosen[null].Any()
             ? chosen[null]
@@ -38,12 +38,12 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
 
     private string? ObstacleOf(DeploymentConfig deployment) => deployment switch
     {
-        { Platform: not NodePlatform } => "the service makes its keys itself: regenerate one after the other there",
-        { Settings.Tls.Enabled: false } when Certificates => "has no certificates: `tls.enabled` is false",
+        { Platform: not NodePlatform } => "the service makes its keys itself: regenerate one after the other there [unsupported-on-platform]",
+        { Settings.Tls.Enabled: false } when Certificates => "has no certificates: `tls.enabled` is false [tls-disabled]",
         { Settings.Tls: { Issuer: not TlsIssuer.SelfSigned } tls } when Certificates =>
-            $"its certificates come from elsewhere (`issuer: {WireName.Of(tls.Issuer)}`): renew them there",
+            $"its certificates come from elsewhere (`issuer: {WireName.Of(tls.Issuer)}`): renew them there [external-certificates]",
         _ when Certificates => null,
-        { Settings.Auth.Enabled: false } => "has no passwords: `auth.enabled` is false",
+        { Settings.Auth.Enabled: false } => "has no passwords: `auth.enabled` is false [needs-auth]",
         { Settings.Auth: var auth } when User is not null => ObstacleOf(auth, User),
         _ => null,
     };
@@ -51,9 +51,9 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
     private static string? ObstacleOf(AuthConfig auth, string name) => auth.Users.GetValueOrDefault(name) switch
     {
         null => $"--user {name}: {(auth.Users.IsEmpty ? "no application has a user of its own" : Nearest.Message("user", name, auth.Users.Keys))}; "
-            + "leave it out to change all passwords",
-        _ when auth.ExistingSecret is { } secret => $"--user {name}: its password is in the Secret {secret}: change it there",
-        { Password: not null } => $"--user {name}: its password is written in the stack file: change it there",
+            + "leave it out to change all passwords [unknown-user]",
+        _ when auth.ExistingSecret is { } secret => $"--user {name}: its password is in the Secret {secret}: change it there [external-password]",
+        { Password: not null } => $"--user {name}: its password is written in the stack file: change it there [external-password]",
         _ => null,
     };
 

@@ -102,7 +102,7 @@ internal sealed class Session
             Warn($"the last up failed: {failure}");
         return loaded.State.Outputs.Plain["deployments"] is not null
             ? loaded
-            : throw CliException.Failed($"stack '{Stack}' isn't deployed: run `redisinfra up --stack {Stack}`");
+            : throw CliException.Failed("not-deployed", $"stack '{Stack}' isn't deployed: run `redisinfra up --stack {Stack}`");
     }
 
     public StateStore Open(string? salt) => StateStore.Open(
@@ -122,7 +122,7 @@ internal sealed class Session
             var healing = deployment is null
                 ? new(Succeeded: true, "it is there no more")
                 : await view.WhileAsync("healing", () => Services.Verification.HealAsync(deployment, nodes, stop));
-            view.Say($"healed what an interrupted drill left of {name}: {healing.Detail}");
+            view.Say($"healed what an interrupted drill left of {name}: {healing.Detail} [drill-healed]");
             if (healing.Succeeded)
                 await journal.EndAsync(name);
         }
@@ -187,6 +187,6 @@ internal sealed class Session
         using var engine = Engine();
         var plan = await View(json: false).WhileAsync("planning", () => engine.PlanAsync(Run, store.State));
         if (plan.Changes.Any())
-            throw CliException.Failed($"not everything in the stack file is in force{why}: run `redisinfra up --stack {Stack}` first");
+            throw CliException.Failed("changes-not-applied", $"not everything in the stack file is in force{why}: run `redisinfra up --stack {Stack}` first");
     }
 }

@@ -16,7 +16,7 @@ internal sealed record TargetChoice(string? Deployment, string? File)
         var chosen = all.Where(d => Deployment is null || d.Name == Deployment).ToList();
         return chosen.Count > 0
             ? chosen
-            : throw CliException.Usage($"--deployment {Deployment}: {Nearest.Message("deployment", Deployment!, all.Select(d => d.Name))}");
+            : throw CliException.Usage("unknown-deployment", $"--deployment {Deployment}: {Nearest.Message("deployment", Deployment!, all.Select(d => d.Name))}");
     }
 
     private static async Task<IReadOnlyList<RunningDeployment>> ReadFileAsync(Session session, string file, CancellationToken stop)
@@ -31,6 +31,7 @@ internal sealed record TargetChoice(string? Deployment, string? File)
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
             throw CliException.Usage(
+                "file-unreadable",
                 $"--targets {file}: can't be read ({e.Message}); "
                 + "write what `pulumi stack output targets --show-secrets` prints");
         }

@@ -132,7 +132,7 @@ internal static class UpCommand
         var names = string.Join(" and ", emptied);
         if (!emptied.IsEmpty && !session.Services.Terminal.Interactive)
         {
-            session.Error($"{names} would lose all data, and nobody is there to be asked: nothing was changed. Where that is meant, run up with --yes");
+            session.Error($"{names} would lose all data, and nobody is there to be asked: nothing was changed. Where that is meant, run up with --yes [confirmation-required]");
             return false;
         }
 
@@ -147,7 +147,7 @@ internal static class UpCommand
         foreach (var failure in outcome.Failures.DistinctBy(f => f.Message, StringComparer.Ordinal))
             session.Error(failure.ToString());
         if (outcome.Interrupted)
-            session.Error("interrupted: what was begun is done, the rest isn't: run up again to go on");
+            session.Error("interrupted: what was begun is done, the rest isn't: run up again to go on [interrupted]");
         return ExitCodes.Failed;
     }
 

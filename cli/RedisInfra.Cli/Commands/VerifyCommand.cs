@@ -118,6 +118,7 @@ internal static class VerifyCommand
         return refused.Count == 0
             ? config.Verification
             : throw CliException.Usage(
+                "production-rule",
                 $"--drill {string.Join(", ", refused)}: may lose writes, which stack '{session.Stack}' can't afford: it is production. "
                 + "Write --drill graceful, or add --disturb-production to run it all the same");
     }

@@ -30,7 +30,7 @@ internal sealed record ConfigKey(ImmutableArray<string> Path, Setting? Setting)
         }
         catch (FormatException e)
         {
-            throw CliException.Usage($"{text}: {e.Message}");
+            throw CliException.Usage("invalid-key", $"{text}: {e.Message}");
         }
     }
 

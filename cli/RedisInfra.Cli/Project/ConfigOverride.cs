@@ -17,7 +17,7 @@ internal sealed record ConfigOverride(ConfigPath Path, string Value)
         }
         catch (FormatException e)
         {
-            throw CliException.Usage($"-c {text}: {e.Message}: write KEY=VALUE, as in -c redisinfra:deployments.cache.memory.limit=256Mi");
+            throw CliException.Usage("invalid-override", $"-c {text}: {e.Message}: write KEY=VALUE, as in -c redisinfra:deployments.cache.memory.limit=256Mi");
         }
     }
 
@@ -70,7 +70,7 @@ internal sealed record ConfigOverride(ConfigPath Path, string Value)
     }
 
     private CliException Mismatch(int depth, string what) =>
-        CliException.Usage($"-c {Path}: {new ConfigPath(Path.Segments[..depth])}: {what}");
+        CliException.Usage("invalid-override", $"-c {Path}: {new ConfigPath(Path.Segments[..depth])}: {what}");
 
     private static JsonNode? Typed(string value) => value switch
     {

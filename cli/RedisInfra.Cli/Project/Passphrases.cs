@@ -42,7 +42,7 @@ internal sealed class Passphrases(Func<string, string?> environment)
         var cipher = Cipher.FromPassphrase(Passphrase(file), salt);
         return string.Equals(cipher.Decrypt(check), Check, StringComparison.Ordinal)
             ? cipher
-            : throw CliException.Usage($"{file}: wrong passphrase: {Variable} doesn't open this stack");
+            : throw CliException.Usage("wrong-passphrase", $"{file}: wrong passphrase: {Variable} doesn't open this stack");
     }
 
     private string Passphrase(string file)
@@ -50,17 +50,17 @@ internal sealed class Passphrases(Func<string, string?> environment)
         if (environment(Variable) is { } passphrase)
             return passphrase;
         if (environment(FileVariable) is not { Length: > 0 } path)
-            throw CliException.Usage($"{file}: the stack is protected by a passphrase: set {Variable} or {FileVariable}");
+            throw CliException.Usage("missing-passphrase", $"{file}: the stack is protected by a passphrase: set {Variable} or {FileVariable}");
         try
         {
             return File.ReadAllText(path).Trim();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw CliException.Usage($"{FileVariable}: {path}: can't be read: {e.Message}");
+            throw CliException.Usage("file-unreadable", $"{FileVariable}: {path}: can't be read: {e.Message}");
         }
     }
 
     private static CliException Malformed(string file) =>
-        CliException.Usage($"{file}: encryptionsalt: not of the form v1:salt:v1:nonce:ciphertext that Pulumi writes");
+        CliException.Usage("invalid-salt", $"{file}: encryptionsalt: not of the form v1:salt:v1:nonce:ciphertext that Pulumi writes");
 }

@@ -18,6 +18,7 @@ internal sealed record ProjectFile(string Directory, string Name, JsonObject Yam
     /// <summary>The project of the nearest directory upwards that has one.</summary>
     /// <exception cref="CliException">There is none.</exception>
     public static ProjectFile Find(string workingDirectory) => TryFind(workingDirectory) ?? throw CliException.Usage(
+        "no-project",
         $"no {FileName} in {workingDirectory} or above it: run redisinfra inside the project, name it with --cwd, or begin one with `redisinfra init`");
 
     /// <summary>As <see cref="Find"/>; null where there is none.</summary>
@@ -41,6 +42,6 @@ internal sealed record ProjectFile(string Directory, string Name, JsonObject Yam
         var yaml = YamlFile.Read(path);
         return yaml["name"] is JsonValue name && name.TryGetValue<string>(out var text) && text.Length > 0
             ? new(Path.GetDirectoryName(path)!, text, yaml)
-            : throw CliException.Usage($"{path}: name: missing: write the project's name, as in `name: redisinfra`");
+            : throw CliException.Usage("missing", $"{path}: name: missing: write the project's name, as in `name: redisinfra`");
     }
 }

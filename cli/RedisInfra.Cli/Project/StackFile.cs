@@ -35,7 +35,7 @@ internal sealed record StackFile
         ProjectFile project, string path, JsonObject yaml, IEnumerable<ConfigOverride> overrides, Passphrases passphrases, string? anySecret = null)
     {
         if (yaml["environment"] is not null)
-            throw CliException.Usage($"{path}: environment: Pulumi ESC environments can't be read here: use pulumi up");
+            throw CliException.Usage("unsupported-esc", $"{path}: environment: Pulumi ESC environments can't be read here: use pulumi up");
 
         var salt = YamlFile.Text(yaml, "encryptionsalt", path);
         var secrets = new SecureValues(path, salt, YamlFile.Text(yaml, "secretsprovider", path), passphrases, anySecret);
@@ -65,7 +65,7 @@ internal sealed record StackFile
     public static CliException Missing(ProjectFile project, string stack)
     {
         var names = NamesIn(project).ToList();
-        return CliException.Usage($"{project.StackFile(stack)}: there is no such stack file{(names.Count == 0
+        return CliException.Usage("unknown-stack", $"{project.StackFile(stack)}: there is no such stack file{(names.Count == 0
             ? ": `redisinfra init` writes a first one"
             : $": {Nearest.Message("stack", stack, names)}")}");
     }
@@ -87,7 +87,7 @@ internal sealed record StackFile
             }
             catch (FormatException e)
             {
-                throw CliException.Usage($"{path}: {string.Join('.', names)}: can't be written here, for {e.Message}: write `{names[^1]}: {value}` by hand, and run up");
+                throw CliException.Usage("edit-by-hand", $"{path}: {string.Join('.', names)}: can't be written here, for {e.Message}: write `{names[^1]}: {value}` by hand, and run up");
             }
         }
 
@@ -122,6 +122,6 @@ internal sealed record StackFile
     {
         null => [],
         JsonObject section => section,
-        _ => throw CliException.Usage($"{path}: config: a mapping of keys to values is expected"),
+        _ => throw CliException.Usage("wrong-type", $"{path}: config: a mapping of keys to values is expected"),
     };
 }

@@ -16,7 +16,7 @@ internal static class YamlFile
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw CliException.Usage($"{path}: can't be read: {e.Message}");
+            throw CliException.Usage("file-unreadable", $"{path}: can't be read: {e.Message}");
         }
     }
 
@@ -32,11 +32,11 @@ internal static class YamlFile
             if (stream.Documents.Count == 0)
                 return [];
             return new YamlTree().Convert(stream.Documents[0].RootNode) as JsonObject
-                ?? throw CliException.Usage($"{path}:1: a mapping of keys to values is expected here");
+                ?? throw CliException.Usage("wrong-type", $"{path}:1: a mapping of keys to values is expected here");
         }
         catch (YamlException e)
         {
-            throw CliException.Usage($"{path}:{e.Start.Line}: not valid YAML: {Reason(e)}");
+            throw CliException.Usage("invalid-yaml", $"{path}:{e.Start.Line}: not valid YAML: {Reason(e)}");
         }
     }
 
@@ -51,6 +51,6 @@ internal static class YamlFile
     {
         null => null,
         JsonValue value when value.TryGetValue<string>(out var text) => text,
-        _ => throw CliException.Usage($"{path}: {key}: must be a text"),
+        _ => throw CliException.Usage("wrong-type", $"{path}: {key}: must be a text"),
     };
 }

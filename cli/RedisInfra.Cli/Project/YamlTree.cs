@@ -31,9 +31,9 @@ internal sealed class YamlTree
             else if (at is MappingEnd or SequenceEnd)
                 open.Pop();
             if (open.Count > MostNested)
-                throw new YamlException(at.Start, at.End, "it is nested too deep");
+                throw new YamlException(at.Start, at.End, "it is nested too deep [yaml-too-deep]");
             if (at is AnchorAlias alias && open.Contains(alias.Value))
-                throw new YamlException(at.Start, at.End, $"the alias {alias.Value} stands within what it names");
+                throw new YamlException(at.Start, at.End, $"the alias {alias.Value} stands within what it names [yaml-alias-cycle]");
         }
     }
 
@@ -41,7 +41,7 @@ internal sealed class YamlTree
     public JsonNode? Convert(YamlNode node)
     {
         if (++_nodes > MostNodes || _depth > MostNested)
-            throw new YamlException(node.Start, node.End, "aliases make too much of it");
+            throw new YamlException(node.Start, node.End, "aliases make too much of it [yaml-too-large]");
         _depth++;
         try
         {
@@ -56,7 +56,7 @@ internal sealed class YamlTree
     private JsonNode? Typed(YamlNode node) => node switch
     {
         { Tag: { IsEmpty: false, IsNonSpecific: false } tag } when node is not YamlScalarNode || tag.Value != TextTag =>
-            throw new YamlException(node.Start, node.End, $"the tag {tag.Value} isn't known here: write the value without it"),
+            throw new YamlException(node.Start, node.End, $"the tag {tag.Value} isn't known here: write the value without it [yaml-tag]"),
         YamlMappingNode map => Mapping(map),
         YamlSequenceNode list => new JsonArray([.. list.Children.Select(Convert)]),
         YamlScalarNode { Style: ScalarStyle.Plain, Tag.IsEmpty: true } plain => Scalar(plain.Value ?? ""),
@@ -69,7 +69,7 @@ internal sealed class YamlTree
         var result = new JsonObject();
         foreach (var (key, value) in map.Children.Where(child => !IsMerge(child.Key)))
         {
-            var name = key as YamlScalarNode ?? throw new YamlException(key.Start, key.End, "a key must be a name");
+            var name = key as YamlScalarNode ?? throw new YamlException(key.Start, key.End, "a key must be a name [yaml-complex-key]");
             if (!result.TryAdd(name.Value ?? "", Convert(value)))
                 throw new YamlException(key.Start, key.End, $"Duplicate key {name.Value}");
         }

@@ -35,24 +35,24 @@ internal sealed record Promotion(Proof Proof, ImmutableSortedDictionary<string, 
     private static IEnumerable<string> OfProof(Proof proof, string from, string commit, string version, DateTimeOffset now, TimeSpan maxAge)
     {
         if (!string.Equals(proof.Stack, from, StringComparison.Ordinal))
-            yield return $"the proof is of stack '{proof.Stack}', not of '{from}'";
+            yield return $"the proof is of stack '{proof.Stack}', not of '{from}' [proof-of-other-stack]";
         if (!proof.Passed)
-            yield return $"stack '{proof.Stack}' failed its verification";
+            yield return $"stack '{proof.Stack}' failed its verification [proof-failed]";
         if (now - proof.At > maxAge)
-            yield return string.Create(CultureInfo.InvariantCulture, $"the proof is {(now - proof.At).TotalHours:0.#} h old, allowed are {maxAge.TotalHours:0.#} h (--max-age): have '{proof.Stack}' prove itself again");
+            yield return string.Create(CultureInfo.InvariantCulture, $"the proof is {(now - proof.At).TotalHours:0.#} h old, allowed are {maxAge.TotalHours:0.#} h (--max-age): have '{proof.Stack}' prove itself again [proof-too-old]");
         if (proof.At - now > s_skew)
-            yield return string.Create(CultureInfo.InvariantCulture, $"the proof is of {proof.At:u}, which is yet to come");
+            yield return string.Create(CultureInfo.InvariantCulture, $"the proof is of {proof.At:u}, which is yet to come [proof-in-future]");
         if (!string.Equals(proof.Commit, commit, StringComparison.Ordinal))
-            yield return $"the proof is of commit {proof.Commit}, to be deployed is {commit}";
+            yield return $"the proof is of commit {proof.Commit}, to be deployed is {commit} [proof-of-other-commit]";
         if (!string.Equals(proof.Version, version, StringComparison.Ordinal))
-            yield return $"redisinfra {proof.Version} proved it, and {version} is to deploy it";
+            yield return $"redisinfra {proof.Version} proved it, and {version} is to deploy it [proof-of-other-version]";
     }
 
     private static IEnumerable<string> OfDeployment(Proof proof, DeploymentConfig deployment)
     {
         if (!proof.Settings.ContainsKey(deployment.Name) || !proof.HasVerified(deployment.Name))
-            yield return $"{deployment.Name}: the proof of stack '{proof.Stack}' has no such deployment, so nothing is proven of it";
+            yield return $"{deployment.Name}: the proof of stack '{proof.Stack}' has no such deployment, so nothing is proven of it [deployment-not-proven]";
         else if (deployment.Plan().Shape is { ReplicasPerPrimary: > 0 } shape && !proof.HasFailedOver(deployment.Name, shape.Failover == FailoverMode.Service))
-            yield return $"{deployment.Name}: no drill proved that it fails over: have '{proof.Stack}' run one (redisinfra:verification.drills, or verify --drill)";
+            yield return $"{deployment.Name}: no drill proved that it fails over: have '{proof.Stack}' run one (redisinfra:verification.drills, or verify --drill) [failover-not-proven]";
     }
 }

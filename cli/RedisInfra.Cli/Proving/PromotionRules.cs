@@ -60,7 +60,7 @@ internal static class PromotionRules
         if (rule.Holds is null)
             return null;
         if (SealedSettings.IsSealed(from) || SealedSettings.IsSealed(to))
-            return "is encrypted and another one: nobody can tell whether it is weaker";
+            return "is encrypted and another one: nobody can tell whether it is weaker [encrypted-setting-differs]";
         return rule.Holds(from, to) ? null : rule.Refusal;
     }
 

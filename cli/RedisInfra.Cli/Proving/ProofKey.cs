@@ -18,6 +18,7 @@ internal sealed class ProofKey
     public static ProofKey Read(Func<string, string?> environment) => environment(Variable) is { Length: >= LeastCharacters } key
         ? new(Encoding.UTF8.GetBytes(key))
         : throw CliException.Usage(
+            "invalid-proof-key",
             $"{Variable}: must hold the key that proofs are signed with, at least {LeastCharacters} characters: make one with `openssl rand -hex 32`, and keep it as a secret of the pipeline");
 
     public byte[] Sign(string text) => HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(text));

@@ -27,9 +27,9 @@ internal sealed class StackLock : IDisposable
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             file?.Dispose();
-            throw CliException.Failed(file is null && s_held.Contains(e.HResult)
-                ? $"stack '{paths.Stack}' is in use by another run{Holder(paths)}: wait for it to end"
-                : $"{paths.Directory}: the state can't be written ({e.Message}): nothing was changed; see that the directory can be written and its disk isn't full");
+            throw file is null && s_held.Contains(e.HResult)
+                ? CliException.Failed("stack-locked", $"stack '{paths.Stack}' is in use by another run{Holder(paths)}: wait for it to end")
+                : CliException.Failed("state-unwritable", $"{paths.Directory}: the state can't be written ({e.Message}): nothing was changed; see that the directory can be written and its disk isn't full");
         }
     }
 

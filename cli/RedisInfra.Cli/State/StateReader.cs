@@ -22,7 +22,7 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
             }
             catch (UnauthorizedAccessException e)
             {
-                throw CliException.Failed($"the state can't be read: {e.Message}");
+                throw CliException.Failed("state-unreadable", $"the state can't be read: {e.Message}");
             }
             catch (Exception e) when (again > 0 && e is IOException or CliException { ExitCode: ExitCodes.Failed })
             {
@@ -36,7 +36,7 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
         if (files.Snapshot is null)
         {
             return journal is not null
-                ? throw CliException.Failed($"{paths.Snapshot}: missing, but {paths.Journal} goes on from it: {Advice()}")
+                ? throw CliException.Failed("state-missing", $"{paths.Snapshot}: missing, but {paths.Journal} goes on from it: {Advice()}")
                 : new(state, null, 0, false);
         }
 
@@ -47,7 +47,7 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
             var salt = (string?)snapshot["salt"];
             var format = new StateFormat(new StateKeys(paths, passphrases).Open(salt));
             if (!format.Opens(snapshot["check"]))
-                throw CliException.Failed($"{paths.Snapshot}: {paths.Key} is not the key that it was encrypted with: put the right file back");
+                throw CliException.Failed("state-key-mismatch", $"{paths.Snapshot}: {paths.Key} is not the key that it was encrypted with: put the right file back");
             var generation = StateFormat.Required<long>(snapshot, "generation");
             foreach (var node in snapshot["resources"] as JsonArray ?? throw new JsonException("'resources' is missing"))
                 state.Put(format.ReadResource(node!));
@@ -59,7 +59,7 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
         }
         catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException or DecoderFallbackException)
         {
-            throw CliException.Failed($"{paths.Snapshot}: damaged: {e.Message.ReplaceLineEndings(" ")}: {Advice()}");
+            throw CliException.Failed("state-damaged", $"{paths.Snapshot}: damaged: {e.Message.ReplaceLineEndings(" ")}: {Advice()}");
         }
     }
 
@@ -67,10 +67,10 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
     {
         var schema = StateFormat.Required<int>(snapshot, "schema");
         if (schema != StateFormat.Schema)
-            throw CliException.Failed($"{path}: schema {schema}: this redisinfra knows schema {StateFormat.Schema}: use the version that wrote it");
+            throw CliException.Failed("state-version", $"{path}: schema {schema}: this redisinfra knows schema {StateFormat.Schema}: use the version that wrote it");
         var owner = StateFormat.Required<string>(snapshot, "project");
         if (!string.Equals(owner, project, StringComparison.Ordinal))
-            throw CliException.Failed($"{path}: belongs to project '{owner}', not '{project}'");
+            throw CliException.Failed("state-of-other-project", $"{path}: belongs to project '{owner}', not '{project}'");
     }
 
     private string Advice() => File.Exists(paths.Backup)

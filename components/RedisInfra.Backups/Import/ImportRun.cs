@@ -52,7 +52,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
             // One that moved from a primary not yet copied to one that was is missing.
             return string.Equals(await SlotsAsync(primaries[0]), slots, StringComparison.Ordinal)
                 ? tally
-                : throw new BackupException($"{source.Address}: slots moved there meanwhile, and keys may be missing here: run it again with --overwrite when that has ended");
+                : throw new BackupException($"{source.Address}: slots moved there meanwhile, and keys may be missing here: run it again with --overwrite when that has ended [slots-moved]");
         }
         catch (Exception e) when (RedisFailure.Is(e, stop) || e is IOException or InvalidDataException or NotSupportedException)
         {

@@ -66,7 +66,7 @@ internal sealed class RdbReader(Stream stream)
         return (_ofValkey || head.StartsWith("REDIS", StringComparison.Ordinal))
             && int.TryParse(head.AsSpan(_ofValkey ? 6 : 5), NumberStyles.None, CultureInfo.InvariantCulture, out var version)
             ? version
-            : throw new InvalidDataException("it is no snapshot of Redis");
+            : throw new InvalidDataException("it is no snapshot of Redis [not-an-rdb-file]");
     }
 
     private byte[] ReadValue(byte type, bool kept)
@@ -90,7 +90,7 @@ internal sealed class RdbReader(Stream stream)
                 // Redis 7 and later say the former, earlier ones the latter.
                 var (name, value) = (Encoding.ASCII.GetString(_input.Text()), _input.Text());
                 if (name is "aof-base" or "aof-preamble" && value is [(byte)'1'])
-                    throw new InvalidDataException("it is the beginning of an append-only log, and what was written later is elsewhere: have a server load all of it, and import from that");
+                    throw new InvalidDataException("it is the beginning of an append-only log, and what was written later is elsewhere: have a server load all of it, and import from that [aof-base-file]");
                 break;
             case 249:
                 _input.Byte();

@@ -39,7 +39,7 @@ public sealed class PrometheusServer : ComponentResource
     {
         if (args.Deployments.IsDefaultOrEmpty)
         {
-            DeploymentRules.Refuse(name, [new("deployments", Found: null, "must have at least one")]);
+            DeploymentRules.Refuse(name, [new("deployments", Found: null, "must have at least one") { Code = "missing" }]);
         }
 
         var first = args.Deployments[0];

@@ -14,16 +14,16 @@ public static class WatchingRules
     {
         if (port is < 1024 or > 65535)
         {
-            yield return new SettingError("monitoring.prometheus.port", port.ToString(CultureInfo.InvariantCulture), "must lie between 1024 and 65535; lower ones need root");
+            yield return new SettingError("monitoring.prometheus.port", port.ToString(CultureInfo.InvariantCulture), "must lie between 1024 and 65535; lower ones need root") { Code = "out-of-range" };
         }
 
         if (platform.InsteadOfPrometheus is { } instead)
         {
-            yield return new SettingError(Setting, "true", instead);
+            yield return new SettingError(Setting, "true", instead) { Code = "unsupported-on-platform" };
         }
         else if (!monitoring.Enabled)
         {
-            yield return new SettingError(Setting, "true", "has nothing to ask without the exporter: write `monitoring.enabled: true`, too");
+            yield return new SettingError(Setting, "true", "has nothing to ask without the exporter: write `monitoring.enabled: true`, too") { Code = "needs-other-setting" };
         }
     }
 
@@ -33,7 +33,8 @@ public static class WatchingRules
         if (PlaceOf(platform) != PlaceOf(ofFirst))
         {
             yield return new SettingError(Setting, "true",
-                $"one Prometheus looks at all, and it runs where {first} does, from where this deployment isn't reached: write false for one of them, and take what `redisinfra monitor` writes");
+                $"one Prometheus looks at all, and it runs where {first} does, from where this deployment isn't reached: write false for one of them, and take what `redisinfra monitor` writes")
+            { Code = "prometheus-out-of-reach" };
         }
     }
 

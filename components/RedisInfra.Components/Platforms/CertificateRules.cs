@@ -35,17 +35,17 @@ public static class CertificateRules
         {
             if (Reading(file, read) is { } problem)
             {
-                yield return new(path, file, problem);
+                yield return new(path, file, problem.Message) { Code = problem.Code };
             }
         }
 
         if (File.Exists(files.Key) && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(files.Key) & Others) != UnixFileMode.None)
         {
-            yield return new("tls.files.key", files.Key, $"may be read by others than its owner: `chmod 600 {files.Key}`");
+            yield return new("tls.files.key", files.Key, $"may be read by others than its owner: `chmod 600 {files.Key}`") { Code = "key-file-permissions" };
         }
     }
 
-    private static string? Reading(string file, Action<string> read)
+    private static (string Message, string Code)? Reading(string file, Action<string> read)
     {
         try
         {
@@ -54,11 +54,11 @@ public static class CertificateRules
         }
         catch (CryptographicException)
         {
-            return "holds no certificate as PEM, the text that begins with -----BEGIN CERTIFICATE-----";
+            return ("holds no certificate as PEM, the text that begins with -----BEGIN CERTIFICATE-----", "not-a-certificate");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            return $"can't be read: {e.Message}";
+            return ($"can't be read: {e.Message}", "file-unreadable");
         }
     }
 
@@ -72,7 +72,7 @@ public static class CertificateRules
         }
         catch (Exception e) when (e is CryptographicException or ArgumentException)
         {
-            mismatch = new("tls.files.key", files.Key, $"is not the private key of {files.Certificate}: name the one that the certificate was requested with");
+            mismatch = new("tls.files.key", files.Key, $"is not the private key of {files.Certificate}: name the one that the certificate was requested with") { Code = "key-mismatch" };
             certificate = X509Certificate2.CreateFromPem(File.ReadAllText(files.Certificate));
         }
 
@@ -88,25 +88,29 @@ public static class CertificateRules
             if (now.UtcDateTime < certificate.NotBefore.ToUniversalTime() || now.UtcDateTime > certificate.NotAfter.ToUniversalTime())
             {
                 yield return new("tls.files.certificate", files.Certificate,
-                    $"is valid from {certificate.NotBefore:yyyy-MM-dd} to {certificate.NotAfter:yyyy-MM-dd}, and not today: have it renewed");
+                    $"is valid from {certificate.NotBefore:yyyy-MM-dd} to {certificate.NotAfter:yyyy-MM-dd}, and not today: have it renewed")
+                { Code = "certificate-not-current" };
             }
             else if (!IsSignedBy(certificate, authority, files.Certificate, now))
             {
                 yield return new("tls.files.authority", files.Authority,
-                    $"didn't sign {files.Certificate} ({certificate.Issuer} did): name that authority's certificate, and put those between them behind the node's");
+                    $"didn't sign {files.Certificate} ({certificate.Issuer} did): name that authority's certificate, and put those between them behind the node's")
+                { Code = "wrong-ca" };
             }
 
             if (!IsForBothSides(certificate))
             {
                 yield return new("tls.files.certificate", files.Certificate,
-                    "is for one side of a connection alone, and nodes are each other's clients: have it issued with the extended key usages serverAuth and clientAuth");
+                    "is for one side of a connection alone, and nodes are each other's clients: have it issued with the extended key usages serverAuth and clientAuth")
+                { Code = "certificate-usage" };
             }
 
             var missing = hosts.Distinct(StringComparer.Ordinal).Where(host => !IsFor(certificate, host)).ToList();
             if (missing.Count > 0)
             {
                 yield return new("tls.files.certificate", files.Certificate,
-                    $"isn't for {string.Join(", ", missing)}, where clients and nodes reach it: have it issued with each as a subject alternative name");
+                    $"isn't for {string.Join(", ", missing)}, where clients and nodes reach it: have it issued with each as a subject alternative name")
+                { Code = "certificate-hosts" };
             }
         }
     }

@@ -16,9 +16,9 @@ public abstract record NodePlatform : RedisPlatform
     private protected override IEnumerable<SettingError> Validate(BackupSettings backup)
     {
         if (backup.Schedule is { } schedule)
-            yield return new("backup.schedule", schedule, $"the platform `{Kind}` has no clock: leave it out, and have cron or a timer run `redisinfra backup` (docs/backups.md)");
+            yield return new("backup.schedule", schedule, $"the platform `{Kind}` has no clock: leave it out, and have cron or a timer run `redisinfra backup` (docs/backups.md)") { Code = "unsupported-on-platform" };
         if (backup.To?.Pvc is { } claim)
-            yield return new("backup.to.pvc", claim, $"the platform `{Kind}` has no claims: write `directory`");
+            yield return new("backup.to.pvc", claim, $"the platform `{Kind}` has no claims: write `directory`") { Code = "unsupported-on-platform" };
     }
 
     /// <summary>How Prometheus finds a deployment's metrics: an entry of <c>scrape_configs</c>.</summary>

@@ -27,22 +27,23 @@ public abstract record RedisPlatform
     {
         if (settings.Auth.ExistingSecret is { } secret && !ReadsExistingSecrets)
         {
-            yield return new("auth.existingSecret", secret, $"the platform `{Kind}` has no secrets: write `password`, best as a `secure:` value");
+            yield return new("auth.existingSecret", secret, $"the platform `{Kind}` has no secrets: write `password`, best as a `secure:` value") { Code = "unsupported-on-platform" };
         }
 
         if (settings.Monitoring.Ui.Enabled && !HasUi)
         {
-            yield return new("monitoring.ui.enabled", "true", "there is one on Docker alone, for development: leave it out, and use redis-cli, or a page of your own");
+            yield return new("monitoring.ui.enabled", "true", "there is one on Docker alone, for development: leave it out, and use redis-cli, or a page of your own") { Code = "unsupported-on-platform" };
         }
 
         if (Issuers.IsEmpty && settings.Tls with { Enabled = true, Because = null } != new TlsSettings { Enabled = true })
         {
-            yield return new("tls", Found: null, "the service has certificates of its own: write nothing but `enabled`, or leave it out");
+            yield return new("tls", Found: null, "the service has certificates of its own: write nothing but `enabled`, or leave it out") { Code = "unsupported-on-platform" };
         }
         else if (!Issuers.IsEmpty && !Issuers.Contains(settings.Tls.Issuer))
         {
             yield return new("tls.issuer", WireName.Of(settings.Tls.Issuer),
-                $"the platform `{Kind}` can't take certificates from there: write {string.Join(" or ", Issuers.Select(issuer => WireName.Of(issuer)))}");
+                $"the platform `{Kind}` can't take certificates from there: write {string.Join(" or ", Issuers.Select(issuer => WireName.Of(issuer)))}")
+            { Code = "unsupported-on-platform" };
         }
 
         foreach (var error in Limits.Validate("platform", this).Concat(Validate(topology, settings)).Concat(settings.Backup == new BackupSettings() ? [] : Validate(settings.Backup)))
@@ -56,7 +57,7 @@ public abstract record RedisPlatform
 
     /// <summary>Why backups can't be taken, or not there.</summary>
     private protected virtual IEnumerable<SettingError> Validate(BackupSettings backup) =>
-        [new("backup", Found: null, "the service keeps copies of its data itself: set that up there, and leave this out")];
+        [new("backup", Found: null, "the service keeps copies of its data itself: set that up there, and leave this out") { Code = "unsupported-on-platform" }];
 
     /// <summary>What of a plan can't be here: ports beyond the last one, certificates for other hosts.</summary>
     public virtual IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) => PortRules.Validate(plan);

@@ -30,7 +30,7 @@ mend_data() {
   rm -f "$AT_EASE"
   ! empty || EMPTY=yes
   cut_short || return 0
-  say "the append-only file is $CUT bytes shorter than it was"
+  say "the append-only file is $CUT bytes shorter than it was [aof-shortened]"
   REACHED=${REACHED:-$PLACE}
 }
 
@@ -46,7 +46,7 @@ mend_damage() {
     fi
     case $DAMAGE in
       # A write that wasn't finished was never acknowledged; Redis cuts it off by itself.
-      *'ends within a write'*) ! waited 2 || return 0 ;;
+      *'[aof-truncated]'*) ! waited 2 || return 0 ;;
       *)
         if [ -z "$LOADING" ] && [ "$told" != "$DAMAGE" ]; then
           say "$DAMAGE, and no peer that has its data answers. To go on with what can still be read:" \
@@ -62,7 +62,7 @@ mend_damage() {
 # damage: what is wrong with the files that the server would read; nothing where all is well, or can't be checked.
 damage() {
   if [ -d "$READABLE" ] && [ ! -d "$DATA_DIR/appendonlydir" ]; then
-    echo "what can be read of the append-only file isn't in its place yet"
+    echo "what can be read of the append-only file isn't in its place yet [repair-unfinished]"
     return
   fi
   if [ -n "$(ls "$DATA_DIR/appendonlydir" 2>/dev/null)" ] && [ ! -e "$DATA_DIR/appendonlydir/appendonly.aof.manifest" ] &&
@@ -78,7 +78,7 @@ damage() {
 
 damaged_snapshot() {
   check=$(installed check-rdb) || return 0
-  "$check" "$DATA_DIR/dump.rdb" >/dev/null 2>&1 || echo "dump.rdb is damaged"
+  "$check" "$DATA_DIR/dump.rdb" >/dev/null 2>&1 || echo "dump.rdb is damaged [rdb-damaged]"
 }
 
 # another_has_the_data: of a cluster only the nodes of the same shard count. What one has that still loads is known later: where all crashed, each would
@@ -91,7 +91,7 @@ another_has_the_data() {
     case $DAMAGE/$reply in
       *loading:1*) LOADING="$LOADING $peer" ;;
       # One that was away may have less than a log that lacks its last write.
-      *'ends within a write'*) ! holds_data "$reply" || ! followed_to_the_end "$reply" || return 0 ;;
+      *'[aof-truncated]'*) ! holds_data "$reply" || ! followed_to_the_end "$reply" || return 0 ;;
       *) ! holds_data "$reply" || return 0 ;;
     esac
   done
@@ -116,7 +116,7 @@ accept_loss() {
   fi
   case $(damage) in
     '') say "nothing is damaged" && return ;;
-    dump.rdb*) set_aside dump.rdb && return ;;
+    *'[rdb-damaged]'*) set_aside dump.rdb && return ;;
   esac
   [ ! -d "$DATA_DIR/appendonlydir" ] || read_to_the_damage
   if [ -d "$READABLE" ]; then

@@ -32,7 +32,7 @@ succeed_the_dropped() {
     heirs=$(followers_of "$id")
     [ -n "$heirs" ] || continue
     heir=$(furthest $heirs)
-    say "$heir takes over from $id, which the plan has dropped"
+    say "$heir takes over from $id, which the plan has dropped [switchover]"
     call "$heir" CLUSTER FAILOVER >/dev/null || :
   done
   [ -n "$heir" ]
@@ -50,6 +50,6 @@ unmet_dead() {
     owned=$(echo "$line" | slots)
     [ -n "$owned" ] || continue
     set -- $line
-    echo "${2%%@*}, which the plan has dropped, is dead and owns $(number_of ${owned#* }) slots: plan it again, so that it starts, and drop it once the deployment is formed"
+    echo "${2%%@*}, which the plan has dropped, is dead and owns $(number_of ${owned#* }) slots: plan it again, so that it starts, and drop it once the deployment is formed [dropped-owner-down]"
   done
 }

@@ -77,12 +77,12 @@ agree() {
 }
 
 unmet_cluster() {
-  for node in $SILENT; do echo "$node doesn't answer"; done
+  for node in $SILENT; do echo "$node doesn't answer [no-answer]"; done
   for node in $NODES; do
     reply=$(said "$node")
     [ -n "$reply" ] || continue
     unmet_data "$node" "$reply"
-    case $reply in *cluster_state:ok*) ;; *) echo "$node doesn't see the cluster as whole" ;; esac
+    case $reply in *cluster_state:ok*) ;; *) echo "$node doesn't see the cluster as whole [cluster-down]" ;; esac
     case $reply in
       *"cluster_known_nodes:$planned$CR"*) ;;
       *) echo "$node knows $(field "$reply" cluster_known_nodes) nodes, not $planned" ;;
@@ -98,7 +98,7 @@ unmet_cluster() {
 unmet_shard() {
   head=$(head_of "$1")
   [ -n "$head" ] || { echo "shard $1 has no primary" && return; }
-  has_its_part "$head" || echo "shard $1 owns $(owned_by "$head") slots of $PART"
+  has_its_part "$head" || echo "shard $1 owns $(owned_by "$head") slots of $PART [slots-uneven]"
   id=$(lookup "$head" "$IDS")
   for node in $(without "$head" "$(members "$1")"); do
     if within "$node" "$OWNERS"; then

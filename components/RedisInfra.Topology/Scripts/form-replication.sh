@@ -9,7 +9,7 @@ survey_replication() {
 }
 
 unmet_replication() {
-  for node in $SILENT; do echo "$node doesn't answer"; done
+  for node in $SILENT; do echo "$node doesn't answer [no-answer]"; done
   case $PRIMARIES in
     '') echo "no node leads" && leading='' ;;
     *' '*) echo "more than one node leads: $PRIMARIES" && leading='' ;;
@@ -25,15 +25,15 @@ unmet_replication() {
   done
   [ -z "$leading" ] || unmet_sentinels
   # Nobody tells clients of another one.
-  [ -z "$leading" ] || [ "$FAILOVER" != manual ] || [ "$PRIMARIES" = "${NODES%% *}" ] || echo "$PRIMARIES leads, and clients write to ${NODES%% *}"
+  [ -z "$leading" ] || [ "$FAILOVER" != manual ] || [ "$PRIMARIES" = "${NODES%% *}" ] || echo "$PRIMARIES leads, and clients write to ${NODES%% *} [wrong-primary]"
 }
 
 unmet_replica() {
   leader=$(follows "$reply")
   if [ "$leader" != "$PRIMARIES" ]; then
-    echo "$node follows $leader instead of $PRIMARIES"
+    echo "$node follows $leader instead of $PRIMARIES [wrong-upstream]"
   elif ! linked "$reply" || ! within "$node" "$streaming"; then
-    echo "$node has no link to its primary $leader yet"
+    echo "$node has no link to its primary $leader yet [link-down]"
   fi
 }
 
@@ -41,11 +41,11 @@ unmet_sentinels() {
   replicas=$(($(count $NODES) - 1)) others=$(($(count $SENTINELS) - 1))
   for sentinel in $SENTINELS; do
     reply=$(said "$sentinel")
-    [ -n "$reply" ] || { echo "sentinel $sentinel doesn't answer or doesn't watch $MASTER_NAME" && continue; }
+    [ -n "$reply" ] || { echo "sentinel $sentinel doesn't answer or doesn't watch $MASTER_NAME [no-answer]" && continue; }
     set -- $(pair "$reply" ip port flags last-ping-reply num-slaves num-other-sentinels quorum)
-    expect "$sentinel" "names the primary" "$1:$2" "$PRIMARIES"
-    expect "$sentinel" "sees the primary as" "$3" master
-    ! set_back "$4" || echo "sentinel $sentinel sees the primary no more: its clock was set back"
+    expect "$sentinel" "names the primary" "$1:$2" "$PRIMARIES" sentinel-disagrees
+    expect "$sentinel" "sees the primary as" "$3" master sentinel-disagrees
+    ! set_back "$4" || echo "sentinel $sentinel sees the primary no more: its clock was set back [clock-set-back]"
     expect_count "$sentinel" "counts replicas" "$5" "$replicas" REPLICAS
     expect_count "$sentinel" "counts other sentinels" "$6" "$others" SENTINELS
     expect "$sentinel" "has the quorum" "$7" "$QUORUM"
@@ -56,13 +56,13 @@ unmet_sentinels() {
 set_back() { [ "${1:-0}" -le -1000 ]; }
 
 expect() {
-  [ "$3" = "$4" ] || echo "sentinel $1 $2 $3, not $4"
+  [ "$3" = "$4" ] || echo "sentinel $1 $2 $3, not $4${5:+ [$5]}"
 }
 
 # A node that the plan drops is counted until it leaves, after this.
 expect_count() {
   if [ "$3" -gt "$4" ] && [ -z "$(departed "$1" "$5")" ]; then return; fi
-  expect "$@"
+  expect "$1" "$2" "$3" "$4"
 }
 
 # departed SENTINEL REPLICAS|SENTINELS: whom it counts although the plan doesn't and nobody answers there.
@@ -80,7 +80,7 @@ repair_replication() {
   [ "$(count $PRIMARIES)" -ne 1 ] || { repair_around_primary && return; }
   # Who is silent or loads may be the one to lead.
   [ -z "$SILENT" ] || return 0
-  case $UNMET in *'loads its data'*) return 0 ;; esac
+  case $UNMET in *'[loading]'*) return 0 ;; esac
   if [ -n "$PRIMARIES" ]; then
     settle_on_one_primary
   elif [ "$FAILOVER" = manual ]; then
@@ -93,7 +93,7 @@ repair_replication() {
 repair_around_primary() {
   case $UNMET in
     *"$NL"*) ;;
-    *'and clients write to'*) HEIRS=${NODES%% *} sh "$SCRIPTS/node.sh" handover "$PRIMARIES"; return ;;
+    *'[wrong-primary]'*) HEIRS=${NODES%% *} sh "$SCRIPTS/node.sh" handover "$PRIMARIES"; return ;;
   esac
   [ -z "$SENTINELS" ] || unanimous || { convince_astray && return 0; }
   for node in $(without "$PRIMARIES" "$NODES"); do
@@ -104,7 +104,7 @@ repair_around_primary() {
 }
 
 unanimous() {
-  case $UNMET in *'names the primary'* | *'sees the primary'*) return 1 ;; esac
+  case $UNMET in *'[sentinel-disagrees]'* | *'[clock-set-back]'*) return 1 ;; esac
 }
 
 # Sentinels hear of each other's failovers, and demote who led before, within seconds; what they haven't by then they never will.
@@ -115,8 +115,8 @@ convince_astray() {
   TOLD=$(now)
   reconnect_sentinels
   case $UNMET in
-    *"doesn't answer"*) tell_astray "$PRIMARIES" ;;
-    *'instead of'* | *'no link to its primary'*)
+    *'[no-answer]'*) tell_astray "$PRIMARIES" ;;
+    *'[wrong-upstream]'* | *'[link-down]'*)
       if resigned && ! failover_under_way; then tell_astray "$PRIMARIES" followed; else tell_astray "$PRIMARIES"; fi
       ;;
     *) failover_under_way || tell_astray "$PRIMARIES" followed ;;

@@ -40,8 +40,8 @@ unmet_settings() {
   for node in $NODES $SENTINELS; do
     while read -r name value; do
       case $name in
-        user) echo "$node has a user $value who isn't as planned" ;;
-        *) echo "$node doesn't have $name ${value:-\"\"} in force" ;;
+        user) echo "$node has a user $value who isn't as planned [user-differs]" ;;
+        *) echo "$node doesn't have $name ${value:-\"\"} in force [setting-differs]" ;;
       esac
     done <"$WORK/$node.astray"
   done

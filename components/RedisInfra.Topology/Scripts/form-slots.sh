@@ -91,7 +91,7 @@ move_slots() {
   done
   [ -n "$uneven$weights" ] || return 0
   # A primary that has just joined refuses all keys for two seconds.
-  case $UNMET in *'see the cluster as whole'*) return 0 ;; esac
+  case $UNMET in *'[cluster-down]'*) return 0 ;; esac
   weights=$weights$idle
   say "moves slots"
   move --cluster rebalance "$hub" --cluster-use-empty-masters ${weights:+--cluster-weight $weights}
@@ -136,7 +136,7 @@ manage() (
   PATIENCE=$((ENDS - $(now) + 1))
   # shellcheck disable=SC2030,SC2031 # local is what it is to be
   export TERM=dumb # no colours
-  output=$(cli "$@" --cluster-yes </dev/null 2>&1) || say "redis-cli: $(echo "$output" | reason)"
+  output=$(cli "$@" --cluster-yes </dev/null 2>&1) || say "redis-cli: $(echo "$output" | reason) [cluster-manager-failed]"
 )
 
 reason() { sed -n '/\[ERR\]\|ERR \|rror\|\*\*\* \|Could not/p; $p' | sed '/^$/d' | tail -n 4 | tr '\n' ' '; }

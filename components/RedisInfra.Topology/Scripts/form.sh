@@ -10,7 +10,7 @@ form() {
   while [ -n "$UNMET" ]; do
     note_progress
     if [ "$(now)" -ge "$ENDS" ]; then
-      say "not formed, and nothing got on for $FORM_SECONDS s:"
+      say "not formed, and nothing got on for $FORM_SECONDS s [no-progress]:"
       tell_unmet
       return 1
     fi
@@ -65,7 +65,7 @@ begin() {
   note_settings
 }
 
-# look: asks everybody, and notes in UNMET, a line each, what isn't as planned.
+# look: asks everybody, and notes in UNMET, a line each, what isn't as planned. Repairs match the lines' [codes], never their words.
 look() {
   measure_patience
   # shellcheck disable=SC2086
@@ -102,7 +102,7 @@ answer_of() {
 # unmet_data NODE INFO: of its data. A node that started with another form than the planned one leads itself there.
 unmet_data() {
   case $PLANNED_FORM/$2 in
-    *loading:1*) echo "$1 loads its data" ;;
+    *loading:1*) echo "$1 loads its data [loading]" ;;
     aof/*) logged "$2" || echo "$1 has not written its append-only file yet" ;;
     *aof_enabled:1*) echo "$1 still writes its append-only file" ;;
   esac

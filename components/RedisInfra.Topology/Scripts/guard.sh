@@ -149,7 +149,7 @@ follow_successor() {
   successor=$(info "$AGREED") || return 0
   [ "$(field "$successor" role)" = master ] || return 0
   took_nothing_alone "$(info "$ME")" "$successor" || count_loss
-  say "follows $AGREED, which the sentinels name"
+  say "follows $AGREED, which the sentinels name [demoted]"
   follow "$ME" "$AGREED"
 }
 

@@ -17,7 +17,7 @@ await_one_language() {
   while [ "$silent" -lt 3 ]; do
     silent=$((silent + 1))
     if other=$(speaks_as_before); then
-      [ -n "$told" ] || say "waits for $other, which has the port, encryption or authentication of before: these change with all pods at once, so delete them all; their data stay"
+      [ -n "$told" ] || say "waits for $other, which has the port, encryption or authentication of before: these change with all pods at once, so delete them all; their data stay [transport-change]"
       told=yes silent=0
     fi
     sleep 2

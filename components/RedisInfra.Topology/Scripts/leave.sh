@@ -6,7 +6,7 @@ leave() {
   as_it_is_known
   [ "$ME" = "$planned" ] || { stop; return; } # it is planned at another address: who was started by an earlier version asks for this all the same
   [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || count_who_remains
-  if [ "$FAILOVER" = cluster ]; then leave_cluster; else outlived || stay "holds data that no planned node has"; fi
+  if [ "$FAILOVER" = cluster ]; then leave_cluster; else outlived || stay "holds data that no planned node has" last-copy; fi
   stop
   [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || as_the_others
   ENDS=$(($(now) + 15))
@@ -30,8 +30,8 @@ as_the_others() {
   ME=$leaver ORDER=$NODES PEERS=$NODES
 }
 
-# stay WHY
-stay() { say "$1: it stays" && exit 4; }
+# stay WHY CODE
+stay() { say "$1: it stays [$2]" && exit 4; }
 
 # Whether what remains is a cluster: the other kinds begin anew beside one, and it beside them.
 cluster_remains() { [ "$(. "$DEPLOYMENT_HOME/conf/deployment.env" && echo "$FAILOVER")" = cluster ]; }
@@ -75,14 +75,14 @@ leave_cluster() {
   hand_over || :
   ENDS=$(($(now) + ${LEAVE_SECONDS:-60}))
   if ! hub=$(another_primary); then
-    [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || ! cluster_remains || ! owns_slots || ! alone_has_data || stay "owns slots, and no other primary answers that could take them"
+    [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || ! cluster_remains || ! owns_slots || ! alone_has_data || stay "owns slots, and no other primary answers that could take them" last-slot-owner
     return 0
   fi
   if owns_slots; then
-    say "moves its slots to the other primaries"
+    say "moves its slots to the other primaries [slots-moving]"
     relax "$ME" >/dev/null
     manage --cluster rebalance "$hub" --cluster-weight "$ID=0"
-    ! owns_slots || stay "still owns slots"
+    ! owns_slots || stay "still owns slots" slots-remain
   fi
   call "$ME" CLUSTER RESET >/dev/null || :
 }

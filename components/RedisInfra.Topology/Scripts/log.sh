@@ -14,9 +14,9 @@ damaged_log() {
   [ -n "$(installed check-aof)" ] || return 0
   report=$(check_log "$log" </dev/null 2>&1) && return 0
   if unfinished "$report"; then
-    echo "the append-only file ends within a write"
+    echo "the append-only file ends within a write [aof-truncated]"
   else
-    echo "the append-only file is damaged"
+    echo "the append-only file is damaged [aof-damaged]"
   fi
 }
 

@@ -66,6 +66,6 @@ await_rewrite() {
 loadable() {
   # shellcheck disable=SC2046
   sh "$SCRIPTS/rehearse.sh" --databases "$(databases_of "$1")" $(sed -n 's/^loadmodule /--&/p' "$1") >/dev/null && return
-  echo "with these modules and databases a node wouldn't read its data again, so it runs on: delete the keys of what goes, or keep that" >&2
+  echo "with these modules and databases a node wouldn't read its data again, so it runs on: delete the keys of what goes, or keep that [data-unloadable]" >&2
   return 1
 }

@@ -12,6 +12,6 @@ renew() {
   renewed || return 0
   [ "$NODE_KIND" = data ] || { needs_restart "another certificate" && return; }
   call "$ME" CONFIG SET tls-cert-file "$SECRETS_DIR/tls.crt" tls-key-file "$SECRETS_DIR/tls.key" tls-ca-cert-file "$SECRETS_DIR/ca.crt" >/dev/null ||
-    { say "refuses its new certificate: its log says why" && exit 1; }
+    { say "refuses its new certificate: its log says why [certificate-rejected]" && exit 1; }
   certificate_sum >"$DATA_DIR/tls.sum"
 }

@@ -65,7 +65,7 @@ await_successor() {
   has_successor && hear || return 0
   learn_addresses
   held_for_dead || return 0
-  say "is held for dead: waits for a replica to lead"
+  say "is held for dead: waits for a replica to lead [awaiting-promotion]"
   BEGAN=$(now)
   while hear && held_for_dead && ! waited 5; do sleep 0.2; done
 }

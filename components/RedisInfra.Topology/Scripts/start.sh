@@ -40,7 +40,7 @@ hold_off() {
   [ "$failures" -ge 3 ] || return 0
   pause=$(((failures - 2) * 30))
   [ "$pause" -le 300 ] || pause=300
-  say "the server ended $failures times in a row before it served: it said above why. The next try is in $pause s, or when the node is stopped and started"
+  say "the server ended $failures times in a row before it served: it said above why. The next try is in $pause s, or when the node is stopped and started [crash-loop]"
   trap 'rm -f "$UNSERVED"; exit 143' TERM INT
   sleep "$pause" >/dev/null 2>&1 9>&- & # none of its files: a killed node is gone at once
   wait "$!"
@@ -68,7 +68,7 @@ write_conf() {
     # Whoever ends it otherwise than by stop.sh: its files outlive it.
     [ "$KEEPS/${KEEPS_DATA-}" != none/yes ] || echo "shutdown-on-sigterm save"
     [ -z "${ANNOUNCE_IP-}" ] || [ "$FAILOVER" != cluster ] || echo "cluster-announce-ip $ANNOUNCE_IP"
-    # For who verifies from afar, and for the others to know who shares a host with whom.
+    # The title's words are a protocol, not a message: PersistenceCheck, replicate.sh and tend.sh read them, across versions too.
     aside=''
     for kept in "$DATA_DIR"/damaged-*; do [ ! -d "$kept" ] || aside=' beside damaged files'; done
     [ -z "$PLACE" ] || aside="$aside from $PLACE"

@@ -39,7 +39,7 @@ savable() {
   until heard || absent; do
     waited 10 || { sleep 0.2 && continue; }
     [ "$(held)" != aof ] || return 0
-    say "doesn't answer, and may hold what nobody else has: end it by hand if it never will"
+    say "doesn't answer, and may hold what nobody else has: end it by hand if it never will [no-answer]"
     return 4
   done
   alone_has_data || return 0
@@ -66,7 +66,7 @@ stop() {
   done
   if [ "$NODE_KIND" = data ]; then
     # In time matters more than graceful.
-    { relieve_dropped_leaders && hand_over; } || say "stops without having handed over"
+    { relieve_dropped_leaders && hand_over; } || say "stops without having handed over [switchover-failed]"
     [ -z "${STAYING-}" ] || [ "$FAILOVER" != sentinel ] || have_sentinels_wait
     note_place_now
   fi
@@ -87,8 +87,8 @@ shut_down() {
   BEGAN=$(now) answered=no refusal=''
   while { answers && answered=yes; } || ! absent; do
     if waited "${STOP_SECONDS:-30}"; then
-      ! saves || { say "still saves its data, and ends once it has" && return 4; }
-      case $refusal in *'trying to SHUTDOWN'*) safe_elsewhere || { say "can't save its data, so it runs on: its log says why" && return 4; } ;; esac
+      ! saves || { say "still saves its data, and ends once it has [still-saving]" && return 4; }
+      case $refusal in *'trying to SHUTDOWN'*) safe_elsewhere || { say "can't save its data, so it runs on: its log says why [save-failed]" && return 4; } ;; esac
       say "still runs after ${STOP_SECONDS:-30} s"
       return 1
     fi

@@ -133,7 +133,7 @@ take_the_lead_back() {
   if linked "$reply"; then
     leader=$(follows "$reply")
     within "$leader" "$PEERS" || return 0
-    say "takes the lead back from $leader"
+    say "takes the lead back from $leader [failback]"
     pass_lead "$leader" "$ME" || return 0
     TAKES=yes
     for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do

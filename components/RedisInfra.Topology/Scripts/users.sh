@@ -16,7 +16,7 @@ put_users_in_force() (
     call "$server" ACL DELUSER "$user" >/dev/null || exit 1 # with its connections
   done
   answers=$(printf '%s\n' "$acl" | sed 's/^user /ACL SETUSER /' | call "$server") || :
-  refused=$(printf '%s\n' "$answers" | grep . | grep -vx OK) && say "$server refuses users: $refused" && exit 1
+  refused=$(printf '%s\n' "$answers" | grep . | grep -vx OK) && say "$server refuses users: $refused [acl-rejected]" && exit 1
   [ "$(printf '%s\n' "$answers" | grep -cx OK)" -eq "$(printf '%s\n' "$acl" | grep -c .)" ] || { say "$server didn't answer" && exit 1; }
 )
 

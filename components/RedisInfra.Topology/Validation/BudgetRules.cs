@@ -16,7 +16,7 @@ public static class BudgetRules
         from bound in typeof(DrillBudget).GetProperties()
         let wrong = Wrong(bound.GetValue(budget))
         where wrong is not null
-        select TopologyRules.Error(WireName.OfKey(bound), wrong.Value.Found, wrong.Value.Message);
+        select TopologyRules.Error(WireName.OfKey(bound), wrong.Value.Found, wrong.Value.Message) with { Code = "out-of-range" };
 
     private static (object Found, string Message)? Wrong(object? bound) => bound switch
     {

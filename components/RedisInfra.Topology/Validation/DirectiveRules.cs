@@ -13,7 +13,7 @@ internal static partial class DirectiveRules
         foreach (var (name, value) in settings.Directives)
         {
             if (Refusal(name, value.Text, topology) is { } refusal)
-                yield return new($"redis.{name}", value.Text, refusal);
+                yield return new($"redis.{name}", value.Text, refusal.Message) { Code = refusal.Code };
         }
 
         foreach (var (module, i) in settings.Modules.Select((module, i) => (module, i)))
@@ -36,12 +36,12 @@ internal static partial class DirectiveRules
         where value is not null
         select (directive.Key, value)).ToImmutableSortedDictionary(d => d.Key, d => d.value, StringComparer.Ordinal);
 
-    private static string? Refusal(string name, string value, RedisTopology topology) => DirectiveCatalog.All.GetValueOrDefault(name) switch
+    private static (string Message, string Code)? Refusal(string name, string value, RedisTopology topology) => DirectiveCatalog.All.GetValueOrDefault(name) switch
     {
-        null => Nearest.Message("directive of Redis 7.0, the least that nodes run", name, DirectiveCatalog.Free.Select(d => d.Name)),
-        { Form: null } known => known.Text,
-        { Name: Databases } when topology is ClusterTopology => "a cluster has database 0 alone: leave it out",
-        { Form: { } form } when form.Write(value) is null => $"must be {form.Allowed}",
+        null => (Nearest.Message("directive of Redis 7.0, the least that nodes run", name, DirectiveCatalog.Free.Select(d => d.Name)), "unknown-key"),
+        { Form: null } known => (known.Text, "reserved-directive"),
+        { Name: Databases } when topology is ClusterTopology => ("a cluster has database 0 alone: leave it out", "cluster-databases"),
+        { Form: { } form } when form.Write(value) is null => ($"must be {form.Allowed}", "invalid-value"),
         _ => null,
     };
 

@@ -16,5 +16,5 @@ public static class PortRules
         select TopologyRules.Error(nodes.Key, first, string.Create(
             CultureInfo.InvariantCulture,
             $"must lie between {SettingsRules.LeastPort} and {Most - (last.Port - first)}: {last.Name} would listen on {last.Port}, "
-            + $"and no port lies beyond {Most}"));
+            + $"and no port lies beyond {Most}")) with { Code = "port-overflow" };
 }

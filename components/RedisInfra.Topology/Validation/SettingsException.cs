@@ -7,5 +7,5 @@ public sealed class SettingsException(IEnumerable<SettingError> errors) : Except
 {
     public ImmutableArray<SettingError> Errors { get; } = [.. errors.Distinct()];
 
-    public override string Message => string.Join(Environment.NewLine, Errors);
+    public override string Message => string.Join(Environment.NewLine, Errors.Select(e => e.Describe()));
 }

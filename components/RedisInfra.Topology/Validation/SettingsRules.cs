@@ -45,7 +45,7 @@ public static class SettingsRules
             yield return TopologyRules.Error("memory.maxmemory", asked, string.Create(
                 CultureInfo.InvariantCulture,
                 $"must lie between {MemoryBudget.Least} and {budget.Fits}, what fits a limit of {settings.Memory.Limit} "
-                + $"({budget.Explain()}); raise `memory.limit` or leave `maxmemory` out"));
+                + $"({budget.Explain()}); raise `memory.limit` or leave `maxmemory` out")) with { Code = "out-of-range" };
         }
     }
 
@@ -53,7 +53,7 @@ public static class SettingsRules
         from setting in alerts.Off.Select((name, i) => (Name: name, Path: $"monitoring.alerts.off[{i}]"))
             .Concat(alerts.Thresholds.Keys.Select(name => (Name: name, Path: $"monitoring.alerts.thresholds.{name}")))
         where !AlertRules.Names.Contains(setting.Name, StringComparer.Ordinal)
-        select new SettingError(setting.Path, setting.Name, Nearest.Message("alert", setting.Name, AlertRules.Names));
+        select new SettingError(setting.Path, setting.Name, Nearest.Message("alert", setting.Name, AlertRules.Names)) { Code = "unknown-value" };
 
     private static IEnumerable<SettingError> Failover(FailoverSettings failover)
     {

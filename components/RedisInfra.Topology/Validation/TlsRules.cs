@@ -23,23 +23,24 @@ internal static partial class TlsRules
 
         if (tls.Issuer is TlsIssuer.SelfSigned or TlsIssuer.Files && tls.Source is { } source)
         {
-            yield return new("tls.source", source, $"is for `issuer: existingSecret` and `issuer: certManager`, not for `{WireName.Of(tls.Issuer)}`: leave it out");
+            yield return new("tls.source", source, $"is for `issuer: existingSecret` and `issuer: certManager`, not for `{WireName.Of(tls.Issuer)}`: leave it out") { Code = "needs-other-setting" };
         }
 
         if (tls.Issuer != TlsIssuer.Files && tls.Files is not null)
         {
-            yield return new("tls.files", Found: null, $"is for `issuer: files`, not for `{WireName.Of(tls.Issuer)}`: leave it out, or write that issuer");
+            yield return new("tls.files", Found: null, $"is for `issuer: files`, not for `{WireName.Of(tls.Issuer)}`: leave it out, or write that issuer") { Code = "needs-other-setting" };
         }
 
         if (tls.Issuer != TlsIssuer.SelfSigned && tls.Rotation != 0)
         {
             yield return new("tls.rotation", tls.Rotation.ToString(CultureInfo.InvariantCulture),
-                $"is for the deployment's own authority, not for `issuer: {WireName.Of(tls.Issuer)}`: leave it out, and renew the certificates where they come from");
+                $"is for the deployment's own authority, not for `issuer: {WireName.Of(tls.Issuer)}`: leave it out, and renew the certificates where they come from")
+            { Code = "needs-other-setting" };
         }
 
         foreach (var (path, what) in Missing(tls))
         {
-            yield return new(path, Found: null, $"is missing: with `issuer: {WireName.Of(tls.Issuer)}` it names {what}");
+            yield return new(path, Found: null, $"is missing: with `issuer: {WireName.Of(tls.Issuer)}` it names {what}") { Code = "missing" };
         }
     }
 

@@ -27,9 +27,9 @@ public static class WorkloadRules
             .Concat(from property in typeof(WorkloadSettings).GetProperties()
                     let key = WireName.OfKey(property)
                     where !allowed.Contains(key, StringComparer.Ordinal) && property.GetValue(settings) is not null
-                    select new SettingError(key, Found: null, $"`{WireName.Of(kind)}` measures no such thing. Allowed: {string.Join(", ", allowed.Order(StringComparer.Ordinal))}"))
+                    select new SettingError(key, Found: null, $"`{WireName.Of(kind)}` measures no such thing. Allowed: {string.Join(", ", allowed.Order(StringComparer.Ordinal))}") { Code = "unknown-key" })
             .Concat(from name in settings.Deployments
                     where !deployments.Contains(name, StringComparer.Ordinal)
-                    select new SettingError(Place, name, Nearest.Message("deployment", name, deployments)));
+                    select new SettingError(Place, name, Nearest.Message("deployment", name, deployments)) { Code = "unknown-value" });
     }
 }

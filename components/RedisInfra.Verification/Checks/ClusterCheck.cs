@@ -25,7 +25,7 @@ internal sealed class ClusterCheck() : Check("cluster")
 
         var different = views.GroupBy(v => v.Value, StringComparer.Ordinal).OrderByDescending(g => g.Count()).Skip(1).SelectMany(g => g);
         foreach (var view in different.OrderBy(v => v.Key, StringComparer.Ordinal))
-            problems = problems.Add($"{view.Key} describes another cluster than most nodes do");
+            problems = problems.Add($"{view.Key} describes another cluster than most nodes do [cluster-views-differ]");
         return new Finding(problems, string.Create(
             CultureInfo.InvariantCulture,
             $"{subject.Shape.Slots} slots on {Count(subject.Shape.Primaries, "shard")}, {Count(subject.Shape.ReplicasPerPrimary, "replica")} each"));
@@ -34,17 +34,17 @@ internal sealed class ClusterCheck() : Check("cluster")
     private static IEnumerable<string> OfView(ImmutableArray<ClusterNode> nodes, ExpectedShape shape)
     {
         if (nodes.Length != shape.DataNodes)
-            yield return string.Create(CultureInfo.InvariantCulture, $"knows {nodes.Length} nodes, planned {shape.DataNodes}");
+            yield return string.Create(CultureInfo.InvariantCulture, $"knows {nodes.Length} nodes, planned {shape.DataNodes} [node-count]");
         foreach (var node in nodes.Where(n => n.Flags.Any(f => f.StartsWith("fail", StringComparison.Ordinal) || f is "handshake" or "noaddr")))
-            yield return $"sees {node.Address} as {string.Join(',', node.Flags)}";
+            yield return $"sees {node.Address} as {string.Join(',', node.Flags)} [node-flagged]";
 
         var covered = nodes.Where(n => n.IsPrimary).Sum(n => n.Slots.Sum(s => s.Count));
         if (covered != shape.Slots)
-            yield return string.Create(CultureInfo.InvariantCulture, $"{covered} of {shape.Slots} slots are covered");
+            yield return string.Create(CultureInfo.InvariantCulture, $"{covered} of {shape.Slots} slots are covered [slots-uncovered]");
 
         var primaries = nodes.Where(n => n.IsPrimary && !n.Slots.IsEmpty).ToArray();
         if (primaries.Length != shape.Primaries)
-            yield return string.Create(CultureInfo.InvariantCulture, $"{primaries.Length} primaries hold slots, planned {shape.Primaries}");
+            yield return string.Create(CultureInfo.InvariantCulture, $"{primaries.Length} primaries hold slots, planned {shape.Primaries} [primary-count]");
         foreach (var primary in primaries)
         {
             var replicas = nodes.Count(n => string.Equals(n.PrimaryId, primary.Id, StringComparison.Ordinal));
@@ -52,7 +52,7 @@ internal sealed class ClusterCheck() : Check("cluster")
             {
                 yield return string.Create(
                     CultureInfo.InvariantCulture,
-                    $"primary {primary.Address} has {Count(replicas, "replica")}, planned {shape.ReplicasPerPrimary}");
+                    $"primary {primary.Address} has {Count(replicas, "replica")}, planned {shape.ReplicasPerPrimary} [replica-count]");
             }
         }
     }

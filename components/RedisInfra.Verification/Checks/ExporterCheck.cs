@@ -20,11 +20,11 @@ internal sealed class ExporterCheck() : Check("exporter")
                 var metrics = await s_http.GetStringAsync(new Uri(address));
                 return metrics.Split('\n').Any(l => l.TrimEnd() is "redis_up 1")
                     ? []
-                    : [$"{node.Name}: the exporter doesn't reach it ({address})"];
+                    : [$"{node.Name}: the exporter doesn't reach it ({address}) [scrape-failed]"];
             }
             catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
             {
-                return [$"{node.Name}: the exporter doesn't answer ({address}): {e.Message}"];
+                return [$"{node.Name}: the exporter doesn't answer ({address}): {e.Message} [exporter-unreachable]"];
             }
         });
         return new Finding(problems, $"redis_up 1 for {Count(subject.Deployment.Nodes.Length, "node")}");

@@ -21,10 +21,10 @@ internal sealed class PasswordCheck() : Check("password")
             var found = new List<string>();
             var ping = await subject.Nodes.StrangerAsync(node, "PING");
             if (!ping.StartsWith("-NOAUTH", StringComparison.Ordinal))
-                found.Add($"{node.Name} answers without a password: {ping}");
+                found.Add($"{node.Name} answers without a password: {ping} [no-password-required]");
             var auth = await subject.Nodes.StrangerAsync(node, "AUTH redisinfra-wrong-password");
             if (!auth.StartsWith("-WRONGPASS", StringComparison.Ordinal))
-                found.Add($"{node.Name} answers a wrong password with {auth}");
+                found.Add($"{node.Name} answers a wrong password with {auth} [wrong-password-accepted]");
 
             // A service has no administrator's commands to forbid.
             if (subject.Deployment.Service is not null)

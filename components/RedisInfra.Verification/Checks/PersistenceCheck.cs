@@ -41,11 +41,11 @@ internal sealed class PersistenceCheck() : Check("persistence")
     private static IEnumerable<string> OfNode(RunningNode node, InfoReply info, string save)
     {
         if (info["loading"] is not "0")
-            yield return $"{node.Name} still loads its data";
+            yield return $"{node.Name} still loads its data [loading]";
         if (Planned(node, "appendonly") is { } appendOnly && (info["aof_enabled"] is "1") != appendOnly is "yes")
-            yield return $"{node.Name}: the append-only file is {(info["aof_enabled"] is "1" ? "on" : "off")}, planned {(appendOnly is "yes" ? "on" : "off")}";
+            yield return $"{node.Name}: the append-only file is {(info["aof_enabled"] is "1" ? "on" : "off")}, planned {(appendOnly is "yes" ? "on" : "off")} [aof-differs]";
         if (Planned(node, "save") is { } planned && !string.Equals(save, planned, StringComparison.Ordinal))
-            yield return $"{node.Name}: snapshots at \"{save}\", planned at \"{planned}\"";
+            yield return $"{node.Name}: snapshots at \"{save}\", planned at \"{planned}\" [save-differs]";
         foreach (var status in s_statuses.Where(s => info[s] is not ("ok" or "")))
             yield return $"{node.Name}: {status} is {info[status]}";
     }

@@ -27,20 +27,20 @@ internal sealed class ReplicationCheck() : Check("replication")
     }
 
     private static IEnumerable<string> OfReplica(string node, ReplicationInfo info) =>
-        info.LinkUp ? [] : [$"{node}: the link to its primary is down or its first copy isn't complete"];
+        info.LinkUp ? [] : [$"{node}: the link to its primary is down or its first copy isn't complete [link-down]"];
 
     private static IEnumerable<string> OfPrimary(string node, ReplicationInfo info, int planned, int least)
     {
         if (info.Replicas.Length != planned)
-            yield return $"{node} sees {Count(info.Replicas.Length, "replica")}, planned {planned.ToString(CultureInfo.InvariantCulture)}";
+            yield return $"{node} sees {Count(info.Replicas.Length, "replica")}, planned {planned.ToString(CultureInfo.InvariantCulture)} [replica-count]";
         if (least > 0 && !info.WantsReplica)
-            yield return $"{node} would take writes without a replica (min-replicas-to-write is 0, planned {least.ToString(CultureInfo.InvariantCulture)})";
+            yield return $"{node} would take writes without a replica (min-replicas-to-write is 0, planned {least.ToString(CultureInfo.InvariantCulture)}) [writes-unprotected]";
         foreach (var replica in info.Replicas)
         {
             if (replica.State is not "online")
-                yield return $"{node}: replica {replica.Address} is in state {replica.State}";
+                yield return $"{node}: replica {replica.Address} is in state {replica.State} [replica-not-online]";
             else if (info.Offset - replica.Offset is var behind && (behind > MaxBehind || replica.LagSeconds > MaxLagSeconds))
-                yield return string.Create(CultureInfo.InvariantCulture, $"{node}: replica {replica.Address} is {behind} bytes and {replica.LagSeconds} s behind");
+                yield return string.Create(CultureInfo.InvariantCulture, $"{node}: replica {replica.Address} is {behind} bytes and {replica.LagSeconds} s behind [replica-lagging]");
         }
     }
 }

@@ -21,7 +21,7 @@ internal sealed class RolesCheck() : Check("roles")
         {
             problems = [string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Count(primaries.Count, "primary node")} ({(leading.Length == 0 ? "none" : leading)}), planned {subject.Shape.Primaries}")];
+                $"{Count(primaries.Count, "primary node")} ({(leading.Length == 0 ? "none" : leading)}), planned {subject.Shape.Primaries} [primary-count]")];
         }
 
         return new Finding(

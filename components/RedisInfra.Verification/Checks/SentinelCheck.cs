@@ -18,7 +18,7 @@ internal sealed class SentinelCheck() : Check("sentinels")
             var master = subject.Deployment.SentinelMaster!;
             var address = await subject.Nodes.ListAsync(sentinel, Login.Application, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
             if (address is not [var host, var port])
-                return [$"{sentinel.Name} knows no primary named {master}"];
+                return [$"{sentinel.Name} knows no primary named {master} [primary-unknown]"];
             named[sentinel.Name] = $"{host}:{port}";
             return await OfSentinelAsync(subject, sentinel, master);
         });
@@ -56,12 +56,12 @@ internal sealed class SentinelCheck() : Check("sentinels")
     {
         var addresses = named.Values.Distinct(StringComparer.Ordinal).ToArray();
         if (addresses is not [var address])
-            return [$"the sentinels disagree: {string.Join(", ", named.OrderBy(n => n.Key, StringComparer.Ordinal).Select(n => $"{n.Key} names {n.Value}"))}"];
+            return [$"the sentinels disagree: {string.Join(", ", named.OrderBy(n => n.Key, StringComparer.Ordinal).Select(n => $"{n.Key} names {n.Value}"))} [sentinels-disagree]"];
         var primary = subject.Deployment.DataNodes.FirstOrDefault(n => string.Equals(n.Address.ToString(), address, StringComparison.Ordinal));
         if (primary is null)
-            return [$"the sentinels name {address}, which is none of the deployment's nodes"];
+            return [$"the sentinels name {address}, which is none of the deployment's nodes [wrong-primary]"];
         return (await subject.Nodes.ReplicationAsync(primary)).IsPrimary
             ? []
-            : [$"the sentinels name {primary.Name}, which is a replica"];
+            : [$"the sentinels name {primary.Name}, which is a replica [wrong-primary]"];
     }
 }

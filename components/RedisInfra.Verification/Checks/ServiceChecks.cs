@@ -33,7 +33,7 @@ internal sealed class ServiceChecks(Subject subject, TimeProvider time)
         }
         catch (RedisNodeException e) when (!e.Refused)
         {
-            return $"the endpoint is private, and {e.Reason}: run this inside its network";
+            return $"the endpoint is private, and {e.Reason}: run this inside its network [private-endpoint]";
         }
     }
 }

@@ -36,14 +36,14 @@ internal sealed class ServiceStateCheck(TimeProvider time) : Check("service")
         var none = ImmutableSortedDictionary<string, string>.Empty;
         var (output, failed) = await Shell.ReadAsync(command, s_timeout, time, CancellationToken.None);
         if (failed is not null)
-            return (none, $"the service can't be asked, which takes its command, signed in: {failed}");
+            return (none, $"the service can't be asked, which takes its command, signed in: {failed} [service-query-failed]");
         try
         {
             return (Parse(output), null);
         }
         catch (JsonException e)
         {
-            return (none, $"the service's answer can't be read: {e.Message}");
+            return (none, $"the service's answer can't be read: {e.Message} [service-answer-invalid]");
         }
     }
 

@@ -22,7 +22,7 @@ internal sealed class TlsCheck(TimeProvider time) : Check("tls")
         var problems = await EachAsync(subject.Deployment.Nodes, async node =>
         {
             if (await subject.Nodes.PlainAsync(node) is { } answer)
-                return [$"{node.Name} answers without encryption: {answer}"];
+                return [$"{node.Name} answers without encryption: {answer} [plaintext-accepted]"];
             var end = await subject.Nodes.CertificateEndAsync(node);
             ends = end < ends ? end : ends;
             return [];
@@ -30,7 +30,7 @@ internal sealed class TlsCheck(TimeProvider time) : Check("tls")
         var until = ends.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         return new Finding(problems, $"{Count(subject.Deployment.Nodes.Length, "node")} refused plain text; certificates are valid until {until}")
         {
-            Warning = ends - time.GetUtcNow() < s_soon ? $"a certificate ends on {until}: have it renewed; `up` renews what the deployment's own authority signed" : null,
+            Warning = ends - time.GetUtcNow() < s_soon ? $"a certificate ends on {until}: have it renewed; `up` renews what the deployment's own authority signed [certificate-expires-soon]" : null,
         };
     }
 }

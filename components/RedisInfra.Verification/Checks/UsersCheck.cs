@@ -30,7 +30,7 @@ internal sealed class UsersCheck() : Check("users")
         var trials = UserTrial.Of(node.Kind, user, subject.Deployment.SentinelMaster, mark).ToList();
         var problems = new List<string>();
         foreach (var trial in trials)
-            problems.AddRange(Compare(node, name, trial, IsAllowed(await subject.Nodes.TextAsync(node, Login.Operator, ["ACL", "DRYRUN", name, .. trial.Words])), "the operator is told that"));
+            problems.AddRange(Compare(node, name, trial, IsAllowed(await subject.Nodes.TextAsync(node, Login.Operator, ["ACL", "DRYRUN", name, .. trial.Words])), dryRun: true));
         if (user.Password is not { } password)
             return problems;
         try
@@ -39,11 +39,11 @@ internal sealed class UsersCheck() : Check("users")
             // A pattern without a star is a key that may be there.
             var harmless = trials.Where(t => t.Words is not ["DEL", var key] || key.Contains(mark, StringComparison.Ordinal));
             foreach (var trial in harmless.OrderBy(t => t.Words[0] == "SUBSCRIBE").ThenBy(t => t.Allowed))
-                problems.AddRange(Compare(node, name, trial, !(await connection.AskAsync(trial.Words)).StartsWith("-NOPERM", StringComparison.Ordinal), "with its password"));
+                problems.AddRange(Compare(node, name, trial, !(await connection.AskAsync(trial.Words)).StartsWith("-NOPERM", StringComparison.Ordinal), dryRun: false));
         }
         catch (RedisNodeException e) when (e.Refused)
         {
-            problems.Add($"{node.Name}: {name} can't log in: {e.Reason}");
+            problems.Add($"{node.Name}: {name} can't log in: {e.Reason} [login-failed]");
         }
 
         return problems;
@@ -52,12 +52,16 @@ internal sealed class UsersCheck() : Check("users")
     // What a dry run of something that may be done says of its arguments doesn't matter.
     private static bool IsAllowed(string answer) => !answer.Contains("has no permissions", StringComparison.OrdinalIgnoreCase);
 
-    private static IEnumerable<string> Compare(RunningNode node, string name, UserTrial trial, bool allowed, string how) =>
-        allowed == trial.Allowed ? [] : [$"{node.Name}: {how} {name} {(allowed ? "may" : "may not")} {trial}"];
+    private static IEnumerable<string> Compare(RunningNode node, string name, UserTrial trial, bool allowed, bool dryRun)
+    {
+        var (how, source) = dryRun ? ("the operator is told that", "dry-run") : ("with its password", "login");
+        var (verdict, code) = allowed ? ("may", $"{source}-allowed") : ("may not", $"{source}-denied");
+        return allowed == trial.Allowed ? [] : [$"{node.Name}: {how} {name} {verdict} {trial} [{code}]"];
+    }
 
     /// <summary>Users that nobody planned: of an application that has gone, or made by hand.</summary>
     private static async Task<IEnumerable<string>> StrangersAsync(Subject subject, RunningNode node) =>
         from user in await subject.Nodes.ListAsync(node, Login.Operator, "ACL", "USERS")
         where !AclUsers.Own.Contains(user, StringComparer.Ordinal) && !subject.Deployment.Users!.ContainsKey(user)
-        select $"{node.Name}: has a user {user}, which isn't planned";
+        select $"{node.Name}: has a user {user}, which isn't planned [unplanned-user]";
 }

@@ -20,7 +20,7 @@ internal sealed class Drill(Subject subject, DrillKind kind, DrillBudget budget,
 
         var before = await _checks.RunAsync(CheckList.Shape, s_settling, cancellation);
         if (before.FirstOrDefault(c => c.Status == VerificationStatus.Failed) is { } broken)
-            return Result(VerificationStatus.Failed, $"not started, the deployment isn't whole: {broken.Name}: {broken.Detail}");
+            return Result(VerificationStatus.Failed, $"not started, the deployment isn't whole: {broken.Name}: {broken.Detail} [deployment-unhealthy]");
         try
         {
             return await MeasureAsync(cancellation);

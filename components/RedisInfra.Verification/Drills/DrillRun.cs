@@ -96,11 +96,11 @@ internal sealed class DrillRun(
             ?? await Promotion.PromoteAsync(subject.Nodes, hit);
     }
 
-    public Task<string?> PromotedAsync() => UntilAsync(() => _watch?.Promoted is not null, $"no replica took over from {hit.Primary.Name}");
+    public Task<string?> PromotedAsync() => UntilAsync(() => _watch?.Promoted is not null, $"no replica took over from {hit.Primary.Name} [no-promotion]");
 
     /// <summary>Another leads, or, where nodes come back by themselves, the one that was killed does again before anybody took over.</summary>
     public Task<string?> PromotedOrBackAsync() => ComesBack
-        ? UntilAsync(() => _watch is { Promoted: not null } or { IsBack: true }, $"no replica took over from {Hit.Name}, and it didn't come back as another process")
+        ? UntilAsync(() => _watch is { Promoted: not null } or { IsBack: true }, $"no replica took over from {Hit.Name}, and it didn't come back as another process [no-promotion]")
         : PromotedAsync();
 
     public Task<string?> WritesEverywhereAsync()
@@ -113,7 +113,7 @@ internal sealed class DrillRun(
     public Task<string?> WritesAsideAsync()
     {
         probe.WriteAside();
-        return UntilAsync(() => CutOff.Writes, $"a client on the side of {Hit.Name} can't write");
+        return UntilAsync(() => CutOff.Writes, $"a client on the side of {Hit.Name} can't write [write-failed]");
     }
 
     /// <summary>Who is cut off stops taking writes, where something was planned to see to that, and within its bound.</summary>

@@ -26,7 +26,7 @@ internal sealed class Healer(IRedisNodes nodes, INodeCommands commands, TimeSpan
         if (await Eventually.LookAsync(() => AnswersAsync(node), answers => answers, s_answering, s_pause, time, cancellation))
             return new(Succeeded: true, $"{node.Name} runs");
         return await commands.RunAsync(control.Revive, patience, cancellation) is { } failed
-            ? new(Succeeded: false, $"{node.Name} could not be started again: {failed}")
+            ? new(Succeeded: false, $"{node.Name} could not be started again: {failed} [restart-failed]")
             : new(Succeeded: true, $"{node.Name} was started again");
     }
 

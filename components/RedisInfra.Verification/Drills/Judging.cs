@@ -39,9 +39,9 @@ internal static class Judging
         foreach (var (took, bound, what) in times.Where(t => t.Took > t.Bound?.TotalMilliseconds))
             yield return $"{what} {took:0} ms, the budget is {bound!.Value.TotalMilliseconds:0} ms";
         if (broken > budget.AcknowledgedLost)
-            yield return $"{broken} acknowledged writes were lost, the budget is {budget.AcknowledgedLost}";
+            yield return $"{broken} acknowledged writes were lost, the budget is {budget.AcknowledgedLost} [writes-lost]";
         if (seen.StaleReads > budget.StaleReads)
-            yield return $"{seen.StaleReads} reads missed an acknowledged write, the budget is {budget.StaleReads}";
+            yield return $"{seen.StaleReads} reads missed an acknowledged write, the budget is {budget.StaleReads} [stale-reads]";
     }
 
     // Without sentinels a client has to look for itself who leads: once a second, on a timer of a second.

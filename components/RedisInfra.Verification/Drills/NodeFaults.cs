@@ -73,7 +73,7 @@ internal sealed class NodeFaults(Subject subject, TimeSpan patience, Cancellatio
         if (primary.HandOver is not { } command)
             return await RestartAsync(primary);
         var failed = await subject.Commands.RunAsync(command, patience, cancellation);
-        return failed is null ? null : $"the handover of {primary.Name} failed: {failed}";
+        return failed is null ? null : $"the handover of {primary.Name} failed: {failed} [switchover-failed]";
     }
 
     /// <summary>Whoever was disturbed runs again.</summary>
@@ -100,7 +100,7 @@ internal sealed class NodeFaults(Subject subject, TimeSpan patience, Cancellatio
     }
 
     private static IEnumerable<string> Words(IEnumerable<(string Name, string? Failed)> outcomes, string good, string bad) =>
-        outcomes.Select(o => o.Failed is null ? $"; {o.Name} {good}" : $"; {o.Name} {bad}: {o.Failed}");
+        outcomes.Select(o => o.Failed is null ? $"; {o.Name} {good}" : $"; {o.Name} {bad}: {o.Failed} [undo-failed]");
 
     private async Task<string?> EndAsync(ImmutableArray<RunningNode> nodes, string what, Func<NodeControl, string> control) =>
         await EachAsync(nodes, what, control) ?? await SettleAsync();
@@ -108,7 +108,7 @@ internal sealed class NodeFaults(Subject subject, TimeSpan patience, Cancellatio
     private async Task<string?> EachAsync(ImmutableArray<RunningNode> nodes, string what, Func<NodeControl, string> control)
     {
         var (name, failed) = (await ControlAsync(nodes, control, cancellation)).FirstOrDefault(o => o.Failed is not null);
-        return failed is null ? null : $"the {what} of {name} failed: {failed}";
+        return failed is null ? null : $"the {what} of {name} failed: {failed} [fault-command-failed]";
     }
 
     // At once: some nodes only start when they see another.

@@ -17,11 +17,11 @@ internal sealed class ServiceDrill(Subject subject, DrillKind kind, DrillBudget 
     public async Task<DrillResult> RunAsync(CancellationToken cancellation)
     {
         if (subject.Shape.ReplicasPerPrimary == 0)
-            return Result(VerificationStatus.NotApplicable, "there is no replica to take over");
+            return Result(VerificationStatus.NotApplicable, "there is no replica to take over [no-replica]");
         if (subject.Deployment.Service!.FailPrimary is not { } command)
-            return Result(VerificationStatus.NotApplicable, "not drillable: the service offers no failover operation");
+            return Result(VerificationStatus.NotApplicable, "not drillable: the service offers no failover operation [unsupported-on-platform]");
         if (kind != DrillKind.Crash)
-            return Result(VerificationStatus.NotApplicable, "not drillable: all that the service offers is the loss of a primary (`crash`)");
+            return Result(VerificationStatus.NotApplicable, "not drillable: all that the service offers is the loss of a primary (`crash`) [crash-only]");
         if (await ServiceChecks.OutOfReachAsync(subject) is { } reason)
             return Result(VerificationStatus.NotApplicable, reason);
         try
@@ -43,7 +43,7 @@ internal sealed class ServiceDrill(Subject subject, DrillKind kind, DrillBudget 
 
         var fault = time.GetTimestamp();
         if (await subject.Commands.RunAsync(command, s_accepted, cancellation) is { } failed)
-            return Result(VerificationStatus.Failed, $"the service didn't take it: {failed}");
+            return Result(VerificationStatus.Failed, $"the service didn't take it: {failed} [fault-command-failed]");
         // Which shard the service picked shows in what becomes of the writes to it.
         TimeSpan Gap(long until) => shards.Max(s => application.WriteGapOf(s, fault, until));
         await Eventually.LookAsync(
@@ -62,7 +62,7 @@ internal sealed class ServiceDrill(Subject subject, DrillKind kind, DrillBudget 
         if (!recovered)
             problems.Add("the application can't write any more");
         else if (failures.Length == 0 && gap <= s_noticeable)
-            problems.Add($"the service took the order, but nothing was seen of it within {Watch.TotalSeconds:0} s: no write failed, and none took a second");
+            problems.Add($"the service took the order, but nothing was seen of it within {Watch.TotalSeconds:0} s: no write failed, and none took a second [fault-not-observed]");
         var seen = Result(VerificationStatus.Failed, "") with
         {
             WriteGapMs = Math.Round(gap.TotalMilliseconds, 1),

@@ -23,14 +23,14 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
         if ((before ?? recorded) is null)
             return new(Name, VerificationStatus.NotApplicable, "its nodes weren't counted before");
         if (!now.IsWhole)
-            return new(Name, VerificationStatus.Failed, $"{now.Shards.Count(s => s.Value.Leads)} of {now.Planned} shards can be counted");
+            return new(Name, VerificationStatus.Failed, $"{now.Shards.Count(s => s.Value.Leads)} of {now.Planned} shards can be counted [no-primary]");
         var lost = Fallen(before, "before") ?? Emptied(before, "before") ?? Emptied(recorded, "when last counted")
             ?? (recorded is { Unproven: true } ? Fallen(recorded, "before an earlier change") : null);
         if (lost is null)
             return new(Name, VerificationStatus.Passed, $"{Text(now.Keys)} keys, {Text((before ?? recorded)!.Keys)} {(before is null ? "when last counted" : "before")}");
         return (before ?? recorded)!.Persistent && now.Persistent || IsLostAlive(before)
             ? new(Name, VerificationStatus.Failed, $"{lost}. {Advice()}")
-            : new(Name, VerificationStatus.Passed, $"{lost}: nothing is kept on disk, as planned");
+            : new(Name, VerificationStatus.Passed, $"{lost}: nothing is kept on disk, as planned [no-persistence]");
     }
 
     /// <summary>Whether any node of then is still planned: else its data was given up with it, as the plan said.</summary>
@@ -45,7 +45,7 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
         var left = before.Planned == now.Planned ? now.Shards.Where(s => before.Shards.ContainsKey(s.Key)).Sum(s => s.Value.Keys) : now.Keys;
         var missing = before.Keys - left - Explained(before);
         return missing > 0
-            ? $"{Text(now.Keys)} keys, {Text(before.Keys)} {when}: {Text(missing)} of them neither expired nor were evicted or deleted{Shards(before)}"
+            ? $"{Text(now.Keys)} keys, {Text(before.Keys)} {when}: {Text(missing)} of them neither expired nor were evicted or deleted{Shards(before)} [keys-lost]"
             : null;
     }
 
@@ -56,7 +56,7 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
         var empty = then.Shards.Where(s => now.Shards[s.Key].Keys == 0 && s.Value.Keys > Explained(then, s.Key)).ToList();
         return empty.Count == 0
             ? null
-            : string.Join(", ", empty.Select(s => $"{now.Shards[s.Key].Node} holds 0 keys, its shard had {Text(s.Value.Keys)} {when}"));
+            : string.Join(", ", empty.Select(s => $"{now.Shards[s.Key].Node} holds 0 keys, its shard had {Text(s.Value.Keys)} {when} [shard-empty]"));
     }
 
     /// <summary>Without persistence, replicas that lived still had it.</summary>

@@ -161,7 +161,7 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     private static string[] Texts(RedisResult reply) => [.. ((string?[]?)reply ?? []).Select(text => text ?? "")];
 
     private static RedisNodeException Unreachable(RunningNode node, Exception e) =>
-        new(node.Name, $"{node.Address} can't be reached ({RedisFailure.ReasonOf(e)})", refused: false, e);
+        new(node.Name, $"{node.Address} can't be reached ({RedisFailure.ReasonOf(e)}) [unreachable]", refused: false, e);
 
     /// <summary>That one alone: others who waited for it may have opened the next already.</summary>
     private void Forget((string, Login) key, Lazy<Task<NodeConnection>> opening)

@@ -23,7 +23,7 @@ public static class OwnKinds
         foreach (var path in paths)
         {
             if (Refusal(Path.GetFullPath(path, rootDirectory)) is { } refusal)
-                errors.Add(new($"redisinfra:{Key}", path, refusal));
+                errors.Add(new($"redisinfra:{Key}", path, refusal.Message) { Code = refusal.Code });
         }
 
         if (paths.Count > 0)
@@ -31,10 +31,10 @@ public static class OwnKinds
         return errors.ToImmutable();
     }
 
-    private static string? Refusal(string file)
+    private static (string Message, string Code)? Refusal(string file)
     {
         if (!File.Exists(file))
-            return "isn't there: build it first; the path is relative to the project's directory";
+            return ("isn't there: build it first; the path is relative to the project's directory", "file-not-found");
         try
         {
             var assembly = Open(file);
@@ -42,15 +42,15 @@ public static class OwnKinds
             Kinds<RedisPlatform>.Add(assembly);
             return Kinds<RedisTopology>.All.Values.Concat(Kinds<RedisPlatform>.All.Values).Any(kind => kind.Assembly == assembly)
                 ? null
-                : $"has no public record that derives from {nameof(RedisTopology)} or {nameof(ServicePlatform)}";
+                : ($"has no public record that derives from {nameof(RedisTopology)} or {nameof(ServicePlatform)}", "assembly-without-kinds");
         }
         catch (ArgumentException e)
         {
-            return $"has a kind that is there already: {e.Message}";
+            return ($"has a kind that is there already: {e.Message}", "duplicate-kind");
         }
         catch (Exception e) when (e is BadImageFormatException or IOException or TypeLoadException or ReflectionTypeLoadException or MissingMethodException or TargetInvocationException)
         {
-            return $"can't be used: {e.Message}";
+            return ($"can't be used: {e.Message}", "assembly-unusable");
         }
     }
 

@@ -40,12 +40,13 @@ internal sealed class SettingsBinder
         if (!kind.IsSet)
         {
             _errors.Add(new SettingError($"{(node.IsSet ? node.Path : path)}.kind", Found: null,
-                $"is missing; write one of {string.Join(", ", kinds.Keys)}"));
+                $"is missing; write one of {string.Join(", ", kinds.Keys)}")
+            { Code = "missing" });
             return null;
         }
 
         var unknown = kind.Layers.Where(l => !kinds.ContainsKey(Text(l.Value))).ToList();
-        _errors.AddRange(unknown.Select(l => new SettingError(l.Path, Shown(l.Value), Nearest.Message("kind", Text(l.Value), kinds.Keys))));
+        _errors.AddRange(unknown.Select(l => new SettingError(l.Path, Shown(l.Value), Nearest.Message("kind", Text(l.Value), kinds.Keys)) { Code = "unknown-value" }));
         if (unknown.Count > 0)
         {
             return null;
@@ -72,7 +73,7 @@ internal sealed class SettingsBinder
     {
         foreach (var (path, value) in node.Layers.Where(l => l.Value.ValueKind != JsonValueKind.Object))
         {
-            _errors.Add(new SettingError(path, Shown(value), "must be an object of settings"));
+            _errors.Add(new SettingError(path, Shown(value), "must be an object of settings") { Code = "wrong-type" });
         }
 
         var properties = SettingsOf(record.GetType());
@@ -108,7 +109,8 @@ internal sealed class SettingsBinder
                 from property in value.EnumerateObject()
                 where !known.Contains(property.Name, StringComparer.Ordinal)
                 select new SettingError(
-                    $"{path}.{property.Name}", Found: null, Nearest.Message("key", property.Name, known)));
+                    $"{path}.{property.Name}", Found: null, Nearest.Message("key", property.Name, known))
+                { Code = "unknown-key" });
         }
     }
 
@@ -146,7 +148,8 @@ internal sealed class SettingsBinder
 
         // A text that isn't understood may be a password: its kind is told, not the text.
         _errors.Add(new SettingError(
-            node.Path, type == typeof(string) ? $"a {node.Value.ValueKind}" : Shown(node.Value), allowed));
+            node.Path, type == typeof(string) ? $"a {node.Value.ValueKind}" : Shown(node.Value), allowed)
+        { Code = type.IsEnum ? "unknown-value" : "wrong-type" });
         return null;
     }
 
@@ -164,7 +167,7 @@ internal sealed class SettingsBinder
 
         foreach (var (path, value) in node.Layers.Where(l => l.Value.ValueKind != JsonValueKind.Object))
         {
-            _errors.Add(new SettingError(path, Shown(value), $"must be an object of {(typeof(T) == typeof(string) ? "texts" : "settings by name")}"));
+            _errors.Add(new SettingError(path, Shown(value), $"must be an object of {(typeof(T) == typeof(string) ? "texts" : "settings by name")}") { Code = "wrong-type" });
         }
 
         return map.ToImmutable();
@@ -174,7 +177,7 @@ internal sealed class SettingsBinder
     {
         if (node.Value.ValueKind != JsonValueKind.Array)
         {
-            _errors.Add(new SettingError(node.Path, Shown(node.Value), "must be a list"));
+            _errors.Add(new SettingError(node.Path, Shown(node.Value), "must be a list") { Code = "wrong-type" });
             return null;
         }
 

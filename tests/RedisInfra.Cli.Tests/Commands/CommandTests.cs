@@ -17,11 +17,11 @@ public sealed class CommandTests : IDisposable
         Assert.Equal(0, await _rig.RunAsync("up"));
 
         Assert.Equal("one", _rig.File);
-        Assert.Contains("  + create  Command file", _rig.Out, StringComparison.Ordinal);
-        Assert.Contains("Plan: 2 to create", _rig.Out, StringComparison.Ordinal);
-        Assert.Contains("created Command file (", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Contains("+ ... create ... Command file", _rig.Out);
+        MessageAssert.Verify("2 ... create", _rig.Out);
+        MessageAssert.Contains("created ... Command file", _rig.Out);
         Assert.Contains("primary 127.0.0.1:6379", _rig.Out, StringComparison.Ordinal);
-        Assert.Matches("cache +1 of 1 checks +passed", _rig.Out);
+        Assert.Matches(@"cache +1\D+1\D+passed", _rig.Out);
         Assert.Matches("cache +crash +passed +- +- +200 ms +- +- +- +0", _rig.Out);
         Assert.DoesNotContain('\u001b', _rig.Out);
         Assert.Equal("", _rig.Error);
@@ -56,7 +56,7 @@ public sealed class CommandTests : IDisposable
 
         Assert.Equal(1, await _rig.RunAsync("up"));
         Assert.Contains("failed: cache: crash: as the rig says", _rig.Out, StringComparison.Ordinal);
-        Assert.Contains("not applicable: cache: graceful: as the rig says", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Verify("cache: graceful: as the rig says", _rig.Out);
     }
 
     [Fact]
@@ -66,11 +66,11 @@ public sealed class CommandTests : IDisposable
         Assert.Equal(0, await _rig.RunAsync("up", "--skip-drills"));
         _rig.Keys = new([10, 0]);
         Assert.Equal(1, await _rig.RunAsync("up", "--skip-drills", "-c", "content=two"));
-        Assert.Contains("failed: cache: keys: 0 keys, 10 before", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Contains("failed: cache: keys: ... 0 ... 10", _rig.Out);
         Assert.Contains("/data", _rig.Out, StringComparison.Ordinal);
 
         Assert.Equal(1, await _rig.RunAsync("up", "--skip-drills", "-c", "content=two"));
-        Assert.Contains("failed: cache: keys: cache-node-0 holds 0 keys, its shard had 10 when last counted", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Contains("failed: cache: keys: ... cache-node-0 ... 0 ... 10", _rig.Out);
         Assert.Equal(1, await _rig.RunAsync("verify"));
         _rig.Keys = new([10, 0]);
         Assert.Equal(1, await _rig.RunAsync("up", "--skip-drills", "--accept-loss", "-c", "content=three")); // what this run loses is no earlier one's
@@ -100,7 +100,7 @@ public sealed class CommandTests : IDisposable
         _rig.Keys = new([10, 10, 0]);
         Assert.Equal(1, await _rig.RunAsync("up", "-c", "content=two"));
         Assert.Equal(1, await _rig.RunAsync("verify"));
-        Assert.Contains("failed: cache: keys: cache-node-0 holds 0 keys, its shard had 10 when last counted", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Contains("failed: cache: keys: ... cache-node-0 ... 0 ... 10", _rig.Out);
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public sealed class CommandTests : IDisposable
         Assert.Equal(1, await _rig.RunAsync("up", "-c", "create=echo 'disk full' >&2; exit 5"));
         Assert.Equal(0, await _rig.RunAsync("outputs"));
         Assert.Contains("cache.endpoints.primary = 127.0.0.1:6379", _rig.Out, StringComparison.Ordinal);
-        Assert.StartsWith("warning: the last up failed: create Command file: ", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("warning: ... create Command file: ... disk full", _rig.Error);
         await _rig.RunAsync("outputs", "--json");
         Assert.Contains("disk full", (string)JsonNode.Parse(_rig.Out)!["failures"]![0]!, StringComparison.Ordinal);
         Assert.Equal(1, await _rig.RunAsync("verify"));
@@ -135,8 +135,8 @@ public sealed class CommandTests : IDisposable
     {
         Assert.Equal(1, await _rig.RunAsync("up", "-c", "create=echo 'disk full' >&2; exit 5"));
 
-        Assert.Equal($"error: create Command file: its create command ended with exit code 5: disk full{Environment.NewLine}", _rig.Error);
-        Assert.Contains("failed to create Command file", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Verify("error: create Command file: ... 5 ... disk full", Assert.Single(_rig.Error.TrimEnd().Split('\n')));
+        MessageAssert.Contains("failed ... create ... Command file", _rig.Out);
     }
 
     [Theory]
@@ -162,7 +162,7 @@ public sealed class CommandTests : IDisposable
         Assert.Equal((1, 2), ((int)plan["schema"]!, (int)plan["changes"]!));
         Assert.True((bool)run["succeeded"]!);
         Assert.True((bool)run["verification"]!["passed"]!);
-        Assert.Contains("created Command file", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("created ... Command file", _rig.Error);
     }
 
     [Fact]
@@ -179,7 +179,7 @@ public sealed class CommandTests : IDisposable
     {
         Assert.Equal(0, await _rig.RunAsync("preview"));
 
-        Assert.Contains("Plan: 2 to create", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Verify("2 ... create", _rig.Out);
         Assert.Null(_rig.File);
         Assert.False(Directory.Exists(_rig[".redisinfra"]));
     }
@@ -204,7 +204,7 @@ public sealed class CommandTests : IDisposable
         _rig.Answer = answer;
 
         Assert.Equal(code, await _rig.RunAsync("up", "--skip-drills", "-c", "trigger=new"));
-        Assert.Contains("This deletes data. Go on? [y/N]", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Verify("[y/N]", _rig.Out.Replace('\u001b', '\n'));
         // The old delete runs after the new create and takes the file that both have.
         Assert.Equal(file, _rig.File);
     }
@@ -226,8 +226,8 @@ public sealed class CommandTests : IDisposable
         _rig.Thrown = new TaskCanceledException("A task was canceled.");
 
         Assert.Equal(1, await _rig.RunAsync("up", "--skip-drills"));
-        Assert.Contains("timed out", _rig.Out, StringComparison.Ordinal);
-        Assert.DoesNotContain("interrupted", _rig.Out + _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Verify($"failed: cache: ... {_rig.Thrown.Message}", _rig.Out);
+        Assert.Empty(_rig.Error); // an interruption is reported there
     }
 
     [Fact]
@@ -239,7 +239,7 @@ public sealed class CommandTests : IDisposable
         Assert.Null(_rig.File);
         Assert.False(Directory.Exists(_rig[".redisinfra"]));
         Assert.Equal(0, await _rig.RunAsync("destroy"));
-        Assert.Equal($"Nothing to destroy: stack 'local' isn't deployed{Environment.NewLine}", _rig.Out);
+        MessageAssert.Verify("local ... [not-deployed]", _rig.Out);
     }
 
     [Fact]
@@ -288,7 +288,7 @@ public sealed class CommandTests : IDisposable
     public async Task What_needs_a_deployment_says_that_there_is_none(string command)
     {
         Assert.Equal(1, await _rig.RunAsync(command));
-        Assert.Equal($"error: stack 'local' isn't deployed: run `redisinfra up --stack local`{Environment.NewLine}", _rig.Error);
+        MessageAssert.Verify("error: ... redisinfra up --stack local ... [not-deployed]", _rig.Error);
     }
 
     [Fact]
@@ -297,8 +297,8 @@ public sealed class CommandTests : IDisposable
         await _rig.RunAsync("up", "--skip-drills");
 
         Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "crash", "--repeat", "4", "--json", "report.json"));
-        Assert.Matches("crash median +4 of 4 +- +- +250 ms", _rig.Out);
-        Assert.Matches("crash max +4 of 4 +- +- +400 ms", _rig.Out);
+        Assert.Matches(@"crash median +4\D+4 +- +- +250 ms", _rig.Out);
+        Assert.Matches(@"crash max +4\D+4 +- +- +400 ms", _rig.Out);
         var report = JsonNode.Parse(File.ReadAllText(_rig["report.json"]))!;
         Assert.Equal(4, report["deployments"]!["cache"]!["drills"]!.AsArray().Count);
     }
@@ -370,7 +370,7 @@ public sealed class CommandTests : IDisposable
         foreach (var command in (string[])["up", "preview", "outputs", "destroy", "verify"])
         {
             Assert.Equal(2, await _rig.RunAsync(command));
-            Assert.Contains("wrong passphrase", _rig.Error, StringComparison.Ordinal);
+            Assert.Contains("[wrong-passphrase]", _rig.Error, StringComparison.Ordinal);
         }
 
         _rig.Passphrase = Samples.Passphrase;
@@ -387,7 +387,7 @@ public sealed class CommandTests : IDisposable
         foreach (var args in (string[][])[["up"], ["destroy"], ["verify", "--drill", "crash"]])
         {
             Assert.Equal(1, await _rig.RunAsync(args));
-            Assert.Contains("in use by another run (pid ", _rig.Error, StringComparison.Ordinal);
+            MessageAssert.Contains($"{Environment.ProcessId} ... {Codes.StackLocked}", _rig.Error);
         }
 
         Assert.Equal(0, await _rig.RunAsync("outputs"));
@@ -398,7 +398,7 @@ public sealed class CommandTests : IDisposable
     {
         _rig.Validate = () => throw new InvalidTimeZoneException("out of time\nand space");
         Assert.Equal(1, await _rig.RunAsync("up"));
-        Assert.Equal($"error: unexpected: InvalidTimeZoneException: out of time and space (REDISINFRA_DEBUG=1 shows where){Environment.NewLine}", _rig.Error);
+        MessageAssert.Verify($"error: ... InvalidTimeZoneException ... out of time and space ... REDISINFRA_DEBUG=1 ... {Codes.InternalError}", Assert.Single(_rig.Error.TrimEnd().Split('\n')));
 
         _rig.Debug = "1";
         await _rig.RunAsync("up");
@@ -412,7 +412,7 @@ public sealed class CommandTests : IDisposable
 
         Assert.Equal(0, await _rig.RunAsync("up"));
         Assert.Contains('\u001b', _rig.Out);
-        Assert.Contains("created Command file", _rig.Out, StringComparison.Ordinal);
-        Assert.Contains("drilled cache: crash: passed", _rig.Out, StringComparison.Ordinal);
+        Assert.Matches("created.*Command file", _rig.Out);
+        Assert.Contains("cache: crash: passed", _rig.Out, StringComparison.Ordinal);
     }
 }

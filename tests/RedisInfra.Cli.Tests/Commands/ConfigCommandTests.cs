@@ -61,7 +61,7 @@ public sealed class ConfigCommandTests : IDisposable
     public async Task A_secret_within_a_group_is_refused_and_never_printed(string key, string value, string secret)
     {
         Assert.Equal(2, await _rig.RunAsync("config", "set", key, value));
-        Assert.Contains($"{secret}: is a secret", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Verify($"{secret}: ... --secret ... [needs-secret-option]", _rig.Error);
         Assert.DoesNotContain("quite-long", _rig.Out + _rig.Error, StringComparison.Ordinal);
         Assert.Equal(File, _rig["Pulumi.local.yaml"]);
     }
@@ -83,7 +83,7 @@ public sealed class ConfigCommandTests : IDisposable
         var file = File.Replace("cache: { topology: { kind: standalone } }", "cache: { topology: &one { kind: standalone } }\n    events:\n      topology: *one", StringComparison.Ordinal);
         _rig["Pulumi.local.yaml"] = file;
         Assert.Equal(2, await _rig.RunAsync("config", "rm", "deployments.events"));
-        Assert.Contains("alias", _rig.Error, StringComparison.Ordinal);
+        Assert.Contains("[yaml-alias]", _rig.Error, StringComparison.Ordinal);
         Assert.Equal(file, _rig["Pulumi.local.yaml"]);
     }
 
@@ -91,25 +91,25 @@ public sealed class ConfigCommandTests : IDisposable
     public async Task What_a_deployment_cant_be_without_stays()
     {
         Assert.Equal(2, await _rig.RunAsync("config", "rm", "deployments.cache.topology"));
-        Assert.Contains("redisinfra:deployments.cache.topology.kind: is missing", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("redisinfra:deployments.cache.topology.kind: ... [missing]", _rig.Error);
         Assert.Equal(File, _rig["Pulumi.local.yaml"]);
     }
 
     [Theory]
-    [InlineData("defaults.memory.limit 12Qi", "redisinfra:defaults.memory.limit: 12Qi: must be a quantity")]
-    [InlineData("deployments.sessions.topology.sentinels 4", "must be odd")]
-    [InlineData("defaults.memory.polcy x", "defaults.memory.polcy: unknown setting; did you mean `policy`?")]
-    [InlineData("memory.limit 1Gi", "write `defaults.memory.limit` for all, or `deployments.NAME.memory.limit`")]
-    [InlineData("verification.drills[0] crash", "write the whole list")]
-    [InlineData("deployments.cache.topology standalone", "topology has more than one value")]
-    [InlineData("deployments.cache.auth.password hunter2", "is a secret: set it alone, with --secret")]
-    [InlineData("deployments.cache.auth.password hunter2 --secret", "leave VALUE out")]
-    [InlineData("defaults.memory.limit", "VALUE is missing")]
-    [InlineData("defaults.memory.limit 1Gi --stack locl", "did you mean `local`?")]
-    public async Task What_the_stack_cant_have_isnt_written(string arguments, string words)
+    [InlineData("defaults.memory.limit 12Qi", "redisinfra:defaults.memory.limit: 12Qi: ... [wrong-type]")]
+    [InlineData("deployments.sessions.topology.sentinels 4", "[even-sentinels]")]
+    [InlineData("defaults.memory.polcy x", "defaults.memory.polcy: ... `policy` ... [invalid-key]")]
+    [InlineData("memory.limit 1Gi", "defaults.memory.limit ... deployments.NAME.memory.limit")]
+    [InlineData("verification.drills[0] crash", "verification.drills[0]: ... [graceful, crash] ... [invalid-key]")]
+    [InlineData("deployments.cache.topology standalone", "topology ... [not-a-single-value]")]
+    [InlineData("deployments.cache.auth.password hunter2", "--secret ... [needs-secret-option]")]
+    [InlineData("deployments.cache.auth.password hunter2 --secret", "[secret-in-arguments]")]
+    [InlineData("defaults.memory.limit", "[missing-value]")]
+    [InlineData("defaults.memory.limit 1Gi --stack locl", "`local` ... [unknown-stack]")]
+    public async Task What_the_stack_cant_have_isnt_written(string arguments, string facts)
     {
         Assert.Equal(2, await _rig.RunAsync(["config", "set", .. arguments.Split(' ')]));
-        Assert.Contains(words, _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Verify(facts, _rig.Error);
         Assert.Equal(File, _rig["Pulumi.local.yaml"]);
     }
 
@@ -154,7 +154,7 @@ public sealed class ConfigCommandTests : IDisposable
     {
         (_rig.Secret, _rig.Passphrase) = ("too,short", "correct horse");
         Assert.Equal(2, await _rig.RunAsync("config", "set", "deployments.cache.auth.password", "--secret"));
-        Assert.Contains("must be 16 to 128", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("[invalid-password]", _rig.Error);
         Assert.DoesNotContain(_rig.Secret, _rig.Error, StringComparison.Ordinal);
         Assert.Equal(File, _rig["Pulumi.local.yaml"]);
     }
@@ -163,7 +163,7 @@ public sealed class ConfigCommandTests : IDisposable
     public async Task What_isnt_there_is_told_with_its_default()
     {
         Assert.Equal(1, await _rig.RunAsync("config", "get", "defaults.failover.downAfter"));
-        Assert.Equal("error: defaults.failover.downAfter: isn't in Pulumi.local.yaml; its default is 5s\n", _rig.Error);
+        MessageAssert.Verify("error: defaults.failover.downAfter: ... Pulumi.local.yaml ... 5s ... [not-set]", _rig.Error);
         Assert.Equal(2, await _rig.RunAsync("config", "rm", "defaults.failover.downAfter"));
     }
 }

@@ -15,7 +15,7 @@ public sealed class DoctorCommandTests : IDisposable
         Assert.All(Platforms.All, platform =>
         {
             Assert.Matches($"(^|, |\n){platform.Kind}(, [a-z-]+)*: (ready|lacks [a-z])", _rig.Out);
-            Assert.All(platform.Needs, need => Assert.Contains(need.Found ?? $"missing: {need.Remedy}", _rig.Out, StringComparison.Ordinal));
+            Assert.All(platform.Needs, need => Assert.Contains(need.Found ?? need.Remedy, _rig.Out));
         });
     }
 
@@ -27,6 +27,6 @@ public sealed class DoctorCommandTests : IDisposable
         Assert.Equal(1, await _rig.RunAsync("doctor", "--stack", "far"));
         Assert.Contains("kubernetes: ", _rig.Out, StringComparison.Ordinal);
         Assert.DoesNotContain("local: ", _rig.Out, StringComparison.Ordinal);
-        Assert.Contains("redisinfra:cluster: is missing", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("redisinfra:cluster: ... [missing]", _rig.Error);
     }
 }

@@ -62,10 +62,7 @@ public sealed class DrillCommandTests : IDisposable
         await _rig.RunAsync("up");
 
         Assert.Equal(2, await _rig.RunAsync("verify", "--drill", "crash", "--drill", "graceful", "--drill", "restart"));
-        Assert.Equal(
-            "error: --drill crash, restart: may lose writes, which stack 'local' can't afford: it is production. "
-            + $"Write --drill graceful, or add --disturb-production to run it all the same{Environment.NewLine}",
-            _rig.Error);
+        MessageAssert.Verify("error: --drill crash, restart: ... --drill graceful ... --disturb-production ... [production-rule]", _rig.Error);
         Assert.Empty(_rig.Drilled);
 
         Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "graceful"));
@@ -81,7 +78,7 @@ public sealed class DrillCommandTests : IDisposable
         _rig.Write("Pulumi.production.yaml", "config: { redisinfra:content: one }\n");
         await _rig.RunAsync("up", "--stack", "production");
         Assert.Equal(2, await _rig.RunAsync("verify", "--stack", "production", "--drill", "crash"));
-        Assert.Contains("stack 'production'", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("--disturb-production ... [production-rule]", _rig.Error);
 
         Assert.Equal(0, await _rig.RunAsync("verify", "--stack", "production", "--drill", "crash", "-c", "redisinfra:environment=staging"));
     }
@@ -108,7 +105,7 @@ public sealed class DrillCommandTests : IDisposable
 
         Assert.Equal(0, await _rig.RunAsync(command));
         Assert.Equal(["cache: cache-node-0"], _rig.Healed);
-        Assert.Contains("healed what an interrupted drill left of cache: as the rig says", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Verify("cache ... as the rig says ... [drill-healed]", _rig.Out);
         Assert.False(File.Exists(Journal));
 
         await _rig.RunAsync(command);
@@ -135,7 +132,7 @@ public sealed class DrillCommandTests : IDisposable
         _rig.Write(".redisinfra/local.drill", "{");
 
         Assert.Equal(0, await _rig.RunAsync("verify", "--json", "-"));
-        Assert.StartsWith($"warning: {Journal}: damaged: ", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains($"warning: {Journal}:", _rig.Error);
         Assert.Empty(_rig.Healed);
         Assert.Equal(0, await _rig.RunAsync("verify"));
         Assert.Equal("", _rig.Error);

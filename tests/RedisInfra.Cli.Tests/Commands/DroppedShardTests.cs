@@ -32,8 +32,8 @@ public sealed class DroppedShardTests
 
         var found = DroppedShardRules.Validate(config, [running]);
 
-        var expected = $"redisinfra:deployments.cache.topology.shards: 3: drops shards while `{setting}.enabled` changes, "
-            + "and they couldn't give their keys to the others: keep 4 until that is in force";
-        Assert.Equal(refused ? [expected] : [], found.Select(e => e.ToString()));
+        Assert.Equal(refused ? 1 : 0, found.Count());
+        Assert.All(found, e => MessageAssert.Verify(
+            $"redisinfra:deployments.cache.topology.shards: 3: ... {setting}.enabled ... 4 ... [shard-removal-with-transport-change]", e.Describe()));
     }
 }

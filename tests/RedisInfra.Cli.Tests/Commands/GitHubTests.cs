@@ -12,10 +12,11 @@ public sealed class GitHubTests : IDisposable
     {
         Assert.Equal(0, await _rig.RunAsync("up"));
         var lines = _rig.Out.Split('\n').Select(l => l.Trim()).ToList();
-        var (group, end) = (lines.IndexOf("::group::deploying"), lines.IndexOf("::endgroup::"));
-        Assert.InRange(lines.FindIndex(l => l.StartsWith("created Command file", StringComparison.Ordinal)), group + 1, end - 1);
+        var (group, end) = (lines.FindIndex(l => l.StartsWith("::group::", StringComparison.Ordinal)), lines.IndexOf("::endgroup::"));
+        Assert.InRange(lines.FindIndex(l => MessageAssert.Has("created ... Command file", l)), group + 1, end - 1);
         Assert.Equal(lines.Count(l => l.StartsWith("::group::", StringComparison.Ordinal)), lines.Count(l => l == "::endgroup::"));
-        Assert.DoesNotContain("::group::planning", lines);
+        // A step that prints nothing, as planning does, opens no group.
+        Assert.DoesNotContain(lines.Zip(lines.Skip(1)), pair => pair.First.StartsWith("::group::", StringComparison.Ordinal) && pair.Second is "::endgroup::");
     }
 
     [Fact]

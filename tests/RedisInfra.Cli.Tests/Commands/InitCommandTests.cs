@@ -34,8 +34,8 @@ public sealed class InitCommandTests : IDisposable
     {
         _rig.Answers = new(["test", "dokcer", "docker", "", "1Gi"]);
         Assert.Equal(0, await _rig.RunAsync("init"));
-        Assert.Contains("did you mean `docker`?", _rig.Out, StringComparison.Ordinal);
-        Assert.EndsWith("Next: redisinfra up --stack test\n", _rig.Out, StringComparison.Ordinal);
+        Assert.Contains("`docker`", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Contains("redisinfra up --stack test", _rig.Out);
         Assert.Contains("platform: { kind: docker }", _rig["Pulumi.test.yaml"], StringComparison.Ordinal);
         Assert.Contains("limit: 1Gi", _rig["Pulumi.test.yaml"], StringComparison.Ordinal);
         Assert.Contains("kind: sentinel", _rig["Pulumi.test.yaml"], StringComparison.Ordinal);
@@ -46,9 +46,9 @@ public sealed class InitCommandTests : IDisposable
     {
         Assert.Equal(0, await _rig.RunAsync("init"));
         Assert.Equal(2, await _rig.RunAsync("init"));
-        Assert.Contains("is there already", _rig.Error, StringComparison.Ordinal);
+        Assert.Contains("[stack-exists]", _rig.Error, StringComparison.Ordinal);
         Assert.Equal(2, await _rig.RunAsync("init", "--stack", "prod", "--topology", "standalone"));
-        Assert.Contains("production needs a replica", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains("topology: standalone: ... [production-rule]", _rig.Error);
         Assert.Equal(2, await _rig.RunAsync("init", "--stack", "a/b"));
         Assert.Equal(["Pulumi.local.yaml", "Pulumi.yaml", "redisinfra.schema.json"], Directory.EnumerateFiles(_rig.PathOf("")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
     }

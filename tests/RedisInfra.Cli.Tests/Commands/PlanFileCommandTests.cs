@@ -16,7 +16,7 @@ public sealed class PlanFileCommandTests : IDisposable
         Assert.Equal("one", _rig.File);
 
         Assert.Equal(2, await _rig.RunAsync("up", "--plan", "agreed.json"));
-        Assert.Contains("no longer to do: create Command file", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Verify("create Command file ... [no-longer-needed]", _rig.Error);
     }
 
     [Fact]
@@ -27,7 +27,7 @@ public sealed class PlanFileCommandTests : IDisposable
         await _rig.RunAsync("preview", "--plan", "agreed.json");
         _rig.Write("Pulumi.local.yaml", "config: { redisinfra:content: three }\n");
         Assert.Equal(2, await _rig.RunAsync("up", "--plan", "agreed.json"));
-        Assert.Contains("a value is another", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Verify("[value-changed]", _rig.Error);
         Assert.Equal("one", _rig.File);
     }
 
@@ -39,7 +39,7 @@ public sealed class PlanFileCommandTests : IDisposable
         await _rig.RunAsync("preview", "--plan", "agreed.json");
         File.Delete(_rig["file"]);
         Assert.Equal(2, await _rig.RunAsync("up", "--plan", "agreed.json"));
-        Assert.Contains("not in the plan: repair Command file", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Verify("repair Command file ... [not-planned]", _rig.Error);
     }
 
     [Theory]
@@ -60,6 +60,6 @@ public sealed class PlanFileCommandTests : IDisposable
         await _rig.RunAsync("preview", "--plan", "agreed.json");
         _rig.Write("Pulumi.other.yaml", "config: { redisinfra:content: one }\n");
         Assert.Equal(2, await _rig.RunAsync("up", "--stack", "other", "--plan", "agreed.json"));
-        Assert.Contains("is a plan for stack 'local'", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Verify("local ... other ... [plan-of-other-stack]", _rig.Error);
     }
 }

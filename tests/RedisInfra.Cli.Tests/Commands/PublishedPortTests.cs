@@ -11,9 +11,9 @@ public sealed class PublishedPortTests
     [InlineData(6382, 26379, null)]
     [InlineData(6376, 26379, null)]
     [InlineData(6379, 26379, null)]
-    [InlineData(6378, 26379, "networking.port: 6378: cache-node-2 would take port 6380, which cache-node-1 has until it is replaced, too: move the ports by 3 or more")]
+    [InlineData(6378, 26379, "networking.port: 6378: ... cache-node-2 ... 6380 ... cache-node-1 ... 3")]
     [InlineData(6379, 26376, null)]
-    [InlineData(6379, 26380, "networking.sentinelPort: 26380: cache-sentinel-0 would take port 26380, which cache-sentinel-1 has until it is replaced, too: move the ports by 3 or more")]
+    [InlineData(6379, 26380, "networking.sentinelPort: 26380: ... cache-sentinel-0 ... cache-sentinel-1 ... 3")]
     public void Containers_that_are_replaced_one_after_the_other_never_need_a_port_at_the_same_time(int port, int sentinelPort, string? expected)
     {
         var before = Read(6379, 26379).Deployments[0].Plan();
@@ -28,7 +28,8 @@ public sealed class PublishedPortTests
 
         var found = PublishedPortRules.Validate(Read(port, sentinelPort), [running]);
 
-        Assert.Equal(expected is null ? [] : [$"redisinfra:deployments.cache.{expected}"], found.Select(e => e.ToString()));
+        Assert.Equal(expected is null ? 0 : 1, found.Count());
+        Assert.All(found, e => MessageAssert.Verify($"redisinfra:deployments.cache.{expected} ... [port-of-other-node]", e.Describe()));
     }
 
     private static StackConfig Read(int port, int sentinelPort) => StackConfig.Read(

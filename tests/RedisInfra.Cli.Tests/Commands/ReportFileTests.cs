@@ -34,7 +34,7 @@ public sealed class ReportFileTests : IDisposable
         await _rig.RunAsync("up", "--skip-drills");
         _rig.Check = RedisInfra.Verification.VerificationStatus.Failed;
         Assert.Equal(1, await _rig.RunAsync("verify", "--markdown", "r.md"));
-        Assert.Contains("verification failed", File.ReadAllText(_rig["r.md"]), StringComparison.Ordinal);
+        Assert.Contains("## ❌", File.ReadAllText(_rig["r.md"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class ReportFileTests : IDisposable
         await _rig.RunAsync("up", "--skip-drills");
         var args = command == "up" ? new[] { "up", "-c", "content=two" } : ["verify", "--drill", "crash"];
         Assert.Equal(2, await _rig.RunAsync([.. args, option, "nowhere/report"]));
-        Assert.StartsWith($"error: {option} {_rig["nowhere/report"]}: can't be written (", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Contains($"error: {option} {_rig["nowhere/report"]}: ... [file-unwritable]", _rig.Error);
         Assert.Empty(_rig.Drilled);
         Assert.Equal("one", _rig.File);
     }
@@ -69,7 +69,7 @@ public sealed class ReportFileTests : IDisposable
         await _rig.RunAsync("up", "--skip-drills");
         Assert.Equal(2, await _rig.RunAsync("verify", "--html", "."));
         Assert.Equal(2, await _rig.RunAsync("verify", "--html", "-"));
-        Assert.Equal($"error: --html -: name a file; only JSON goes to standard output{Environment.NewLine}", _rig.Error);
+        MessageAssert.Verify("error: --html -: ... [needs-file]", _rig.Error);
     }
 
     [Fact]
@@ -83,8 +83,8 @@ public sealed class ReportFileTests : IDisposable
 
     private void AssertAllAreThere()
     {
-        Assert.Contains("Redis verification", File.ReadAllText(_rig["r.html"]), StringComparison.Ordinal);
-        Assert.StartsWith("## ✅ Redis verification passed", File.ReadAllText(_rig["r.md"]), StringComparison.Ordinal);
+        Assert.Contains("<h1>Passed</h1>", File.ReadAllText(_rig["r.html"]), StringComparison.Ordinal);
+        Assert.StartsWith("## ✅", File.ReadAllText(_rig["r.md"]), StringComparison.Ordinal);
         Assert.Equal("testsuites", XDocument.Load(_rig["r.xml"]).Root!.Name.LocalName);
     }
 }

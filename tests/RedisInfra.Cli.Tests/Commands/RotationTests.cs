@@ -40,14 +40,14 @@ public sealed class RotationTests
         Assert.Equal(["cache.tls.rotation=3"], Edits(new(null, null, Certificates: true)));
 
     [Theory]
-    [InlineData("other", null, false, "unknown deployment. Allowed: cache, events, open")]
-    [InlineData("open", null, false, "has no passwords")]
-    [InlineData("events", null, true, "has no certificates")]
-    [InlineData("events", "shop", false, "no application has a user of its own")]
-    [InlineData("cache", "shopp", false, "did you mean `shop`? Allowed: given, shop")]
-    [InlineData("cache", "given", false, "change it there")]
-    public void Where_there_is_nothing_to_change_it_says_why(string deployment, string? user, bool certificates, string reason) => Assert.Contains(
-        reason, Assert.Throws<CliException>(() => Edits(new(deployment, user, certificates))).Message, StringComparison.Ordinal);
+    [InlineData("other", null, false, "cache, events, open ... [unknown-deployment]")]
+    [InlineData("open", null, false, "[needs-auth]")]
+    [InlineData("events", null, true, "[tls-disabled]")]
+    [InlineData("events", "shop", false, "--user shop: ... [unknown-user]")]
+    [InlineData("cache", "shopp", false, "`shop` ... given, shop ... [unknown-user]")]
+    [InlineData("cache", "given", false, "--user given: ... [external-password]")]
+    public void Where_there_is_nothing_to_change_it_says_why(string deployment, string? user, bool certificates, string reason) => MessageAssert.Verify(
+        reason, Assert.Throws<CliException>(() => Edits(new(deployment, user, certificates))).Message);
 
     private static IEnumerable<string> Edits(Rotation rotation) =>
         Told(rotation.Edits(s_config));

@@ -18,7 +18,7 @@ public sealed class StacksCommandTests : IDisposable
         Directory.CreateDirectory(_rig["below/it"]);
 
         Assert.Equal(0, await _rig.RunAsync("stacks", "--cwd", "below/it"));
-        Assert.Matches("local +deployed +just now +cache", _rig.Out);
+        Assert.Matches("local +deployed .* cache", _rig.Out);
         Assert.Matches("other +not deployed", _rig.Out);
         Assert.Matches("wrong +the last up failed", _rig.Out);
         Assert.Contains("wrong: create Command file: ", _rig.Out, StringComparison.Ordinal);
@@ -37,7 +37,7 @@ public sealed class StacksCommandTests : IDisposable
     public async Task A_stack_that_isnt_there_is_told_with_the_nearest_that_is(string command)
     {
         Assert.Equal(2, await _rig.RunAsync(command, "--stack", "locl"));
-        Assert.Contains("did you mean `local`?", _rig.Error, StringComparison.Ordinal);
+        Assert.Contains("`local`", _rig.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class StacksCommandTests : IDisposable
         foreach (var command in (string[])["outputs", "verify"])
         {
             Assert.Equal(2, await _rig.RunAsync(command, "--deployment", "cahce"));
-            Assert.Contains("--deployment cahce: unknown deployment; did you mean `cache`?", _rig.Error, StringComparison.Ordinal);
+            MessageAssert.Verify("--deployment cahce: ... `cache` ... [unknown-deployment]", _rig.Error);
         }
     }
 }

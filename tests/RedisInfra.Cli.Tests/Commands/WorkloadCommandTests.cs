@@ -21,7 +21,7 @@ public sealed class WorkloadCommandTests : IDisposable
         var (deployment, workloads, disturbed) = Assert.Single(_rig.Used);
         Assert.Equal(("cache", false, 3), (deployment, disturbed, workloads[WorkloadKind.Lock].Excess));
         Assert.Equal([WorkloadKind.Session, WorkloadKind.Lock], workloads.Keys);
-        Assert.Contains("used cache: lock: passed", _rig.Out, StringComparison.Ordinal);
+        Assert.Contains("cache: lock: passed", _rig.Out, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class WorkloadCommandTests : IDisposable
     {
         Assert.Equal(ExitCodes.Usage, await _rig.RunAsync("verify", "--workload", "lok"));
         Assert.Equal(ExitCodes.Usage, await _rig.RunAsync("verify", "--workload", "lock", "--for", "soon"));
-        Assert.Contains("--for soon: write a whole number with ms, s or m, as in 1m", _rig.Error, StringComparison.Ordinal);
+        MessageAssert.Verify("--for soon: ... 1m", _rig.Error);
     }
 
     private static string Stack(string verification) => $"config: {{ redisinfra:content: one, redisinfra:verification: {verification} }}\n";

@@ -15,30 +15,19 @@ public sealed class ExplainTests : IDisposable
     public async Task A_setting_says_what_it_is_its_default_its_limits_and_why_who_has_it_and_how_to_write_it()
     {
         Assert.Equal(0, await _rig.RunAsync("explain", "failover.downAfter"));
-        Assert.Equal(
-            """
-            failover.downAfter
-              Silence after which a sentinel takes a node for down. Default 5 s; 2 s to 60 s.
-
-              Is         a duration: a whole number with ms, s or m
-              Default    5s
-              Allowed    2s to 1m; a node that was just promoted may be silent for a second
-              Platforms  azure-cache, azure-managed-redis, docker, kubernetes, local
-
-              redisinfra:defaults:
-                failover: { downAfter: 5s }
-
-
-            """, Written());
+        MessageAssert.Contains("2s ... 1m", Written());
+        MessageAssert.Contains("azure-cache, azure-managed-redis, docker, kubernetes, local", Written());
+        MessageAssert.Contains("failover: { downAfter: 5s }", Written());
+        Snapshot.Matches(Written(), "explain-downAfter.verified.txt");
     }
 
     [Fact]
     public async Task A_setting_that_only_some_have_says_who_and_why_not_others()
     {
         Assert.Equal(0, await _rig.RunAsync("explain", "topology.sentinel.quorum"));
-        Assert.Contains("topology.quorum of sentinel", _rig.Out, StringComparison.Ordinal);
-        Assert.Contains("  Platforms  docker, kubernetes, local", _rig.Out, StringComparison.Ordinal);
-        Assert.Contains("  Not on     azure-cache, azure-managed-redis: the service fails over itself", _rig.Out, StringComparison.Ordinal);
+        MessageAssert.Contains("topology.quorum ... sentinel", _rig.Out);
+        MessageAssert.Verify("docker, kubernetes, local", _rig.Out);
+        MessageAssert.Verify("azure-cache, azure-managed-redis: ... (A2)", _rig.Out);
         Assert.Contains("topology: { kind: sentinel, quorum: 3 }", _rig.Out, StringComparison.Ordinal);
     }
 
@@ -61,15 +50,15 @@ public sealed class ExplainTests : IDisposable
     {
         Assert.Equal(0, await _rig.RunAsync("explain"));
         Assert.All(StackSettings.All.Select(s => $"redisinfra:{s.Name} "), key => Assert.Contains(key, _rig.Out, StringComparison.Ordinal));
-        Assert.Contains("\n  memory                       How much memory one data node may use", _rig.Out, StringComparison.Ordinal);
-        Assert.Contains("\n    policy                     What is evicted when `maxmemory` is reached\n", _rig.Out, StringComparison.Ordinal);
+        Assert.Matches(@"\n  memory +\S", _rig.Out);
+        Assert.Matches(@"\n    policy +\S", _rig.Out);
     }
 
     [Fact]
     public async Task What_isnt_there_is_told_with_the_nearest_that_is()
     {
         Assert.Equal(2, await _rig.RunAsync("explain", "memory.polcy"));
-        Assert.Equal("error: memory.polcy: unknown setting; did you mean `policy`? Allowed: limit, maxmemory, policy\n", _rig.Error);
+        MessageAssert.Verify("error: memory.polcy: ... `policy` ... limit, maxmemory, policy ... [unknown-setting]", _rig.Error);
     }
 
     private string Written() => string.Join('\n', _rig.Out.Split('\n').Select(line => line.TrimEnd()));

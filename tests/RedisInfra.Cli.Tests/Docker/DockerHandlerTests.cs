@@ -73,7 +73,7 @@ public sealed class DockerHandlerTests : IDisposable
             "create", "--name", _rig.Container, "--label", $"redisinfra.stack={_rig.Id}", "--label", "redisinfra.deployment=rig", "--label", "redisinfra.project=other",
             DockerRig.Image, "true");
         var refused = await Assert.ThrowsAsync<CliException>(() => _rig.UpAsync());
-        Assert.Contains($"container {_rig.Container} is of project 'other'", refused.Message, StringComparison.Ordinal);
+        MessageAssert.Contains($"{_rig.Container} ... other ... [owned-by-other-project]", refused.Message);
         DockerRig.Ask("inspect", _rig.Container);
     }
 
@@ -95,7 +95,7 @@ public sealed class DockerHandlerTests : IDisposable
         DockerRig.Ask("create", "--name", _rig.Container, DockerRig.Image, "true");
         var refused = await Assert.ThrowsAsync<CliException>(() => _rig.UpAsync());
         Assert.Equal(ExitCodes.Failed, refused.ExitCode);
-        Assert.Contains($"container {_rig.Container} exists already and isn't this stack's", refused.Message, StringComparison.Ordinal);
+        MessageAssert.Contains($"{_rig.Container} ... [name-taken]", refused.Message);
         Assert.Empty(_rig.Stack.State().Resources);
         DockerRig.Ask("inspect", _rig.Container);
     }
@@ -104,7 +104,7 @@ public sealed class DockerHandlerTests : IDisposable
     public async Task A_container_that_ends_at_once_tells_its_last_words_and_is_gone()
     {
         var outcome = await _rig.UpAsync("echo 'no such thing' >&2; exit 3");
-        Assert.Contains("ended with exit code 3: no such thing", Assert.Single(outcome.Failures).Message, StringComparison.Ordinal);
+        MessageAssert.Contains("3 ... no such thing", Assert.Single(outcome.Failures).Message);
         Assert.Null(RedisInfra.Docker.Tests.Engine.Try("inspect", "--type", "container", _rig.Container));
     }
 

@@ -114,7 +114,7 @@ public sealed class DeciderTests : IDisposable
         var decider = Decider(new() { Keeps = true, Data = true });
         var asked = Asking("""{ "name": "a", "size": 2 }""");
         var refused = await Assert.ThrowsAsync<OperationException>(() => decider.DecideAsync(asked, Known()));
-        Assert.Equal("Thing one: a change of size would replace it and lose the data it holds: take it back, or say --delete-data", refused.Message);
+        MessageAssert.Verify("Thing one: ... size ... --delete-data ... [replacement-loses-data]", refused.Message);
         Assert.Equal(OperationKind.Keep, decider.Deletion(Known()).Kind);
         Assert.Equal(OperationKind.Delete, decider.Deletion(Known(ResourceStatus.Replaced)).Kind);
 
@@ -128,25 +128,26 @@ public sealed class DeciderTests : IDisposable
         Assert.Equal("odd: not supported", (await Assert.ThrowsAsync<OperationException>(() => Decider(new()).DecideAsync(Asking("""{ "odd": 1 }"""), current: null))).Message);
 
     [Theory]
-    [InlineData("kubernetes:core/v1:Pod", "kubernetes:* resources are planned and rendered, not applied by redisinfra: deploy this stack with `pulumi up`")]
-    [InlineData("azure-native:cache:Redis", "azure-native:* resources are planned and rendered, not applied by redisinfra: deploy this stack with `pulumi up`")]
-    [InlineData("aws:s3:Bucket", "aws:s3:Bucket: redisinfra deploys no such resource: deploy this stack with `pulumi up`")]
-    public void A_type_that_nobody_handles_is_refused_with_who_does(string type, string message)
+    [InlineData("kubernetes:core/v1:Pod", "kubernetes:* ... pulumi up ... [render-only]")]
+    [InlineData("azure-native:cache:Redis", "azure-native:* ... pulumi up ... [render-only]")]
+    [InlineData("aws:s3:Bucket", "aws:s3:Bucket: ... pulumi up ... [unsupported-resource]")]
+    public void A_type_that_nobody_handles_is_refused_with_who_does(string type, string facts)
     {
         var decider = Decider(new());
         Assert.Null(decider.Find(type));
-        Assert.Equal(message, Assert.Throws<OperationException>(() => decider.HandlerOf(type)).Message);
+        MessageAssert.Verify(facts, Assert.Throws<OperationException>(() => decider.HandlerOf(type)).Message);
         Assert.Equal((OperationKind.Delete, false), (decider.Deletion(Known() with { Key = new(type, "one") }).Kind, decider.Deletion(Known() with { Key = new(type, "one") }).LosesData));
     }
 
     [Theory]
     [InlineData(ResourceStatus.Done, null, OperationKind.Same, null)]
     [InlineData(ResourceStatus.Done, "is gone", OperationKind.Repair, "is gone")]
-    [InlineData(ResourceStatus.Updating, null, OperationKind.Update, "was left half made by a run that was interrupted")]
+    [InlineData(ResourceStatus.Updating, null, OperationKind.Update, "[interrupted]")]
     internal async Task Drift_is_what_reality_or_an_interrupted_run_made_otherwise(ResourceStatus status, string? reality, OperationKind kind, string? difference)
     {
         var operation = await Decider(new() { Difference = reality }).CompareAsync(Known(status));
-        Assert.Equal((kind, difference), (operation.Kind, operation.Difference));
+        Assert.Equal((kind, difference is null), (operation.Kind, operation.Difference is null));
+        Assert.EndsWith(difference ?? "", operation.Difference ?? "", StringComparison.Ordinal);
         Assert.Equal(OperationKind.Same, (await Decider(new()).CompareAsync(Known() with { Key = new("component", "one") })).Kind);
     }
 

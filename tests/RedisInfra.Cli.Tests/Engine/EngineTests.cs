@@ -155,7 +155,7 @@ public sealed class EngineTests : IDisposable
 
         var failed = await _rig.UpAsync(() => Program("echo 'no such disk' >&2; exit 3"));
         Assert.Equal(["alone"], _rig.Things.Keys);
-        Assert.Equal("create Command bad: its create command ended with exit code 3: no such disk", Assert.Single(failed.Failures).ToString());
+        MessageAssert.Verify("create Command bad: ... 3 ... no such disk", Assert.Single(failed.Failures).ToString());
 
         var mended = await _rig.UpAsync(() => Program("true"));
         Assert.True(mended.Succeeded);
@@ -311,9 +311,9 @@ public sealed class EngineTests : IDisposable
     }
 
     [Theory]
-    [InlineData("kubernetes:apps/v1:StatefulSet", "kubernetes:* resources are planned and rendered, not applied by redisinfra: deploy this stack with `pulumi up`")]
-    [InlineData("acme:index:Rocket", "acme:index:Rocket: redisinfra deploys no such resource: deploy this stack with `pulumi up`")]
-    public async Task What_it_can_not_deploy_is_refused_before_anything_starts(string type, string words)
+    [InlineData("kubernetes:apps/v1:StatefulSet", "kubernetes:* ... pulumi up ... [render-only]")]
+    [InlineData("acme:index:Rocket", "acme:index:Rocket: ... pulumi up ... [unsupported-resource]")]
+    public async Task What_it_can_not_deploy_is_refused_before_anything_starts(string type, string facts)
     {
         var error = await Assert.ThrowsAsync<CliException>(() => _rig.UpAsync(() =>
         {
@@ -321,7 +321,7 @@ public sealed class EngineTests : IDisposable
             _ = new CustomResource(type, "it", ResourceArgs.Empty, options: null);
         }));
 
-        Assert.Equal(words, error.Message);
+        MessageAssert.Contains(facts, error.Message);
         Assert.Equal(ExitCodes.Usage, error.ExitCode);
         Assert.Empty(_rig.Log);
     }

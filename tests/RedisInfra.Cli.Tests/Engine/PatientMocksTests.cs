@@ -36,7 +36,7 @@ public sealed class PatientMocksTests : IMocks
         await end;
         await slow;
         var late = await Assert.ThrowsAsync<RunException>(() => RegisterAsync("late"));
-        Assert.Equal("the run has ended", late.Message);
+        Snapshot.HasMessage(late.Message);
     }
 
     async Task<(string? id, object state)> IMocks.NewResourceAsync(MockResourceArgs args)

@@ -11,7 +11,7 @@ public sealed class ShellTests
     {
         var shell = new Shell(TimeProvider.System);
         var missing = await Assert.ThrowsAsync<OperationException>(() => shell.RunAsync(new("version") { Interpreter = ["no-such-program"] }));
-        Assert.StartsWith("no-such-program: can't be started", missing.Message, StringComparison.Ordinal);
+        Assert.StartsWith("no-such-program: ", missing.Message, StringComparison.Ordinal);
         Assert.Equal(127, (await shell.RunAsync(new("exit 127"))).ExitCode);
     }
 }

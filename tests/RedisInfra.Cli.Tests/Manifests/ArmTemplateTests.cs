@@ -47,7 +47,7 @@ public sealed class ArmTemplateTests : IDisposable
         Assert.DoesNotContain("secret-of", await File.ReadAllTextAsync(_rig["azure/template.json"]));
         Assert.False(File.Exists(_rig["azure/parameters.json"]));
         Assert.Empty(Directory.GetFiles(_rig["."], "*.json"));
-        Assert.Contains("left out: the parameters queueService", _rig.Out);
+        MessageAssert.Contains("queueServiceRedisConfigurationAofStorageConnectionString0 ... --with-secrets", _rig.Out);
 
         await _rig.TemplateAsync(ArmStacks.Everything, "--with-secrets");
         Assert.Contains("secret-of-storage", await File.ReadAllTextAsync(_rig["azure/parameters.json"]));
@@ -75,8 +75,8 @@ public sealed class ArmTemplateTests : IDisposable
     public async Task What_was_chosen_and_what_may_hurt_is_told_beside_the_output()
     {
         await _rig.TemplateAsync(ArmStacks.Everything);
-        Assert.Contains("note: redisinfra:deployments.world.platform.sku: Balanced_B3: 3 GB, 2.4 GB of them for data", _rig.Error);
-        Assert.Contains("warning: redisinfra:deployments.queue.platform.kind: Azure Cache for Redis is retired", _rig.Error);
+        MessageAssert.Verify("note: redisinfra:deployments.world.platform.sku: ... Balanced_B3 ... 3 GB ... 2.4 GB", _rig.Error);
+        MessageAssert.Contains("warning: redisinfra:deployments.queue.platform.kind: ... (R1)", _rig.Error);
         Assert.DoesNotContain("note:", _rig.Out);
     }
 

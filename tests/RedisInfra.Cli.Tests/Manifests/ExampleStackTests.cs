@@ -15,6 +15,6 @@ public sealed class ExampleStackTests
         if (file.Contains("kubernetes", StringComparison.Ordinal) && !file.Contains("local", StringComparison.Ordinal))
             Assert.True(code == 0, rig.Error);
         else
-            Assert.Contains("has nothing to render", rig.Error, StringComparison.Ordinal);
+            Assert.Contains("[nothing-to-render]", rig.Error, StringComparison.Ordinal);
     }
 }

@@ -71,15 +71,15 @@ public sealed class ConfigOverrideTests
     }
 
     [Theory]
-    [InlineData("d.x[0]=1", "-c d.x[0]: d.x: there is no list to take [0] of")]
-    [InlineData("d.x.r.z=1", "-c d.x.r.z: d.x.r: there is no mapping to take 'z' of")]
-    [InlineData("d.l[3]=1", "-c d.l[3]: d.l: the list has 1 items: the next is [1]")]
-    public void A_path_that_does_not_fit_what_is_there_is_refused(string text, string words)
+    [InlineData("d.x[0]=1", "-c d.x[0]: d.x: ... [invalid-override]")]
+    [InlineData("d.x.r.z=1", "-c d.x.r.z: d.x.r: ... [invalid-override]")]
+    [InlineData("d.l[3]=1", "-c d.l[3]: d.l: ... [1] ... [invalid-override]")]
+    public void A_path_that_does_not_fit_what_is_there_is_refused(string text, string facts)
     {
         var settings = (JsonObject)JsonNode.Parse("""{"redisinfra:d":{"x":{"r":1},"l":[1]}}""")!;
         var error = Assert.Throws<CliException>(() => ConfigOverride.Parse(text).Apply(settings, "redisinfra"));
 
-        Assert.Equal(words, error.Message);
+        MessageAssert.Verify(facts, error.Message);
     }
 
     [Fact]

@@ -78,14 +78,14 @@ public sealed class StackFileTests : IDisposable
     }
 
     [Theory]
-    [InlineData("wrong", "wrong passphrase: PULUMI_CONFIG_PASSPHRASE doesn't open this stack")]
-    [InlineData(null, "the stack is protected by a passphrase: set PULUMI_CONFIG_PASSPHRASE or PULUMI_CONFIG_PASSPHRASE_FILE")]
-    public void A_wrong_or_missing_passphrase_is_told_in_one_line(string? passphrase, string words)
+    [InlineData("wrong", "PULUMI_CONFIG_PASSPHRASE ... [wrong-passphrase]")]
+    [InlineData(null, "PULUMI_CONFIG_PASSPHRASE ... PULUMI_CONFIG_PASSPHRASE_FILE ... [missing-passphrase]")]
+    public void A_wrong_or_missing_passphrase_is_told_in_one_line(string? passphrase, string facts)
     {
         var error = Assert.Throws<CliException>(() => Read(
             $"encryptionsalt: {Samples.Salt}\nconfig: {{ redisinfra:p: {{ secure: \"{Samples.TopSecret}\" }} }}", new Passphrases(_ => passphrase)));
 
-        Assert.Equal($"{_scratch["Pulumi.test.yaml"]}: {words}", error.Message);
+        MessageAssert.Verify($"{_scratch["Pulumi.test.yaml"]}: ... {facts}", error.Message);
         Assert.Equal(ExitCodes.Usage, error.ExitCode);
     }
 
@@ -96,24 +96,24 @@ public sealed class StackFileTests : IDisposable
         var error = Assert.Throws<CliException>(() => Read(
             $"encryptionsalt: {Samples.Salt}\nconfig: {{ redisinfra:tree: {{ list: [1, {{ secure: \"{damaged}\" }}] }} }}"));
 
-        Assert.Contains(": redisinfra:tree.list[1]: the secure value is damaged", error.Message, StringComparison.Ordinal);
+        MessageAssert.Verify(": redisinfra:tree.list[1]: ... [secret-undecryptable]", error.Message);
     }
 
     [Theory]
-    [InlineData("config: {\n  a: 1\n", ":3: not valid YAML")]
-    [InlineData("config:\n  redisinfra:a: 1\n  redisinfra:a: 2\n", ":3: not valid YAML: Duplicate key")]
-    [InlineData("config:\n  - a\n", ": config: a mapping")]
-    [InlineData("- a\n", ":1: a mapping")]
-    [InlineData("config:\n\ta: 1\n", ":1: not valid YAML")]
-    [InlineData("encryptionsalt: nonsense\nconfig: { redisinfra:p: { secure: \"v1:x:y\" } }", ": encryptionsalt: not of the form")]
-    [InlineData("config: { redisinfra:p: { secure: \"v1:x:y\" } }", ": redisinfra:p: a secure value, but the file has no encryptionsalt")]
-    [InlineData("secretsprovider: awskms://x\nconfig: { redisinfra:p: { secure: \"AAA\" } }", ": secretsprovider: awskms://x: only passphrase")]
-    [InlineData("environment: [prod]\n", ": environment: Pulumi ESC")]
-    public void A_broken_file_is_told_in_one_line_with_the_file(string content, string words)
+    [InlineData("config: {\n  a: 1\n", ":3: ... [invalid-yaml]")]
+    [InlineData("config:\n  redisinfra:a: 1\n  redisinfra:a: 2\n", ":3: ... redisinfra:a ... [invalid-yaml]")]
+    [InlineData("config:\n  - a\n", ": config: ... [wrong-type]")]
+    [InlineData("- a\n", ":1: ... [wrong-type]")]
+    [InlineData("config:\n\ta: 1\n", ":1: ... [invalid-yaml]")]
+    [InlineData("encryptionsalt: nonsense\nconfig: { redisinfra:p: { secure: \"v1:x:y\" } }", ": encryptionsalt: ... [invalid-salt]")]
+    [InlineData("config: { redisinfra:p: { secure: \"v1:x:y\" } }", ": redisinfra:p: ... [missing-salt]")]
+    [InlineData("secretsprovider: awskms://x\nconfig: { redisinfra:p: { secure: \"AAA\" } }", ": secretsprovider: awskms://x: ... [unsupported-secrets-provider]")]
+    [InlineData("environment: [prod]\n", ": environment: ... [unsupported-esc]")]
+    public void A_broken_file_is_told_in_one_line_with_the_file(string content, string facts)
     {
         var error = Assert.Throws<CliException>(() => Read(content));
 
-        Assert.StartsWith(words, error.Message[_scratch["Pulumi.test.yaml"].Length..], StringComparison.Ordinal);
+        MessageAssert.Verify(_scratch["Pulumi.test.yaml"] + facts, error.Message);
         Assert.DoesNotContain('\n', error.Message);
         Assert.Equal(ExitCodes.Usage, error.ExitCode);
     }
@@ -123,7 +123,7 @@ public sealed class StackFileTests : IDisposable
     {
         var error = Assert.Throws<CliException>(() => StackFile.Read(ProjectFile.Find(_scratch.Path), "nope", [], new(_ => null)));
 
-        Assert.StartsWith($"{_scratch["Pulumi.nope.yaml"]}: there is no such stack file", error.Message, StringComparison.Ordinal);
+        MessageAssert.Verify($"{_scratch["Pulumi.nope.yaml"]}: ... [unknown-stack]", error.Message);
     }
 
     [Fact]

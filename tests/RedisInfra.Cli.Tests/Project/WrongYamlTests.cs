@@ -10,16 +10,16 @@ namespace RedisInfra.Cli.Tests.Project;
 public sealed class WrongYamlTests : IDisposable
 {
     // What the file can't hold anywhere, and what only some settings can.
-    private static readonly ImmutableArray<(string Yaml, string? Words)> s_values =
+    private static readonly ImmutableArray<(string Yaml, string? Facts)> s_values =
     [
-        ("!!binary aGVsbG8=", "the tag tag:yaml.org,2002:binary isn't known here"),
-        ("!thing { a: 1 }", "the tag !thing isn't known here"),
+        ("!!binary aGVsbG8=", "tag:yaml.org,2002:binary ... [yaml-tag]"),
+        ("!thing { a: 1 }", "!thing ... [yaml-tag]"),
         ("*nowhere", "nowhere"),
-        ("&around [*around]", "the alias around stands within what it names"),
+        ("&around [*around]", "around ... [yaml-alias-cycle]"),
         ("{ a: 1, a: 2 }", "Duplicate key"),
         ("{ a: 1, \"a\": 2 }", "Duplicate key"),
-        ("{ [a]: 1 }", "a key must be a name"),
-        ("[", "not valid YAML"),
+        ("{ [a]: 1 }", "[yaml-complex-key]"),
+        ("[", "[invalid-yaml]"),
         ("yes", null), ("no", null), ("on", null), ("Off", null), ("y", null), ("~", null), ("0x7fffffffffffffff", null), ("1_000", null),
         ("1e999", null), ("99999999999999999999", null), (".inf", null), (".nan", null), ("2026-01-01", null), ("\"\\0\"", null), ("\"\\uD800\"", null),
         ("!!str 7", null), ("[ ~ ]", null), ("{ <<: { a: 1 } }", null), ("| \n            many\n            lines", null),
@@ -38,39 +38,39 @@ public sealed class WrongYamlTests : IDisposable
     public void Any_YAML_is_taken_or_refused_in_words(string place)
     {
         var path = SettingPath.All.First(p => p.ToString() == place);
-        foreach (var (yaml, words) in s_values)
+        foreach (var (yaml, facts) in s_values)
         {
             // JSON is YAML, too.
             var settings = path.With("@").ToJsonString().Replace("\"@\"", yaml, StringComparison.Ordinal);
             var said = Read($"config:\n  redisinfra:defaults: {{}}\n  redisinfra:deployments:\n    x: {settings}\n");
-            Assert.Contains(words ?? "", said, StringComparison.Ordinal);
+            Assert.True(facts is null || MessageAssert.Has(facts, said), said);
             said = Read($"config:\n  redisinfra:deployments: {{ x: {{}} }}\n  redisinfra:defaults:\n     {settings}\n");
-            Assert.Contains(words ?? "", said, StringComparison.Ordinal);
+            Assert.True(facts is null || MessageAssert.Has(facts, said), said);
         }
     }
 
     [Theory]
-    [InlineData("encryptionsalt: [a]\nconfig: {}\n", "encryptionsalt: must be a text")]
-    [InlineData("encryptionsalt: 7\nconfig: {}\n", "encryptionsalt: must be a text")]
-    [InlineData("secretsprovider: { a: b }\nconfig: {}\n", "secretsprovider: must be a text")]
-    [InlineData("config: 7\n", "config: a mapping")]
-    [InlineData("7\n", "a mapping of keys to values is expected")]
-    [InlineData("config: { redisinfra:deployments: !!set { a } }\n", "the tag tag:yaml.org,2002:set isn't known here")]
-    public void The_rest_of_the_file_too(string content, string words) => Assert.Contains(words, Read(content), StringComparison.Ordinal);
+    [InlineData("encryptionsalt: [a]\nconfig: {}\n", "encryptionsalt: ... [wrong-type]")]
+    [InlineData("encryptionsalt: 7\nconfig: {}\n", "encryptionsalt: ... [wrong-type]")]
+    [InlineData("secretsprovider: { a: b }\nconfig: {}\n", "secretsprovider: ... [wrong-type]")]
+    [InlineData("config: 7\n", "config: ... [wrong-type]")]
+    [InlineData("7\n", ":1: ... [wrong-type]")]
+    [InlineData("config: { redisinfra:deployments: !!set { a } }\n", "tag:yaml.org,2002:set ... [yaml-tag]")]
+    public void The_rest_of_the_file_too(string content, string facts) => MessageAssert.Verify(facts, Read(content));
 
     [Fact]
     public void Nesting_that_would_end_the_process_is_refused()
     {
-        Assert.Contains("nested too deep", Read($"config: {new string('[', 100_000)}"), StringComparison.Ordinal);
+        MessageAssert.Verify("[yaml-too-deep]", Read($"config: {new string('[', 100_000)}"));
         var chain = string.Concat(Enumerable.Range(1, 20_000).Select(i => $"  a{i}: &a{i} [*a{i - 1}]\n"));
-        Assert.Contains("aliases make too much of it", Read($"config:\n  a0: &a0 [1]\n{chain}"), StringComparison.Ordinal);
+        MessageAssert.Contains("[yaml-too-large]", Read($"config:\n  a0: &a0 [1]\n{chain}"));
     }
 
     [Fact]
     public void Aliases_that_grow_beyond_all_measure_are_refused()
     {
         var laughs = string.Concat(Enumerable.Range(1, 20).Select(i => $"  a{i}: &a{i} [{string.Join(", ", Enumerable.Repeat($"*a{i - 1}", 10))}]\n"));
-        Assert.Contains("aliases make too much of it", Read($"config:\n  a0: &a0 [1]\n{laughs}"), StringComparison.Ordinal);
+        MessageAssert.Contains("[yaml-too-large]", Read($"config:\n  a0: &a0 [1]\n{laughs}"));
     }
 
     // What was said; nothing where it was taken. Whatever else is thrown fails the test.

@@ -22,11 +22,11 @@ public sealed class YamlEditTests
         Assert.Equal(expected, YamlEdit.Set(text, ["a", "b"], "2"));
 
     [Theory]
-    [InlineData("x: &x { b: 1 }\na: *x\n", "alias")]
-    [InlineData("x: &x { b: 1 }\na:\n  <<: *x\n", "merges")]
-    [InlineData("a: { b: { c: 1 } }\n", "more than one value")]
+    [InlineData("x: &x { b: 1 }\na: *x\n", "[yaml-alias]")]
+    [InlineData("x: &x { b: 1 }\na:\n  <<: *x\n", "[yaml-merge]")]
+    [InlineData("a: { b: { c: 1 } }\n", "[not-a-single-value]")]
     public void What_can_not_be_written_without_changing_something_else_is_refused(string text, string reason) =>
-        Assert.Contains(reason, Assert.Throws<FormatException>(() => YamlEdit.Set(text, ["a", "b"], "2")).Message, StringComparison.Ordinal);
+        MessageAssert.Verify(reason, Assert.Throws<FormatException>(() => YamlEdit.Set(text, ["a", "b"], "2")).Message);
 
     [Theory]
     [InlineData("a: { b: { c: 1 }, d: 4 }\n", "a: { b: [1, 2], d: 4 }\n")]

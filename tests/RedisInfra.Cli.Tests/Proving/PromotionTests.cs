@@ -46,33 +46,33 @@ public sealed class PromotionTests
 
     public static TheoryData<string, string, string> Unproven { get; } = new()
     {
-        { "\"sentinel\", \"replicas\": 1", "\"replication\"", "cache.topology.kind: sentinel was proven, replication is to be deployed" },
-        { "redis:8.8.3", "redis:8.0.2", "cache.platform.image: redis:8.8.3 was proven" },
+        { "\"sentinel\", \"replicas\": 1", "\"replication\"", "cache.topology.kind: ... sentinel ... replication" },
+        { "redis:8.8.3", "redis:8.0.2", "cache.platform.image: ... redis:8.8.3" },
         { "allkeys-lru", "noeviction", "cache.memory.policy" },
-        { "\"mode\": \"aof\"", "\"mode\": \"rdb\"", "cache.persistence.mode: aof was proven, rdb is to be deployed: keeps less" },
-        { "\"mode\": \"aof\"", "\"mode\": \"aof\", \"fsync\": \"no\"", "cache.persistence.fsync: everysec was proven, no is to be deployed" },
+        { "\"mode\": \"aof\"", "\"mode\": \"rdb\"", "cache.persistence.mode: ... aof ... rdb" },
+        { "\"mode\": \"aof\"", "\"mode\": \"aof\", \"fsync\": \"no\"", "cache.persistence.fsync: ... everysec ... no" },
         { "\"enabled\": true, \"minimumVersion\": \"1.3\", \"clientCertificates\": \"required\"", "\"enabled\": false", "cache.tls.enabled" },
         { "\"1.3\"", "\"1.2\"", "cache.tls.minimumVersion" },
         { "\"required\"", "\"optional\"", "cache.tls.clientCertificates" },
-        { "\"docker\", \"image\": \"redis:8.8.3\"", "\"local\"", "cache.platform.image: redis:8.8.3 was proven, nothing is to be deployed" },
+        { "\"docker\", \"image\": \"redis:8.8.3\"", "\"local\"", "cache.platform.image: ... redis:8.8.3" },
         { "\"auth\": { \"disabledCommands\": [\"eval\"], \"users\": { \"shop\": { \"keys\": [\"shop:*\"] } } }", "\"auth\": { \"enabled\": false }", "cache.auth.enabled" },
         { "[\"eval\"]", "[]", "cache.auth.disabledCommands" },
-        { "/opt/search.so", "/opt/json.so", "cache.modules: /opt/search.so was proven, /opt/json.so is to be deployed" },
+        { "/opt/search.so", "/opt/json.so", "cache.modules: ... /opt/search.so ... /opt/json.so" },
         { "[\"shop:*\"]", "[\"*\"]", "cache.auth.users.shop.keys" },
         { "\"keys\": [\"shop:*\"]", "\"keys\": [\"shop:*\"], \"commands\": \"read\"", "cache.auth.users.shop.commands" },
-        { "\"cache\"", "\"other\"", "other: the proof of stack 'dev' has no such deployment" },
+        { "\"cache\"", "\"other\"", "other: ... dev ... [deployment-not-proven]" },
     };
 
     public static TheoryData<string, string> Damaged { get; } = new()
     {
-        { "stack", "the proof is of stack 'test', not of 'dev'" },
-        { "failed", "failed its verification" },
-        { "old", "the proof is 25 h old, allowed are 24 h" },
-        { "future", "which is yet to come" },
-        { "commit", $"to be deployed is {Commit}" },
-        { "version", "is to deploy it" },
-        { "restored", "no drill proved that it fails over" },
-        { "undrilled", "no drill proved that it fails over" },
+        { "stack", "test ... dev ... [proof-of-other-stack]" },
+        { "failed", "[proof-failed]" },
+        { "old", "25 ... 24 ... --max-age ... [proof-too-old]" },
+        { "future", "[proof-in-future]" },
+        { "commit", $"0000000 ... {Commit} ... [proof-of-other-commit]" },
+        { "version", "0.9.0 ... [proof-of-other-version]" },
+        { "restored", "[failover-not-proven]" },
+        { "undrilled", "[failover-not-proven]" },
     };
 
     private const string ProvenService = """
@@ -87,8 +87,8 @@ public sealed class PromotionTests
         { "/subnets/dev", "/subnets/prod", "" },
         { "11111111-", "22222222-", "" },
         { "\"1Gi\"", "\"12Gi\"", "" },
-        { "\"RedisJSON\"", "\"RedisBloom\"", "cache.platform.modules: RedisJSON was proven, RedisBloom is to be deployed" },
-        { "\"keys\": false", "\"keys\": true", "cache.platform.access.keys: false was proven, true is to be deployed: lets in who has a key" },
+        { "\"RedisJSON\"", "\"RedisBloom\"", "cache.platform.modules: ... RedisJSON ... RedisBloom" },
+        { "\"keys\": false", "\"keys\": true", "cache.platform.access.keys: ... false ... true" },
         { "\"subnet\"", "\"publicAccess\": true, \"subnet\"", "cache.platform.network.publicAccess" },
         { "\"modules\"", "\"clusteringPolicy\": \"EnterpriseCluster\", \"modules\"", "cache.platform.clusteringPolicy" },
     };
@@ -114,12 +114,12 @@ public sealed class PromotionTests
         const string Mode = "redisinfra:deployments.cache.persistence.mode";
         var next = Read(Replaced("\"aof\"", "\"both\""));
         var refusal = Assert.Single(Promotion.Judge(s_proof, "dev", Commit, Version, next, SettingsOf(next, Mode), s_now, TimeSpan.FromHours(24)).Refusals);
-        Assert.StartsWith("cache.persistence.mode: aof was proven, [secret] is to be deployed: is encrypted", refusal, StringComparison.Ordinal);
+        MessageAssert.Verify("cache.persistence.mode: ... aof ... [secret] ... [encrypted-setting-differs]", refusal);
     }
 
     [Theory, MemberData(nameof(Unproven))]
     public void What_was_proven_otherwise_is_refused_with_the_reason(string written, string instead, string reason) =>
-        Assert.Contains(Judge(s_proof, Replaced(written, instead)).Refusals, r => r.Contains(reason, StringComparison.Ordinal));
+        MessageAssert.Verify(reason, string.Join('\n', Judge(s_proof, Replaced(written, instead)).Refusals));
 
     [Theory, MemberData(nameof(Damaged))]
     public void A_proof_of_something_else_is_refused_with_the_reason(string damage, string reason)
@@ -135,7 +135,7 @@ public sealed class PromotionTests
             "version" => s_proof with { Version = "0.9.0" },
             _ => s_proof with { Report = Report(s => s.Replace("\"status\": \"passed\"", "\"status\": \"failed\"", StringComparison.Ordinal)) },
         };
-        Assert.Contains(reason, Assert.Single(Judge(proof, Proven).Refusals), StringComparison.Ordinal);
+        MessageAssert.Verify(reason, Assert.Single(Judge(proof, Proven).Refusals));
     }
 
     [Theory, MemberData(nameof(OfServices))]
@@ -145,10 +145,10 @@ public sealed class PromotionTests
         var proof = s_proof with { Settings = SettingsOf(Read(ProvenService)), Report = Report(s => s.Replace("passed\" }", "notApplicable\" }", StringComparison.Ordinal)) };
         var refusals = Judge(proof, ProvenService.Replace(written, instead, StringComparison.Ordinal)).Refusals;
         Assert.Equal(reason.Length == 0 ? 0 : 1, refusals.Length);
-        Assert.All(refusals, refusal => Assert.StartsWith(reason, refusal, StringComparison.Ordinal));
+        Assert.All(refusals, refusal => MessageAssert.Verify(reason, refusal));
 
         var undrilled = proof with { Report = Report(s => s.Replace("crash", "restore", StringComparison.Ordinal)) };
-        Assert.Contains(Judge(undrilled, ProvenService).Refusals, r => r.Contains("no drill proved that it fails over", StringComparison.Ordinal));
+        Assert.Contains(Judge(undrilled, ProvenService).Refusals, r => r.Contains("[failover-not-proven]", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -156,8 +156,9 @@ public sealed class PromotionTests
     {
         var proven = ProvenService.Replace("azure-managed-redis", "local", StringComparison.Ordinal);
         proven = $"{proven[..proven.IndexOf(", \"location\"", StringComparison.Ordinal)]} }} }} }}";
-        Assert.Contains("cache.platform.kind: local was proven, azure-managed-redis is to be deployed: what a service does only that service proves",
-            Judge(s_proof with { Settings = SettingsOf(Read(proven)) }, ProvenService).Refusals);
+        MessageAssert.Verify(
+            "cache.platform.kind: ... local ... azure-managed-redis",
+            string.Join('\n', Judge(s_proof with { Settings = SettingsOf(Read(proven)) }, ProvenService).Refusals));
     }
 
     private static JsonNode Report(Func<string, string> change) =>

@@ -42,14 +42,14 @@ public sealed class ProofTests : IDisposable
         var text = _proof.Sign(s_key);
         Assert.Contains(written, text, StringComparison.Ordinal);
         _scratch.Write("proof.json", text.Replace(written, instead, StringComparison.Ordinal));
-        Assert.Contains("was changed after it was signed", Refusal(s_key), StringComparison.Ordinal);
+        Assert.Contains("[proof-signature]", Refusal(s_key), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Another_key_is_noticed()
     {
         _scratch.Write("proof.json", _proof.Sign(s_key));
-        Assert.Contains("signed with another REDISINFRA_PROOF_KEY", Refusal(Key('o')), StringComparison.Ordinal);
+        MessageAssert.Verify("REDISINFRA_PROOF_KEY ... [proof-signature]", Refusal(Key('o')));
     }
 
     [Theory]
@@ -67,7 +67,7 @@ public sealed class ProofTests : IDisposable
     [InlineData(null)]
     [InlineData("short")]
     public void A_key_that_could_be_guessed_is_refused(string? key) =>
-        Assert.Contains("at least 32 characters", Assert.Throws<CliException>(() => ProofKey.Read(_ => key)).Message, StringComparison.Ordinal);
+        MessageAssert.Verify("32 ... [invalid-proof-key]", Assert.Throws<CliException>(() => ProofKey.Read(_ => key)).Message);
 
     private string Refusal(ProofKey key) => Assert.Throws<CliException>(() => Proof.Read(_scratch["proof.json"], key)).Message;
 

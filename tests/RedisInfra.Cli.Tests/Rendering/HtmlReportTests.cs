@@ -25,8 +25,8 @@ public sealed class HtmlReportTests
     [Fact]
     public void The_worst_run_of_a_drill_is_drawn_and_those_that_failed()
     {
-        Assert.Equal(["crash, run 3 of 3 "], Captions(SampleReport.Good));
-        Assert.Equal(["crash, run 4 of 4 failed"], Captions(SampleReport.Bad));
+        MessageAssert.Verify("crash ... 3", Assert.Single(Captions(SampleReport.Good)));
+        MessageAssert.Verify("crash ... 4 ... failed", Assert.Single(Captions(SampleReport.Bad)));
         var failed = SampleReport.CrashRun with { Status = VerificationStatus.Failed, WriteGapMs = 1 };
         var two = SampleReport.Of(("cache", SampleReport.Cache with { Drills = [SampleReport.CrashRun, failed] }));
         Assert.Equal(2, Page(two).Descendants("svg").Count());
@@ -110,7 +110,11 @@ public sealed class HtmlReportTests
     public void What_happens_to_many_nodes_at_once_has_one_label()
     {
         var timeline = new DrillTimeline { Events = [new(0, TimelineEventKind.FaultBegan, "a"), new(20, TimelineEventKind.FaultBegan, "b"), new(3000, TimelineEventKind.Whole, null)] };
-        Assert.Equal(["fault begun ×2 0 s", null, "whole 3 s"], Mark.Of(timeline, TimeScale.Of(timeline, 60, 988)!).Select(m => m.Label));
+        Assert.Collection(
+            Mark.Of(timeline, TimeScale.Of(timeline, 60, 988)!).Select(m => m.Label),
+            label => MessageAssert.Verify($"{Mark.Word(TimelineEventKind.FaultBegan)} ... ×2 ... 0 s", label),
+            Assert.Null,
+            label => MessageAssert.Verify($"{Mark.Word(TimelineEventKind.Whole)} ... 3 s", label));
     }
 
     [Fact]

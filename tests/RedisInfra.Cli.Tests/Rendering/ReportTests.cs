@@ -35,11 +35,12 @@ public sealed class ReportTests
     public void Markdown_gives_the_verdict_the_drills_and_what_failed_in_full()
     {
         var text = MarkdownReport.Write(SampleReport.Bad);
-        Assert.StartsWith("## ❌ Redis verification failed", text, StringComparison.Ordinal);
-        Assert.Contains("- **replication** failed: cache-2: its link to the primary is down", text, StringComparison.Ordinal);
-        Assert.Contains("| crash | ❌ 3 of 4 | 2,050 ms (2,050 ms) | 2,310 ms (2,310 ms) | 2,550 ms (9,000 ms) |", text, StringComparison.Ordinal);
-        Assert.Contains("| restart | not applicable: without persistence nothing outlives a restart | - |", text, StringComparison.Ordinal);
-        Assert.Contains("<summary>5 checks: 3 passed, 1 failed, 1 warning</summary>", text, StringComparison.Ordinal);
+        Snapshot.Matches(text, "report.verified.md");
+        Assert.StartsWith("## ❌", text, StringComparison.Ordinal);
+        MessageAssert.Contains("**replication** ... cache-2: its link to the primary is down", text);
+        MessageAssert.Contains("| crash | ❌ 3 ... 4 | 2,050 ms (2,050 ms) | 2,310 ms (2,310 ms) | 2,550 ms (9,000 ms) |", text);
+        MessageAssert.Contains("| restart | ... without persistence nothing outlives a restart | - |", text);
+        MessageAssert.Contains("<summary> ... 5 ... 3 passed ... 1 failed ... 1 warning", text);
         Assert.True(text.IndexOf("| replication | failed", StringComparison.Ordinal) < text.IndexOf("| ping | passed", StringComparison.Ordinal));
     }
 

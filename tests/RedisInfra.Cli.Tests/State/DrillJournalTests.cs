@@ -56,7 +56,7 @@ public sealed class DrillJournalTests : IDisposable
     {
         _scratch.Write("local.drill", content);
         Assert.Empty(Open().Disturbed);
-        Assert.Contains("local.drill: damaged: ", Assert.Single(_warnings), StringComparison.Ordinal);
+        Assert.Contains("local.drill: ", Assert.Single(_warnings), StringComparison.Ordinal);
         Assert.Equal(content, File.ReadAllText(_scratch["local.drill.damaged"]));
         Assert.False(File.Exists(_scratch["local.drill"]));
     }

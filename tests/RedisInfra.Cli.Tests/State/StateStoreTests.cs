@@ -140,7 +140,7 @@ public sealed class StateStoreTests : IDisposable
         lines[1] = lines[1].Replace("v1:", "v1:x", StringComparison.Ordinal);
         File.WriteAllLines(_paths.Journal, lines);
 
-        Told($"{_paths.Journal}:2: damaged", ExitCodes.Failed);
+        Told($"{_paths.Journal}:2: ... [state-damaged]", ExitCodes.Failed);
     }
 
     [Theory]
@@ -153,8 +153,8 @@ public sealed class StateStoreTests : IDisposable
         Fill();
         File.WriteAllText(_paths.Snapshot, content);
 
-        var error = Told($"{_paths.Snapshot}: damaged", ExitCodes.Failed);
-        Assert.EndsWith($"`cp {_paths.Backup} {_paths.Snapshot}`", error.Message, StringComparison.Ordinal);
+        var error = Told($"{_paths.Snapshot}: ... [state-damaged]", ExitCodes.Failed);
+        MessageAssert.Contains($"`cp {_paths.Backup} {_paths.Snapshot}`", error.Message);
     }
 
     [Fact]
@@ -175,7 +175,7 @@ public sealed class StateStoreTests : IDisposable
         Fill();
         Edit(snapshot => snapshot["schema"] = 2);
 
-        Told($"{_paths.Snapshot}: schema 2: this redisinfra knows schema 1", ExitCodes.Failed);
+        Told($"{_paths.Snapshot}: ... 2 ... 1 ... [state-version]", ExitCodes.Failed);
     }
 
     [Fact]
@@ -184,7 +184,7 @@ public sealed class StateStoreTests : IDisposable
         Fill();
         Edit(snapshot => snapshot["project"] = "other");
 
-        Told($"{_paths.Snapshot}: belongs to project 'other', not 'test'", ExitCodes.Failed);
+        Told($"{_paths.Snapshot}: ... other ... test ... [state-of-other-project]", ExitCodes.Failed);
     }
 
     [Fact]
@@ -193,7 +193,7 @@ public sealed class StateStoreTests : IDisposable
         Fill();
         Edit(snapshot => snapshot["resources"]![0]!["body"] = "v1:AAAA:AAAA");
 
-        Told($"{_paths.Snapshot}: damaged: an encrypted part is damaged", ExitCodes.Failed);
+        Told($"{_paths.Snapshot}: ... [state-damaged]", ExitCodes.Failed);
     }
 
     [Fact]
@@ -202,7 +202,7 @@ public sealed class StateStoreTests : IDisposable
         Fill();
         File.Delete(_paths.Snapshot);
 
-        Told($"{_paths.Snapshot}: missing", ExitCodes.Failed);
+        Told($"{_paths.Snapshot}: ... [state-missing]", ExitCodes.Failed);
     }
 
     [Fact]
@@ -211,7 +211,7 @@ public sealed class StateStoreTests : IDisposable
         Fill();
         File.Delete(_paths.Key);
 
-        Told($"{_paths.Key}: missing", ExitCodes.Failed);
+        Told($"{_paths.Key}: ... [state-key-missing]", ExitCodes.Failed);
     }
 
     [Fact]
@@ -220,7 +220,7 @@ public sealed class StateStoreTests : IDisposable
         Fill();
         File.WriteAllBytes(_paths.Key, new byte[Cipher.KeyBytes]);
 
-        Told($"{_paths.Key} is not the key", ExitCodes.Failed);
+        Told($"{_paths.Key} ... [state-key-mismatch]", ExitCodes.Failed);
     }
 
     [Fact]
@@ -229,7 +229,7 @@ public sealed class StateStoreTests : IDisposable
         using var first = Open();
 
         var error = Assert.Throws<CliException>(() => Open());
-        Assert.Equal($"stack 'test' is in use by another run (pid {Environment.ProcessId}): wait for it to end", error.Message);
+        MessageAssert.Contains($"test ... {Environment.ProcessId} ... [stack-locked]", error.Message);
         Assert.Equal(ExitCodes.Failed, error.ExitCode);
     }
 
@@ -261,7 +261,7 @@ public sealed class StateStoreTests : IDisposable
             }
             catch (CliException e) when (budget.Elapsed < TimeSpan.FromMinutes(1))
             {
-                Assert.Contains("in use by another run", e.Message, StringComparison.Ordinal);
+                Assert.Contains("[stack-locked]", e.Message, StringComparison.Ordinal);
                 Thread.Yield();
             }
         }
@@ -272,8 +272,7 @@ public sealed class StateStoreTests : IDisposable
     {
         File.WriteAllText(_paths.Directory, "a file where the directory should be");
         var error = Assert.Throws<CliException>(() => StackLock.Take(_paths));
-        Assert.Contains("the state can't be written", error.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("in use", error.Message, StringComparison.Ordinal);
+        Assert.Contains("[state-unwritable]", error.Message, StringComparison.Ordinal);
         File.Delete(_paths.Directory);
     }
 
@@ -312,7 +311,7 @@ public sealed class StateStoreTests : IDisposable
 
         var error = Assert.Throws<CliException>(() => Read("wrong"));
         Assert.Equal(ExitCodes.Usage, error.ExitCode);
-        Assert.Contains("wrong passphrase", error.Message, StringComparison.Ordinal);
+        Assert.Contains("[wrong-passphrase]", error.Message, StringComparison.Ordinal);
         Assert.Equal(["locked"], Names(Read(Samples.Passphrase)));
         Assert.False(File.Exists(_paths.Key));
     }
@@ -402,12 +401,12 @@ public sealed class StateStoreTests : IDisposable
     }
 
     /// <summary>Reading and opening both tell, and leave every file as it was.</summary>
-    private CliException Told(string words, int exitCode)
+    private CliException Told(string facts, int exitCode)
     {
         var before = Files();
         Assert.Throws<CliException>(() => Open());
         var error = Assert.Throws<CliException>(() => Read());
-        Assert.Contains(words, error.Message, StringComparison.Ordinal);
+        MessageAssert.Contains(facts, error.Message);
         Assert.DoesNotContain('\n', error.Message);
         Assert.Equal(exitCode, error.ExitCode);
         Assert.Equal(before, Files());

@@ -94,9 +94,9 @@ public sealed class AksClusterTests
     public async Task Settings_that_cant_be_accepted_surface_all_at_once_with_their_words()
     {
         var error = await Assert.ThrowsAnyAsync<Exception>(() => DeployAsync(new() { Name = "-", Version = "1" }, preview: false));
-        Assert.Contains("aks.name: -: must be", error.Message);
-        Assert.Contains("aks.location: must be", error.Message);
-        Assert.Contains("aks.version: 1: must be", error.Message);
+        MessageAssert.Verify("aks.name: -: ... (K1)", error.Message);
+        MessageAssert.Verify("aks.location: ... (K2)", error.Message);
+        MessageAssert.Verify("aks.version: 1: ... (K3)", error.Message);
     }
 
     private static async Task<(AzureMocks Mocks, AksCluster Cluster)> DeployAsync(AksSettings settings, bool preview)

@@ -33,7 +33,7 @@ public sealed class AzureAskingTests
         {
             var error = await Assert.ThrowsAnyAsync<Exception>(
                 () => AzureDeployed.Of(Replicated, Unkept, platform, prepare: m => m.Missing = message));
-            Assert.Contains("nothing was changed", error.Message);
+            MessageAssert.Contains("[azure-query-failed]", error.Message);
         }
     }
 
@@ -47,7 +47,7 @@ public sealed class AzureAskingTests
                 ("provisioningState", "Succeeded"), ("resourceState", "Running"));
             m.Existing["getDatabase"] = Map(("clusteringPolicy", "NoCluster"), ("resourceState", "Running"));
         }));
-        Assert.Contains("nothing was changed", error.Message);
+        MessageAssert.Contains("[azure-query-failed]", error.Message);
     }
 
     [Theory]
@@ -107,7 +107,7 @@ public sealed class AzureAskingTests
     {
         var error = await Assert.ThrowsAnyAsync<Exception>(
             () => AzureDeployed.Of(Replicated, Small, Managed, prepare: m => m.Settling = int.MaxValue));
-        Assert.Contains("run the update again (M14)", error.Message);
+        MessageAssert.Verify("(M14)", error.Message);
     }
 
     [Theory]
@@ -125,8 +125,8 @@ public sealed class AzureAskingTests
             m.Existing["listRedisEnterpriseSkusForScaling"] = Map(("skus", ImmutableArray.Create<object>(Map(("name", "Balanced_B100")))));
             mocks.Add(m);
         }));
-        Assert.Contains("orders.platform.clusteringPolicy: NoCluster: the service runs OSSCluster", error.Message);
-        Assert.Contains("orders.platform.sku: Balanced_B1: the service doesn't scale from Balanced_B50 to this as it is now, but to Balanced_B100", error.Message);
+        MessageAssert.Verify("orders.platform.clusteringPolicy: NoCluster: ... OSSCluster", error.Message);
+        MessageAssert.Verify("orders.platform.sku: Balanced_B1: ... Balanced_B50 ... Balanced_B100", error.Message);
         Assert.DoesNotContain(mocks[0].Resources, r => r.Type!.StartsWith("azure-native:", StringComparison.Ordinal));
     }
 
@@ -143,7 +143,7 @@ public sealed class AzureAskingTests
     {
         var error = await Assert.ThrowsAnyAsync<Exception>(() => AzureDeployed.Of(
             Replicated, Small, Managed, prepare: m => m.Existing["getRedisEnterprise"] = null!));
-        Assert.Contains("nothing was changed", error.Message);
+        MessageAssert.Contains("[azure-query-failed]", error.Message);
     }
 
     private static ImmutableDictionary<string, object> Map(params (string Key, object Value)[] values) =>

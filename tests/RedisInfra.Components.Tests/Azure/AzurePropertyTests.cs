@@ -86,10 +86,10 @@ public sealed partial class AzurePropertyTests
     [GeneratedRegex("^[a-zA-Z]+(\\.[a-zA-Z]+)*$", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex PathPattern();
 
-    [GeneratedRegex("\\b(write|leave|must|use|choose|lower|set|add|ask|keep|give|name|names|take|needs|turn)\\b", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("\\b(write|leave|must|use|choose|lower|set|add|ask|keep|give|name|names|take|needs|turn|remove|change|enable|disable)\\b", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex OrderPattern();
 
-    [GeneratedRegex("`[^`]+`|[0-9]|leave (it|them|the others|the port) out|such as|/subscriptions/|https://", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("`[^`]+`|[0-9]|leave (it|them|the others|the port) out|remove|such as|/subscriptions/|https://", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex ThingPattern();
 
     private static List<SettingError> Refusals(RandomDeployment deployment) =>

@@ -155,15 +155,15 @@ public sealed class CacheRulesTests
     }
 
     [Theory]
-    [InlineData("standalone", "Basic_C1", "the smallest Basic one")]
-    [InlineData("replication", "Standard_C1", "the smallest Standard one")]
-    [InlineData("cluster", "Premium_P1", "Premium for `topology.shards`")]
+    [InlineData("standalone", "Basic_C1", "Basic")]
+    [InlineData("replication", "Standard_C1", "Standard")]
+    [InlineData("cluster", "Premium_P1", "Premium ... topology.shards")]
     public void The_least_tier_that_can_is_chosen_and_the_plan_says_why(string kind, string sku, string why)
     {
         RedisTopology topology = kind switch { "standalone" => new StandaloneTopology(), "cluster" => Clustered, _ => Replicated };
         var plan = CachePlan(topology);
         Assert.Equal(sku, plan.SkuName);
-        Assert.Contains(why, plan.Advice().First().Message);
+        MessageAssert.Verify(why, plan.Advice().First().Message);
     }
 
     private static RedisSettings Keep(PersistenceMode mode) => Small with { Persistence = new() { Mode = mode } };

@@ -180,8 +180,8 @@ public sealed class ManagedRedisRulesTests
         var note = ManagedPlan(Clustered, Gigabytes(4)).Advice().First();
         Assert.False(note.IsWarning);
         Assert.Equal("platform.sku", note.Path);
-        Assert.Equal(
-            "Balanced_B20: 24 GB, 19.2 GB of them for data; the smallest balanced one with 12.88 GB for data and 3 shards (it has 6)",
+        MessageAssert.Verify(
+            "Balanced_B20 ... 24 GB ... 19.2 GB ... 12.88 GB ... 3 ... 6",
             note.Message);
     }
 
@@ -189,7 +189,7 @@ public sealed class ManagedRedisRulesTests
     public void What_is_taken_and_may_hurt_is_told()
     {
         var warning = Assert.Single(ManagedPlan(new StandaloneTopology()).Advice(), a => a.IsWarning);
-        Assert.Contains("no SLA", warning.Message);
+        MessageAssert.Verify("(M9)", warning.Message);
     }
 
     private static RedisSettings Gigabytes(int count) => Limit(MemorySize.Mebibytes(1024 * count));

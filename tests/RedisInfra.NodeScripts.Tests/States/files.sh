@@ -87,10 +87,10 @@ state_followed_to_the_end() {
 }
 
 state_another_has_the_data() {
-  DAMAGE='dump.rdb is damaged'; touch dump.rdb
+  DAMAGE='[rdb-damaged]'; touch dump.rdb
   reports a:1 loading:1; reports b:1 role:slave; fails another_has_the_data
   reports b:1 "$DOWN:3600" "$KEYS"; holds another_has_the_data
-  DAMAGE='it ends within a write'; fails another_has_the_data
+  DAMAGE='[aof-truncated]'; fails another_has_the_data
   reports b:1 "$DOWN:0" "$KEYS"; holds another_has_the_data
   FAILOVER=cluster; fails another_has_the_data
 }

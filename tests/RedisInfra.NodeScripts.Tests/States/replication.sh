@@ -122,8 +122,8 @@ state_failover_under_way() {
 
 state_unanimous() {
   UNMET='sentinel s:1 counts replicas 1, not 2'; holds unanimous
-  UNMET='sentinel s:1 names the primary a:1, not b:1'; fails unanimous
-  UNMET='sentinel s:1 sees the primary as master,s_down, not master'; fails unanimous
+  UNMET='s:1 [sentinel-disagrees]'; fails unanimous
+  UNMET='s:1 [clock-set-back]'; fails unanimous
 }
 
 state_resigned() {

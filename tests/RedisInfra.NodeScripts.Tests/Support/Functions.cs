@@ -1,16 +1,17 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 
 namespace RedisInfra.NodeScripts.Tests.Support;
 
 /// <summary>Functions of the scripts on their own: what they ask others is answered by the test, and what they tell others is told.</summary>
-internal static class Functions
+internal static partial class Functions
 {
     /// <summary>Every shell that images have.</summary>
     public static TheoryData<string> Shells { get; } = ["sh", "bash --posix", "busybox ash"];
 
     /// <param name="scripts">The scripts that have them, without <c>.sh</c>.</param>
     /// <param name="body">What to run, with <c>call</c> and whatever else is to be answered.</param>
-    /// <returns>Everything that was said.</returns>
+    /// <returns>The output. Each log line is reduced to "log" and the addresses and the code that it contains.</returns>
     public static async Task<string> Run(string shell, string scripts, string body)
     {
         var words = shell.Split(' ');
@@ -24,6 +25,13 @@ internal static class Functions
         var said = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync();
         Assert.True(process.ExitCode == 0, string.Concat(said));
-        return string.Concat(said).TrimEnd();
+        return string.Join('\n', string.Concat(said).TrimEnd().Split('\n').Select(WithoutWording));
     }
+
+    private static string WithoutWording(string line) => line.StartsWith("node: ", StringComparison.Ordinal)
+        ? string.Join(' ', Fact().Matches(line).Select(fact => fact.Value).Prepend("log"))
+        : line;
+
+    [GeneratedRegex(@"[\w.-]+:[0-9]+|\[[a-z-]+\]", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Fact();
 }

@@ -102,7 +102,7 @@ internal sealed class Node(string name, int port, string home, string shell)
     }
 
     /// <summary>Whether its log has these words.</summary>
-    public bool Said(string words) => File.Exists(LogFile) && File.ReadLines(LogFile).Any(line => line.Contains(words, StringComparison.Ordinal));
+    public bool Said(string facts) => File.Exists(LogFile) && File.ReadLines(LogFile).Any(line => MessageAssert.Has(facts, line));
 
     public string? Info(string field) => Ask("INFO")?.Split("\r\n")
         .FirstOrDefault(line => line.StartsWith(field + ":", StringComparison.Ordinal))?[(field.Length + 1)..];

@@ -18,7 +18,7 @@ public sealed class ExporterCheckTests
         var finding = await new ExporterCheck().LookAsync(
             Deployments.Subject(Deployments.Replication with { Exporter = Address }, Deployments.Healthy()));
 
-        Assert.Equal($"d-1: the exporter doesn't reach it (http://{Address}/scrape?target=redis://127.0.0.1:7001)", finding.Detail);
+        MessageAssert.Contains($"d-1 ... http://{Address}/scrape?target=redis://127.0.0.1:7001 ... [scrape-failed]", Assert.Single(finding.Problems));
         exporter.Stop();
         await serving;
     }
@@ -31,8 +31,8 @@ public sealed class ExporterCheckTests
 
         Assert.Collection(
             finding.Problems,
-            p => Assert.StartsWith("d-0: the exporter doesn't answer (http://127.0.0.1:21991/", p, StringComparison.Ordinal),
-            p => Assert.StartsWith("d-1: the exporter doesn't answer (http://127.0.0.1:21991/", p, StringComparison.Ordinal));
+            p => MessageAssert.Contains("d-0: ... http://127.0.0.1:21991/ ... [exporter-unreachable]", p),
+            p => MessageAssert.Contains("d-1: ... http://127.0.0.1:21991/ ... [exporter-unreachable]", p));
     }
 
     private static async Task ServeAsync(HttpListener listener, Func<string?, string> metrics)

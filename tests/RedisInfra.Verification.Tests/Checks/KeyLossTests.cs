@@ -14,7 +14,7 @@ public sealed class KeyLossTests
     {
         var result = Judge(Census(Count(10_000)), Census(Restarted(0)));
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.Contains("0 keys, 10000 before: 10000 of them neither expired nor were evicted or deleted", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Verify("0 ... 10000 ... [keys-lost]", result.Detail);
         Assert.Contains("/data/d-0", result.Detail, StringComparison.Ordinal);
         Assert.Contains("--accept-loss", result.Detail, StringComparison.Ordinal);
     }
@@ -24,8 +24,12 @@ public sealed class KeyLossTests
         Assert.Equal(VerificationStatus.Failed, Judge(Census(Count(10_000)), Census(Restarted(9_000))).Status);
 
     [Fact]
-    public void What_came_back_whole_passes() =>
-        Assert.Equal("10000 keys, 10000 before", Judge(Census(Count(10_000)), Census(Restarted(10_000))).Detail);
+    public void What_came_back_whole_passes()
+    {
+        var result = Judge(Census(Count(10_000)), Census(Restarted(10_000)));
+        Assert.Equal(VerificationStatus.Passed, result.Status);
+        MessageAssert.Verify("10000", result.Detail);
+    }
 
     [Fact]
     public void What_clients_did_to_a_history_that_goes_on_is_no_loss() =>
@@ -80,7 +84,7 @@ public sealed class KeyLossTests
         var result = Judge(
             Census(Count(100), Count(100) with { Node = "d-2" }), Census(Count(500), Restarted(0) with { Node = "d-2" }), deployment: Deployments.Cluster);
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.Contains("d-2 holds 0 keys, its shard had 100 before", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Verify("d-2 ... 100 ... [shard-empty]", result.Detail);
     }
 
     [Fact]
@@ -89,7 +93,7 @@ public sealed class KeyLossTests
         var before = Census(Count(1_000), Count(1_000) with { Node = "d-2" });
         var result = Judge(before with { Shards = before.Shards.Remove(1) }, Census(Restarted(100), Count(1_000) with { Node = "d-2" }), deployment: Deployments.Cluster);
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.Contains("900 of them neither expired", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Verify("900 ... [keys-lost]", result.Detail);
     }
 
     [Fact]
@@ -103,8 +107,8 @@ public sealed class KeyLossTests
         var before = Census(Count(100)) with { Persistent = false };
         var result = Judge(before, Census(Restarted(0)) with { Persistent = false });
         Assert.Equal(VerificationStatus.Passed, result.Status);
-        Assert.Contains("100 of them neither expired nor", result.Detail, StringComparison.Ordinal);
-        Assert.Contains("nothing is kept on disk, as planned", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Verify("100 ... [keys-lost]", result.Detail);
+        Assert.Contains("[no-persistence]", result.Detail, StringComparison.Ordinal);
         Assert.Equal(VerificationStatus.Failed, Judge(before with { Copied = [0] }, Census(Restarted(0)) with { Persistent = false }).Status);
     }
 
@@ -117,8 +121,8 @@ public sealed class KeyLossTests
     }
 
     [Fact]
-    public void A_shard_that_nobody_leads_can_not_be_compared() => Assert.Equal(
-        "0 of 1 shards can be counted", Judge(Census(Count(1)), Census(Count(1) with { Leads = false })).Detail);
+    public void A_shard_that_nobody_leads_can_not_be_compared() => MessageAssert.Verify(
+        "0 ... 1 ... [no-primary]", Judge(Census(Count(1)), Census(Count(1) with { Leads = false })).Detail);
 
     [Fact]
     public async Task A_census_takes_the_one_that_leads_and_where_none_does_the_one_that_holds_most()

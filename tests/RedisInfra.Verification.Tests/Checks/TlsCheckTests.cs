@@ -10,7 +10,7 @@ public sealed class TlsCheckTests
     public async Task A_node_that_answers_plain_text_is_named()
     {
         var finding = await LookAsync(new FakeNodes().Answer("d-1 plain", "-NOAUTH"), days: 400);
-        Assert.Equal("d-1 answers without encryption: -NOAUTH", finding.Detail);
+        MessageAssert.Verify("d-1 ... -NOAUTH ... [plaintext-accepted]", finding.Detail);
     }
 
     [Theory]
@@ -20,7 +20,7 @@ public sealed class TlsCheckTests
     {
         var finding = await LookAsync(new FakeNodes(), days);
         Assert.True(finding.IsHealthy, finding.Detail);
-        Assert.Equal(told, finding.Warning?.Contains("have it renewed", StringComparison.Ordinal) ?? false);
+        Assert.Equal(told, finding.Warning?.Contains("[certificate-expires-soon]", StringComparison.Ordinal) ?? false);
     }
 
     private static Task<Finding> LookAsync(FakeNodes nodes, int days) => new TlsCheck().LookAsync(

@@ -70,17 +70,11 @@ public sealed class DrillBudgetTests
         var budget = new DrillBudget { WriteGap = Second, ServerGap = Second, ReadGap = Second, Redundancy = Second, TwoPrimaries = Second, AcknowledgedLost = 1, StaleReads = 1 };
         var within = new DrillResult { Name = "crash", Status = VerificationStatus.Passed, Detail = "", WriteGapMs = 1000, ServerGapMs = 1000, ReadGapMs = 1000, RedundancyMs = 1000, TwoPrimariesMs = 1000, StaleReads = 1 };
         Assert.Empty(budget.ExceededBy(within, broken: 1));
-        Assert.Equal(
-            [
-                "no write was acknowledged for 1001 ms, the budget is 1000 ms",
-                "no node acknowledged a write for 1002 ms, the budget is 1000 ms",
-                "no read succeeded for 1003 ms, the budget is 1000 ms",
-                "it wasn't whole again for 1004 ms, the budget is 1000 ms",
-                "two nodes took writes for 1005 ms, the budget is 1000 ms",
-                "2 acknowledged writes were lost, the budget is 1",
-                "3 reads missed an acknowledged write, the budget is 1",
-            ],
-            budget.ExceededBy(within with { WriteGapMs = 1001, ServerGapMs = 1002, ReadGapMs = 1003, RedundancyMs = 1004, TwoPrimariesMs = 1005, StaleReads = 3 }, broken: 2));
+        string[] facts =
+            ["1001 ... 1000", "1002 ... 1000", "1003 ... 1000", "1004 ... 1000", "1005 ... 1000", "2 ... 1 ... [writes-lost]", "3 ... 1 ... [stale-reads]"];
+        var exceeded = budget.ExceededBy(within with { WriteGapMs = 1001, ServerGapMs = 1002, ReadGapMs = 1003, RedundancyMs = 1004, TwoPrimariesMs = 1005, StaleReads = 3 }, broken: 2).ToList();
+        Assert.Equal(facts.Length, exceeded.Count);
+        Assert.All(facts.Zip(exceeded), pair => MessageAssert.Verify(pair.First, pair.Second));
     }
 
     private static TimeSpan Second => TimeSpan.FromSeconds(1);

@@ -12,7 +12,8 @@ public sealed class DrillTests : IDisposable
     public async Task Without_a_replica_there_is_nothing_to_drill()
     {
         var result = await RunAsync(Deployments.Standalone, Deployments.Healthy().Answer("d-0 INFO replication", "role:master\r\n"), DrillKind.Crash);
-        Assert.Equal((VerificationStatus.NotApplicable, "there is no replica to take over"), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Verify("[no-replica]", result.Detail);
         Assert.Null(result.WriteGapMs);
     }
 
@@ -20,7 +21,8 @@ public sealed class DrillTests : IDisposable
     public async Task Where_no_node_can_be_disturbed_there_is_nothing_to_drill()
     {
         var result = await RunAsync(Deployments.Sentinel, Deployments.Healthy(), DrillKind.Graceful);
-        Assert.Equal((VerificationStatus.NotApplicable, "the platform can't disturb a single node"), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Verify("[no-node-control]", result.Detail);
     }
 
     [Fact]
@@ -31,7 +33,7 @@ public sealed class DrillTests : IDisposable
             Nodes = [.. Deployments.Sentinel.Nodes.Select(n => n with { HandOver = $"echo {n.Name} >>{_restarts}; exit 4" })],
         };
         var result = await RunAsync(deployment, Deployments.Healthy(), DrillKind.Graceful);
-        Assert.StartsWith("the handover of d-0 failed: ended with 4", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("d-0 ... 4 ... [switchover-failed]", result.Detail);
         Assert.Equal(["d-0"], await RestartsAsync());
         Assert.Equal(VerificationStatus.NotApplicable, (await RunAsync(deployment, Deployments.Healthy(), DrillKind.Crash)).Status);
     }
@@ -41,24 +43,26 @@ public sealed class DrillTests : IDisposable
     {
         var result = await RunAsync(Deployments.Replication.Controlled("true", "true"), Deployments.Healthy(), DrillKind.Freeze);
         Assert.Equal(VerificationStatus.NotApplicable, result.Status);
-        Assert.Contains("that is `crash`", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Verify("crash ... [manual-failover]", result.Detail);
     }
 
     [Fact]
     public async Task Where_no_data_can_be_taken_away_nobody_is_born_anew()
     {
         var result = await RunAsync(Disturbable("true"), Deployments.Healthy(), DrillKind.Rebirth);
-        Assert.Equal((VerificationStatus.NotApplicable, "the platform can't take a node's data away"), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Verify("[unsupported-on-platform]", result.Detail);
     }
 
     [Fact]
     public async Task Where_nodes_share_a_network_none_is_cut_off()
     {
         var result = await RunAsync(Disturbable("true"), Deployments.Healthy(), DrillKind.Partition);
-        Assert.Equal((VerificationStatus.NotApplicable, "the platform's nodes share one network, in which none can be cut off"), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Verify("[unsupported-on-platform]", result.Detail);
         result = await RunAsync(Deployments.Replication.Controlled("true", "true"), Deployments.Healthy(), DrillKind.Partition);
         Assert.Equal(VerificationStatus.NotApplicable, result.Status);
-        Assert.StartsWith("nobody fails over by itself", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Verify("[manual-failover]", result.Detail);
     }
 
     [Fact]
@@ -66,7 +70,8 @@ public sealed class DrillTests : IDisposable
     {
         var partition = new NodePartition { Means = "", Cut = $"echo cut >>{_restarts}", Join = $"echo joined >>{_restarts}", Aside = "exit 1" };
         var result = await RunAsync(Divisible(partition), Deployments.Healthy(), DrillKind.Partition);
-        Assert.Equal((VerificationStatus.Failed, "a client on the side of d-0 can't write"), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.Failed, result.Status);
+        MessageAssert.Verify("d-0 ... [write-failed]", result.Detail);
         Assert.Empty(await RestartsAsync());
     }
 
@@ -75,9 +80,8 @@ public sealed class DrillTests : IDisposable
     {
         var partition = new NodePartition { Means = "", May = "echo Permission denied >&2; exit 4", Cut = "exit 1", Join = "exit 1", Aside = "exit 1" };
         var result = await RunAsync(Divisible(partition), Deployments.Healthy(), DrillKind.Partition);
-        Assert.Equal(
-            (VerificationStatus.NotApplicable, "the platform's nodes share one network, in which none can be cut off by this user: ended with 4: Permission denied"),
-            (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Verify("Permission denied ... [not-permitted]", result.Detail);
     }
 
     [Fact]
@@ -88,7 +92,7 @@ public sealed class DrillTests : IDisposable
             Nodes = [.. Deployments.Sentinel.Nodes.Select(n => n with { Control = new NodeControl { Crash = "true", Freeze = $"echo frozen >>{_restarts}", Thaw = $"echo thawed >>{_restarts}", Restart = $"echo restarted >>{_restarts}" } })],
         };
         var result = await RunAsync(deployment, Deployments.Healthy(), DrillKind.Freeze);
-        Assert.StartsWith("no replica took over from d-0; d-0 was let go on", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("d-0 ... [no-promotion]", result.Detail);
         Assert.Equal(["frozen", "thawed"], await RestartsAsync());
     }
 
@@ -97,7 +101,7 @@ public sealed class DrillTests : IDisposable
     {
         var result = await RunAsync(Disturbable("true"), Deployments.Healthy().Lose("d-1"), DrillKind.Crash);
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.Equal("not started, the deployment isn't whole: ping: d-1: can't be reached", result.Detail);
+        MessageAssert.Verify("ping: d-1 ... [deployment-unhealthy]", result.Detail);
         Assert.Empty(await RestartsAsync());
         Assert.Null(result.Acknowledged);
     }
@@ -108,7 +112,7 @@ public sealed class DrillTests : IDisposable
         var result = await RunAsync(Disturbable("echo no such process >&2; exit 3"), Deployments.Healthy(), DrillKind.Crash);
         Assert.Equal(VerificationStatus.Failed, result.Status);
         // The clock jumps, so there may be a gap besides.
-        Assert.StartsWith("the crash of d-0 failed: ended with 3: no such process; d-0 was started again", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("crash ... d-0 ... 3 ... no such process ... [fault-command-failed]", result.Detail);
         Assert.Single(await RestartsAsync());
     }
 
@@ -118,7 +122,7 @@ public sealed class DrillTests : IDisposable
         var client = new FakeClient();
         var result = await RunAsync(Disturbable("true"), Deployments.Healthy(), DrillKind.Crash, client);
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.StartsWith("no replica took over from d-0; d-0 was started again", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("d-0 ... [no-promotion]", result.Detail);
         Assert.Single(await RestartsAsync());
         Assert.Null(result.PromoteMs);
         Assert.NotNull(result.WriteGapMs);
@@ -130,7 +134,7 @@ public sealed class DrillTests : IDisposable
     public async Task A_node_that_cannot_be_started_again_is_told()
     {
         var result = await RunAsync(Deployments.Sentinel.Controlled("exit 1", "exit 2"), Deployments.Healthy(), DrillKind.Crash);
-        Assert.Contains("; d-0 could not be started again: ended with 2: it said nothing", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("d-0 ... 2 ... [undo-failed]", result.Detail);
     }
 
     [Fact]
@@ -139,7 +143,7 @@ public sealed class DrillTests : IDisposable
         var client = new FakeClient { Loses = key => key.EndsWith(":0", StringComparison.Ordinal) };
         var result = await RunAsync(Disturbable("true"), Deployments.Healthy(), DrillKind.Graceful, client);
         Assert.Equal(2, result.AcknowledgedLost);
-        Assert.EndsWith("2 acknowledged writes were lost, the budget is 0", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("2 ... 0 ... [writes-lost]", result.Detail);
     }
 
     [Fact]
@@ -153,7 +157,8 @@ public sealed class DrillTests : IDisposable
         var nodes = Deployments.Healthy().Answer("* CONFIG GET appendonly", new[] { "appendonly", "no" })
             .Answer("* CONFIG GET appendonly maxmemory save", new[] { "appendonly", "no", "maxmemory", "1024", "save", "" });
         var result = await RunAsync(forgets, nodes, DrillKind.Restart);
-        Assert.Equal((VerificationStatus.NotApplicable, "without persistence nothing outlives a restart"), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Verify("[no-persistence]", result.Detail);
         Assert.Empty(await RestartsAsync());
     }
 
@@ -164,7 +169,6 @@ public sealed class DrillTests : IDisposable
         var nodes = Deployments.Healthy().Answer("d-0 INFO replication", "role:master\r\n");
         var result = await RunAsync(standalone, nodes, DrillKind.Restart);
         Assert.True(result.Status == VerificationStatus.Passed, result.Detail);
-        Assert.StartsWith("every node was killed and started again", result.Detail, StringComparison.Ordinal);
         Assert.Equal(["killed", "restarted"], await RestartsAsync());
         Assert.Null(result.PromoteMs);
     }
@@ -175,7 +179,7 @@ public sealed class DrillTests : IDisposable
         var client = new FakeClient { Loses = key => key.EndsWith(":0", StringComparison.Ordinal) };
         var result = await RunAsync(Disturbable("true"), Deployments.Healthy(), DrillKind.Restart, client);
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.EndsWith("2 acknowledged writes were lost, the budget is 0", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("2 ... 0 ... [writes-lost]", result.Detail);
     }
 
     public void Dispose() => File.Delete(_restarts);

@@ -26,7 +26,8 @@ public sealed class HealerTests : IDisposable
     public async Task One_that_is_silent_is_started_again()
     {
         var healing = await HealAsync(Deployments.Healthy().Lose("d-1"), "d-0", "d-1");
-        Assert.Equal(new(Succeeded: true, "d-0 runs; d-1 was started again"), healing);
+        Assert.True(healing.Succeeded, healing.Detail);
+        MessageAssert.Verify("d-0 ... d-1", healing.Detail);
         Assert.Equal(["restart d-1", "thaw d-0", "thaw d-1"], (await DoneAsync()).Order(StringComparer.Ordinal));
     }
 
@@ -35,7 +36,8 @@ public sealed class HealerTests : IDisposable
     {
         var nodes = Deployments.Healthy().Lose("d-0");
         var healing = await HealAsync(nodes, node => new() { Crash = "true", Freeze = "true", Thaw = "exit 1", Restart = "echo no disk >&2; exit 2" }, "d-0");
-        Assert.Equal(new(Succeeded: false, "d-0 could not be started again: ended with 2: no disk"), healing);
+        Assert.False(healing.Succeeded);
+        MessageAssert.Verify("d-0 ... 2 ... no disk ... [restart-failed]", healing.Detail);
     }
 
     [Fact]
@@ -49,7 +51,7 @@ public sealed class HealerTests : IDisposable
             Restart = "exit 1",
             Partition = new() { Means = "", Cut = "exit 1", Join = $"echo join {node} >>{_done}", Aside = "exit 1" },
         };
-        Assert.Equal(new(Succeeded: true, "d-0 runs"), await HealAsync(Deployments.Healthy(), Control, "d-0"));
+        Assert.True((await HealAsync(Deployments.Healthy(), Control, "d-0")).Succeeded);
         Assert.Equal(["thaw d-0", "join d-0"], await DoneAsync());
     }
 

@@ -11,7 +11,7 @@ public sealed class NodeFaultsTests : IDisposable
     {
         var faults = Faults(join: $"echo joined >>{_done}", out var node);
         Assert.Null(await faults.CutAsync(node));
-        Assert.Equal("; d-0 was joined again", await faults.UndoAsync());
+        MessageAssert.Verify("d-0", await faults.UndoAsync());
         Assert.Equal(["begin d: d-0", "cut", "joined", "end d"], await File.ReadAllLinesAsync(_done));
         Assert.Null(await faults.UndoAsync());
     }
@@ -21,8 +21,8 @@ public sealed class NodeFaultsTests : IDisposable
     {
         var faults = Faults(join: "echo no network >&2; exit 1", out var node);
         Assert.Null(await faults.CutAsync(node));
-        Assert.Equal("the join of d-0 failed: ended with 1: no network", await faults.JoinAsync(node));
-        Assert.Equal("; d-0 could not be joined again: ended with 1: no network", await faults.UndoAsync());
+        MessageAssert.Verify("d-0 ... no network ... [fault-command-failed]", await faults.JoinAsync(node));
+        MessageAssert.Verify("d-0 ... no network ... [undo-failed]", await faults.UndoAsync());
         Assert.Equal(["begin d: d-0", "cut"], await File.ReadAllLinesAsync(_done));
     }
 

@@ -14,7 +14,7 @@ public sealed class ReturnTests
         var commands = new FakeCommands(command => _ = command == "crash d-0" ? nodes.Answer("d-0 INFO server", "run_id:second\r\n") : nodes);
         var result = await RunAsync(Deployments.Sentinel, nodes, commands, DrillKind.Crash);
         Assert.True(result.Status == VerificationStatus.Passed, result.Detail);
-        Assert.StartsWith("d-0 came back by itself before another took over, whole again after", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("d-0 ... [no-failover]", result.Detail);
         Assert.Null(result.PromoteMs);
         Assert.NotNull(result.WriteGapMs);
         Assert.Equal(["crash d-0", "await d-0"], commands.Taken);
@@ -35,7 +35,7 @@ public sealed class ReturnTests
     {
         var result = await RunAsync(Deployments.Sentinel, Deployments.Healthy(), new FakeCommands(_ => { }), DrillKind.Crash);
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.StartsWith("no replica took over from d-0, and it didn't come back as another process", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("d-0 ... [no-promotion]", result.Detail);
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class ReturnTests
         var nodes = Deployments.Healthy(); // which say nothing to REPLICAOF
         var commands = new FakeCommands(command => _ = command == "crash d-0" ? nodes.Answer("d-0 INFO server", "run_id:second\r\n") : nodes);
         var result = await RunAsync(Deployments.Replication, nodes, commands, DrillKind.Crash);
-        Assert.StartsWith("d-0 came back by itself", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("d-0 ... [no-failover]", result.Detail);
     }
 
     [Fact]
@@ -57,14 +57,15 @@ public sealed class ReturnTests
     }
 
     [Theory]
-    [InlineData(DrillKind.Freeze, "the platform can't stop a node's process and let it go on")]
-    [InlineData(DrillKind.Partition, "the platform's nodes share one network, in which none can be cut off")]
-    [InlineData(DrillKind.Rebirth, "the platform can't take a node's data away")]
-    public async Task What_such_a_platform_can_not_do_has_a_reason(DrillKind kind, string reason)
+    [InlineData(DrillKind.Freeze)]
+    [InlineData(DrillKind.Partition)]
+    [InlineData(DrillKind.Rebirth)]
+    public async Task What_such_a_platform_can_not_do_has_a_reason(DrillKind kind)
     {
         var commands = new FakeCommands(_ => { });
         var result = await RunAsync(Deployments.Sentinel, Deployments.Healthy(), commands, kind);
-        Assert.Equal((VerificationStatus.NotApplicable, reason), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Verify("[unsupported-on-platform]", result.Detail);
         Assert.Empty(commands.Taken);
     }
 

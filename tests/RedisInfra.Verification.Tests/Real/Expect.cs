@@ -38,7 +38,7 @@ internal static class Expect
     {
         Assert.True(drill.Status == VerificationStatus.Passed, drill.ToString());
         Assert.Equal(0, drill.AcknowledgedLost);
-        Assert.Contains("took over from", drill.Detail, StringComparison.Ordinal);
+        Assert.Contains(drill.Timeline!.Events, e => e.Kind == TimelineEventKind.Promoted);
     }
 
     /// <summary>Everything was down, and is back.</summary>
@@ -47,7 +47,7 @@ internal static class Expect
         Assert.True(drill.Status == VerificationStatus.Passed, drill.ToString());
         Assert.True(drill.Acknowledged > 100, drill.ToString());
         Assert.True(drill.WriteGapMs > 0, drill.ToString());
-        Assert.StartsWith("every node was killed and started again", drill.Detail, StringComparison.Ordinal);
+        Assert.Null(drill.PromoteMs);
     }
 
     private static void Measured(DrillResult drill)
@@ -56,6 +56,6 @@ internal static class Expect
         Assert.True(drill.Acknowledged > 100, drill.ToString());
         Assert.InRange(drill.PromoteMs!.Value, 1, 20_000);
         Assert.InRange(drill.WriteGapMs!.Value, 1, 20_000);
-        Assert.Contains("took over from", drill.Detail, StringComparison.Ordinal);
+        Assert.Contains(drill.Timeline!.Events, e => e.Kind == TimelineEventKind.Promoted);
     }
 }

@@ -32,7 +32,7 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
         try
         {
             var finding = await new PingCheck().LookAsync(SubjectOf(deployment, nodes));
-            Assert.StartsWith($"{sentinel.Name}: {sentinel.Address} can't be reached", Assert.Single(finding.Problems), StringComparison.Ordinal);
+            MessageAssert.Contains($"{sentinel.Name}: {sentinel.Address} ... [unreachable]", Assert.Single(finding.Problems));
         }
         finally
         {

@@ -22,7 +22,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
         var result = await fixture.Verifier.DrillAsync(forgetful, DrillKind.Restart, CancellationToken.None);
 
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.Contains("0 keys, 50 before: 50 of them neither expired", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("0 ... 50 ... [keys-lost]", result.Detail);
     }
 
     [RedisFact]
@@ -71,7 +71,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
 
         var gone = await Assert.ThrowsAsync<RedisNodeException>(() => nodes.TextAsync(node, Login.Application, "PING"));
         Assert.False(gone.Refused);
-        Assert.StartsWith($"{node.Name}: {node.Address} can't be reached", gone.Message, StringComparison.Ordinal);
+        MessageAssert.Contains($"{node.Name}: {node.Address} ... [unreachable]", gone.Message);
 
         await RealDeployment.ShAsync(node.Control.Restart);
         Assert.Equal("PONG", await nodes.TextAsync(node, Login.Application, "PING"));

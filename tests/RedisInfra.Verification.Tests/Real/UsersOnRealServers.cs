@@ -37,19 +37,19 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
     }
 
     [RedisTheory]
-    [InlineData("node-0: the operator is told that shop may DEL ", "shop", "allkeys")]
-    [InlineData("node-0: with its password shop may EXISTS ", "shop", "allkeys")]
-    [InlineData("node-0: with its password shop may not DEL shop:", "shop", "-del")]
-    [InlineData("node-0: with its password shop may CONFIG SET", "shop", "+config")]
-    [InlineData("node-0: with its password shop may REPLICAOF", "shop", "+replicaof")]
-    [InlineData("node-0: with its password reader may DEL audit:", "reader", "+del")]
-    [InlineData("node-0: with its password chat may not SUBSCRIBE room:", "chat", "resetchannels")]
-    [InlineData("node-0: with its password chat may SUBSCRIBE ", "chat", "allchannels")]
-    [InlineData("node-0: with its password chat may DEL ", "chat", "allkeys")]
-    [InlineData("node-0: shop can't log in: -WRONGPASS", "shop", "off")]
-    [InlineData("node-0: has a user stranger, which isn't planned", "stranger", "on")]
-    [InlineData("sentinel-1: with its password shop may SENTINEL SET", "shop", "+@all")]
-    [InlineData("sentinel-1: with its password shop may not SENTINEL GET-MASTER-ADDR-BY-NAME", "shop", "-@all")]
+    [InlineData("node-0: ... DEL ... [dry-run-allowed]", "shop", "allkeys")]
+    [InlineData("node-0: ... EXISTS ... [login-allowed]", "shop", "allkeys")]
+    [InlineData("node-0: ... DEL shop: ... [login-denied]", "shop", "-del")]
+    [InlineData("node-0: ... CONFIG SET ... [login-allowed]", "shop", "+config")]
+    [InlineData("node-0: ... REPLICAOF ... [login-allowed]", "shop", "+replicaof")]
+    [InlineData("node-0: ... DEL audit: ... [login-allowed]", "reader", "+del")]
+    [InlineData("node-0: ... SUBSCRIBE room: ... [login-denied]", "chat", "resetchannels")]
+    [InlineData("node-0: ... SUBSCRIBE ... [login-allowed]", "chat", "allchannels")]
+    [InlineData("node-0: ... DEL ... [login-allowed]", "chat", "allkeys")]
+    [InlineData("node-0: ... -WRONGPASS ... [login-failed]", "shop", "off")]
+    [InlineData("node-0: ... [unplanned-user]", "stranger", "on")]
+    [InlineData("sentinel-1: ... SENTINEL SET ... [login-allowed]", "shop", "+@all")]
+    [InlineData("sentinel-1: ... SENTINEL GET-MASTER-ADDR-BY-NAME ... [login-denied]", "shop", "-@all")]
     public async Task What_differs_from_the_plan_is_told(string problem, string user, string rule)
     {
         var deployment = await fixture.RunningAsync();
@@ -60,8 +60,7 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
         {
             var subject = new Subject(deployment, nodes) { ConnectAsync = async () => await ApplicationClient.ConnectAsync(deployment) };
             var finding = await new UsersCheck().LookAsync(subject);
-            Assert.True(
-                finding.Problems.Any(p => p.StartsWith($"verify-sentinel-{problem}", StringComparison.Ordinal)), finding.Detail);
+            MessageAssert.Contains($"verify-sentinel-{problem} ... {user}", string.Join('\n', finding.Problems));
         }
         finally
         {

@@ -19,19 +19,21 @@ public sealed class ServiceDrillTests : IDisposable
     public async Task A_service_without_such_an_operation_isnt_drilled(DrillKind kind)
     {
         var result = await DrillAsync(Service(Good), kind);
-        Assert.Equal((VerificationStatus.NotApplicable, "not drillable: the service offers no failover operation"), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Verify("[unsupported-on-platform]", result.Detail);
         Assert.Null(result.WriteGapMs);
     }
 
     [Fact]
     public async Task A_service_that_can_only_lose_a_primary_isnt_asked_to_hand_over() =>
-        Assert.Contains("all that the service offers is the loss of a primary", (await DrillAsync(Rebooting("true"), DrillKind.Graceful)).Detail, StringComparison.Ordinal);
+        MessageAssert.Verify("[crash-only]", (await DrillAsync(Rebooting("true"), DrillKind.Graceful)).Detail);
 
     [Fact]
     public async Task A_service_that_doesnt_take_the_fault_fails_the_drill()
     {
         var result = await DrillAsync(Rebooting("echo forbidden >&2; exit 1"), DrillKind.Crash);
-        Assert.Equal((VerificationStatus.Failed, "the service didn't take it: ended with 1: forbidden"), (result.Status, result.Detail));
+        Assert.Equal(VerificationStatus.Failed, result.Status);
+        MessageAssert.Verify("forbidden ... [fault-command-failed]", result.Detail);
     }
 
     [Fact]
@@ -39,7 +41,7 @@ public sealed class ServiceDrillTests : IDisposable
     {
         var result = await DrillAsync(Rebooting("true"), DrillKind.Crash, watch: TimeSpan.FromSeconds(2));
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.Equal("the service took the order, but nothing was seen of it within 2 s: no write failed, and none took a second", result.Detail);
+        MessageAssert.Verify("2 ... [fault-not-observed]", result.Detail);
         Assert.True(result.Acknowledged > 0);
     }
 
@@ -59,7 +61,7 @@ public sealed class ServiceDrillTests : IDisposable
     {
         var result = await DrillAsync(Rebooting($"touch '{_marker}'"), DrillKind.Crash, Losing(), budget: TimeSpan.FromMilliseconds(500));
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.Contains("the budget is 500 ms", result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains("500 ms", result.Detail);
     }
 
     [Theory]

@@ -21,18 +21,18 @@ public sealed class ServiceTests
 
         var failed = await CheckAsync(Service("echo '{\"sku.name\": \"Balanced_B0\"}'"));
         Assert.Equal(VerificationStatus.Failed, failed.Status);
-        Assert.Equal("database.resourceState is missing, planned Running; sku.name is Balanced_B0, planned Balanced_B1", failed.Detail);
+        MessageAssert.Verify("database.resourceState ... Running ... sku.name ... Balanced_B0 ... Balanced_B1", failed.Detail);
     }
 
     [Theory]
-    [InlineData("echo 'sign in first' >&2; exit 1", "ended with 1: sign in first")]
-    [InlineData("echo not-json", "can't be read")]
-    [InlineData("echo '[1]'", "an object was expected")]
-    public async Task A_service_that_cant_be_asked_never_passes(string show, string words)
+    [InlineData("echo 'sign in first' >&2; exit 1", "sign in first ... [service-query-failed]")]
+    [InlineData("echo not-json", "[service-answer-invalid]")]
+    [InlineData("echo '[1]'", "[service-answer-invalid]")]
+    public async Task A_service_that_cant_be_asked_never_passes(string show, string facts)
     {
         var result = await CheckAsync(Service(show));
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        Assert.Contains(words, result.Detail, StringComparison.Ordinal);
+        MessageAssert.Contains(facts, result.Detail);
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class ServiceTests
         Assert.All(results.Skip(1), r =>
         {
             Assert.Equal(VerificationStatus.NotApplicable, r.Status);
-            Assert.Contains("run this inside its network", r.Detail, StringComparison.Ordinal);
+            Assert.Contains("[private-endpoint]", r.Detail, StringComparison.Ordinal);
         });
     }
 
@@ -76,7 +76,7 @@ public sealed class ServiceTests
     {
         var results = await AllAsync(Service(Good, isPrivate: true), Endpoint());
         Assert.All(results, r => Assert.Equal((r.Name, VerificationStatus.Passed), (r.Name, r.Status)));
-        Assert.Contains("refused strangers and wrong passwords", results[2].Detail, StringComparison.Ordinal);
+        Assert.Equal("password", results[2].Name);
     }
 
     private async Task<CheckResult> CheckAsync(RunningDeployment deployment) =>

@@ -41,10 +41,10 @@ internal abstract class DockerHandler(DockerCli docker) : ResourceHandler
         var name = (string)inputs["name"]!;
         var found = await docker.InspectAsync(provider, What, name);
         if (found is not null && (string?)LabelsOf(found)?[EngineHints.ProjectLabel] is { } project && !Labels(inputs).Contains((EngineHints.ProjectLabel, project)))
-            throw new ObstacleException($"{What} {name} is of project '{project}', which has a stack and a deployment of these names on this engine: rename the deployment, or take another stack");
+            throw new ObstacleException($"{What} {name} is of project '{project}', which has a stack and a deployment of these names on this engine: rename the deployment, or take another stack [owned-by-other-project]");
         return found is null || IsOwn(LabelsOf(found), inputs)
             ? found
-            : throw new ObstacleException($"{What} {name} exists already and isn't this stack's: remove it (docker {What} rm {name}), or rename the deployment");
+            : throw new ObstacleException($"{What} {name} exists already and isn't this stack's: remove it (docker {What} rm {name}), or rename the deployment [name-taken]");
     }
 
     public override async Task CheckAsync(ResourceState planned) => await FindOwnAsync(planned.Provider, planned.Inputs);

@@ -87,7 +87,7 @@ public sealed record DockerPlatform : NodePlatform
         if (Host is { } host && options is not ({ Parent: not null } or { Provider: Provider }) && options?.Providers.OfType<Provider>().Any() != true
             && host != new Pulumi.Config("docker").Get("host") && host != Environment.GetEnvironmentVariable("DOCKER_HOST"))
         {
-            yield return new("platform.host", host, $"needs the engine's provider in the component's options, or in the configuration `docker:host`: write `Providers = {{ new Pulumi.Docker.Provider(\"engine\", new() {{ Host = \"{host}\" }}) }}`");
+            yield return new("platform.host", host, $"needs the engine's provider in the component's options, or in the configuration `docker:host`: write `Providers = {{ new Pulumi.Docker.Provider(\"engine\", new() {{ Host = \"{host}\" }}) }}`") { Code = "missing-provider" };
         }
     }
 

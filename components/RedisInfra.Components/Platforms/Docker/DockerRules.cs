@@ -70,19 +70,22 @@ internal static partial class DockerRules
         if (!platform.HostPorts)
         {
             yield return new SettingError("platform.hostAddress", host,
-                "is announced with published ports only; write `hostPorts: true` beside it, or leave it out");
+                "is announced with published ports only; write `hostPorts: true` beside it, or leave it out")
+            { Code = "needs-other-setting" };
         }
 
         if (!IPAddress.TryParse(host, out var address) || address.AddressFamily != AddressFamily.InterNetwork || address.Equals(IPAddress.Any))
         {
             yield return new SettingError("platform.hostAddress", host,
-                "must be an IPv4 address of the host that containers and clients reach, such as 192.168.1.20");
+                "must be an IPv4 address of the host that containers and clients reach, such as 192.168.1.20")
+            { Code = "invalid-value" };
         }
         else if (IPAddress.IsLoopback(address) && (topology.Shape(settings).DataNodes > 1 || settings.Monitoring.Enabled))
         {
             yield return new SettingError("platform.hostAddress", host,
                 "means each container itself: only a single node without monitoring can announce it; write another address "
-                + "of the host, such as 192.168.1.20");
+                + "of the host, such as 192.168.1.20")
+            { Code = "loopback-address" };
         }
     }
 

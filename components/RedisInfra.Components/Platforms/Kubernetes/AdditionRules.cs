@@ -17,9 +17,9 @@ internal static class AdditionRules
         .. Taken("platform.volumes", s_volumes, platform.Volumes.Select(v => v.Name)),
         .. platform.Volumes.SelectMany((volume, i) => Errors(volume, $"platform.volumes[{i}]")),
         .. platform.Volumes.Index().Where(v => v.Item.Path is not null).GroupBy(v => v.Item.Path, StringComparer.Ordinal).SelectMany(same => same.Skip(1))
-            .Select(v => new SettingError($"platform.volumes[{v.Index}].path", v.Item.Path, "is another volume's already: choose a path of its own")),
+            .Select(v => new SettingError($"platform.volumes[{v.Index}].path", v.Item.Path, "is another volume's already: choose a path of its own") { Code = "duplicate-path" }),
         .. platform.Storage.ExistingClaim is { } claim && shape.DataNodes > 1
-            ? [new("platform.storage.existingClaim", claim, "is one volume, and each node needs its own: leave it out, or choose `standalone`")]
+            ? [new("platform.storage.existingClaim", claim, "is one volume, and each node needs its own: leave it out, or choose `standalone`") { Code = "needs-other-setting" }]
             : Array.Empty<SettingError>(),
     ];
 

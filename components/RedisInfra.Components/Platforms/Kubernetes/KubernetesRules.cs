@@ -130,7 +130,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         else if (toleration.Key is { Length: > 0 } key ? !KeyPattern().IsMatch(key) : !any)
             yield return new("key", toleration.Key, "must be a taint's key, such as example.com/pool; for every taint write `operator: Exists` alone");
         if (toleration.Value is { Length: > 0 } value && (any || !ValuePattern().IsMatch(value)))
-            yield return new("value", value, any ? "is for `operator: Equal`: leave one of them out" : "must be up to 63 letters, digits, `-`, `_` and `.`");
+            yield return new("value", value, any ? "is for `operator: Equal`: leave one of them out" : "must be up to 63 letters, digits, `-`, `_` and `.`") { Code = any ? "conflicting-settings" : "invalid-value" };
         if (toleration.Effect is not (null or "" or "NoSchedule" or "PreferNoSchedule" or "NoExecute"))
             yield return new("effect", toleration.Effect, "must be NoSchedule, PreferNoSchedule or NoExecute; leave it out for all of them");
     }

@@ -26,7 +26,8 @@ internal sealed class OutsideRules(KubernetesPlatform platform, ExpectedShape sh
         if (Service.Type != ServiceAccess.ClusterIp && platform.NetworkPolicy.Enabled && networking.Allow.IsEmpty)
         {
             yield return new("networking.allow", Found: null,
-                "is missing, and `platform.service.type` lets nobody in by itself: write the networks of clients outside the cluster, such as [10.0.0.0/8]");
+                "is missing, and `platform.service.type` lets nobody in by itself: write the networks of clients outside the cluster, such as [10.0.0.0/8]")
+            { Code = "missing" };
         }
     }
 

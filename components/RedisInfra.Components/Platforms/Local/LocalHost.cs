@@ -34,7 +34,7 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
         if (server is not null)
         {
             if (!File.Exists(server))
-                yield return new(LocalPlatform.ServerSetting, server, "isn't there; leave it out to run the redis-server on the PATH");
+                yield return new(LocalPlatform.ServerSetting, server, "isn't there; leave it out to run the redis-server on the PATH") { Code = "file-not-found" };
         }
         else if (Server.Found is null)
         {
@@ -50,7 +50,7 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
 
         foreach (var module in plan.DataNodes.First().Directives.Where(d => d.Name == "loadmodule").Select(d => d.Value.Split(' ')[0]).Where(path => !File.Exists(path)))
         {
-            yield return new SettingError("modules", module, "isn't there; write the path of a module on this machine");
+            yield return new SettingError("modules", module, "isn't there; write the path of a module on this machine") { Code = "file-not-found" };
         }
 
         foreach (var error in plan.Nodes.SelectMany(Ports).Concat(ExporterPort(plan)))
@@ -71,9 +71,10 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
             return [];
         return holder is null
             ? further.Prepend(port).Where(InUse).Select(used => new SettingError(path, Text(used),
-                $"the port for {name} is in use by another process; end that one or set `{path}` to a free first port"))
+                $"the port for {name} is in use by another process; end that one or set `{path}` to a free first port")
+            { Code = "port-in-use" })
             // Nodes that exchange ports while they run take each other for those who were there before.
-            : [new(path, Text(port), $"the port for {name} is that of {holder} now; set `{path}` so that no node gets another's port")];
+            : [new(path, Text(port), $"the port for {name} is that of {holder} now; set `{path}` so that no node gets another's port") { Code = "port-of-other-node" }];
     }
 
     private static string Text(int port) => port.ToString(CultureInfo.InvariantCulture);

@@ -37,7 +37,7 @@ public sealed record LocalPlatform : NodePlatform
             : [new("platform.directory", Directory, "must be the path of a directory; leave it out to get `.redisinfra/nodes`")],
         .. Server is null || (Path.GetFileName(Server).EndsWith("-server", StringComparison.Ordinal) && Server.IndexOfAny(['\'', '\n', '\0']) < 0)
             ? Array.Empty<SettingError>()
-            : [new(ServerSetting, Server, "must be the path of redis-server or valkey-server, without a quote in it")],
+            : [new(ServerSetting, Server, "must be the path of redis-server or valkey-server, without a quote in it") { Code = "invalid-value" }],
         .. NetworkRules.Within(settings.Networking, [], "can't get in: local nodes listen on this machine's loopback device alone; leave it out, or deploy on another platform"),
     ];
 

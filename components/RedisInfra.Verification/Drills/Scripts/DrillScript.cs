@@ -18,8 +18,8 @@ internal abstract class DrillScript
     /// <summary>Why it has no meaning for a deployment; null where it has.</summary>
     public virtual string? NotApplicable(RunningDeployment deployment) => (deployment.Shape.ReplicasPerPrimary, deployment.DataNodes.Any(n => n.Control is null)) switch
     {
-        (0, _) => "there is no replica to take over",
-        (_, true) => "the platform can't disturb a single node",
+        (0, _) => "there is no replica to take over [no-replica]",
+        (_, true) => "the platform can't disturb a single node [no-node-control]",
         _ => null,
     };
 

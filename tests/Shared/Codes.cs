@@ -1,0 +1,13 @@
+namespace RedisInfra.Tests;
+
+/// <summary>Message codes whose absence a test asserts or that it counts. Another test asserts that each is printed, so those assertions can fail.</summary>
+internal static class Codes
+{
+    public const string ClusterManagerFailed = "[cluster-manager-failed]";
+    public const string InternalError = "[internal-error]";
+    public const string Monitoring = "[monitoring]";
+    public const string SlotsMoving = "[slots-moving]";
+    public const string StackLocked = "[stack-locked]";
+    public const string Switchover = "[switchover]";
+    public const string SwitchoverFailed = "[switchover-failed]";
+}
