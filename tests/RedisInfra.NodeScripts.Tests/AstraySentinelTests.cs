@@ -68,7 +68,7 @@ public sealed class AstraySentinelTests
         return Eventually.Equal(true, () => sentinel.Ask("SENTINEL", "MASTER", "mymaster")?.Contains("s_down,master,disconnected", StringComparison.Ordinal));
     });
 
-    [RedisFact]
+    [RedisFact(Effort.Everyday, "cc")]
     public Task Sentinels_that_ask_nobody_since_their_clock_was_set_back_are_not_formed() => FormsWithClocksSetBack(async lab =>
         Assert.Contains("[clock-set-back]", (await lab.Formed()).Output, StringComparison.Ordinal));
 
