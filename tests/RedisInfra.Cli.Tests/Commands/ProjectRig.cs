@@ -15,6 +15,8 @@ internal sealed class ProjectRig : IDisposable
 
     public string? Passphrase { get; set; }
 
+    public string? ProofKey { get; set; }
+
     public string Out { get; private set; } = "";
 
     public string Error { get; private set; } = "";
@@ -43,7 +45,12 @@ internal sealed class ProjectRig : IDisposable
                 _ => throw new NotSupportedException(),
                 TimeProvider.System),
             Terminal = new Terminal(output, error, () => Answers?.Dequeue(), Interactive: Answers is not null, Colour: false) { ReadSecret = _ => Secret },
-            Environment = name => name == "PULUMI_CONFIG_PASSPHRASE" ? Passphrase : null,
+            Environment = name => name switch
+            {
+                "PULUMI_CONFIG_PASSPHRASE" => Passphrase,
+                "REDISINFRA_PROOF_KEY" => ProofKey,
+                _ => null,
+            },
             WorkingDirectory = _scratch.Path,
         }, CancellationToken.None);
         (Out, Error) = (output.ToString(), error.ToString());

@@ -1,0 +1,95 @@
+using System.CommandLine;
+using System.CommandLine.Completions;
+using RedisInfra.Cli.Tests.Commands;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Cli.Tests.Contract;
+
+/// <summary>Scripts that call the CLI keep working.</summary>
+public sealed class CommandLineContractTests
+{
+    [Fact]
+    public void Commands_flags_and_aliases_stay()
+    {
+        using var scratch = new Scratch();
+        var root = App.Create(new()
+        {
+            Definition = StackDefinition.Redis,
+            Verification = null!, // no command runs
+            Terminal = new(TextWriter.Null, TextWriter.Null, () => null, Interactive: false, Colour: false),
+            Environment = _ => null,
+            WorkingDirectory = scratch.Path,
+        });
+        ContractSnapshot.Holds("commands", Describe(root, "redisinfra"));
+    }
+
+    [Fact]
+    public async Task Exit_codes_stay()
+    {
+        using var rig = new CommandRig();
+        var codes = new List<string>();
+        async Task Record(string situation, params string[] arguments) => codes.Add($"{string.Join(' ', arguments)} ({situation}): {await rig.RunAsync(arguments)}");
+
+        rig.Probe = $"test -e {rig["file"]}";
+        await Record("any time", "--help");
+        await Record("unknown command", "no-such-command");
+        await Record("unknown flag", "up", "--no-such-flag");
+        await Record("unknown stack", "up", "--stack", "missing");
+        await Record("invalid setting", "up", "-c", "redisinfra:environment=moon");
+        await Record("missing plan", "up", "--plan", "missing.json");
+        await Record("not deployed", "status");
+        await Record("not deployed", "outputs");
+        await Record("changes pending", "preview");
+        await Record("changes pending", "preview", "--detailed-exitcode");
+        await Record("success", "up");
+        await Record("no changes", "preview", "--detailed-exitcode");
+        await Record("healthy", "status");
+        await Record("healthy", "verify");
+        await Record("no drift", "drift");
+        await Record("unknown deployment", "verify", "--deployment", "missing");
+
+        File.Delete(rig["file"]);
+        await Record("drift", "drift");
+        rig.Status = rig.Status with { Problems = ["a node is down"] };
+        await Record("unhealthy", "status");
+        rig.Drill = _ => VerificationStatus.Failed;
+        await Record("failed drill", "verify", "--drill", "crash");
+        rig.Check = VerificationStatus.Failed;
+        await Record("failed check", "verify");
+        await Record("failed check", "up");
+        await Record("failed resource", "up", "--yes", "-c", "redisinfra:create=false");
+        await Record("success", "destroy", "--yes");
+
+        ContractSnapshot.Holds("exit-codes", codes);
+    }
+
+    private static IEnumerable<string> Describe(Command command, string path) =>
+    [
+        // One line for all of them, so that a new required flag or argument counts as a change.
+        $"{path}: requires [{string.Join(' ', command.Options.Where(o => o.Required).Select(o => o.Name).Order(StringComparer.Ordinal))}]"
+            + $" and {command.Arguments.Where(a => !a.HasDefaultValue).Sum(a => a.Arity.MinimumNumberOfValues)} arguments",
+        .. command.Options.SelectMany(option => Describe(option, path)),
+        .. command.Arguments.SelectMany((argument, index) => Values(argument, argument.ValueType, argument.Arity).Select(fact => $"{path} argument {index + 1}: {fact}")),
+        .. command.Subcommands.SelectMany(below => below.Aliases.Prepend(below.Name).SelectMany(name => Describe(below, $"{path} {name}"))),
+    ];
+
+    /// <summary>Describes each spelling by itself, so that a flag may get a new name if the old one stays as an alias.</summary>
+    private static IEnumerable<string> Describe(Option option, string path)
+    {
+        var spellings = option.Aliases.Prepend(option.Name).ToList();
+        string[] values = option.ValueType == typeof(bool) || option.Arity.MaximumNumberOfValues == 0
+            ? ["switch"]
+            : [.. Values(option, option.ValueType, option.Arity), .. option.HasDefaultValue ? [$"default {option.GetDefaultValue()}"] : Array.Empty<string>()];
+        return from spelling in spellings
+               from fact in values.Concat(spellings.Where(other => other != spelling).Select(other => $"same as {other}"))
+               select $"{path} {spelling}: {fact}";
+    }
+
+    private static IEnumerable<string> Values(Symbol symbol, Type type, ArgumentArity arity) =>
+    [
+        "takes a value",
+        .. arity.MaximumNumberOfValues > 1 ? ["takes several values"] : Array.Empty<string>(),
+        .. symbol.GetCompletions(CompletionContext.Empty).Select(choice => $"accepts {choice.Label.ToLowerInvariant()}"),
+        .. (type.GetElementType() is { IsEnum: true } item ? Enum.GetNames(item) : []).Select(name => $"accepts {name.ToLowerInvariant()}"),
+    ];
+}

@@ -1,0 +1,68 @@
+using System.Collections;
+using System.Collections.Immutable;
+using System.Reflection;
+using System.Text.Json.Nodes;
+
+namespace RedisInfra.Cli.Tests.Contract;
+
+/// <summary>Builds an object with every property set and one item in every collection, so that its JSON leaves out no field.</summary>
+/// <param name="variant">Which member each enum takes.</param>
+internal sealed class FilledSample(int variant)
+{
+    /// <summary>The value of every string, and so the key of every map.</summary>
+    public const string Text = "NAME";
+
+    /// <summary>More than any enum has members.</summary>
+    private const int Variants = 16;
+
+    /// <summary>Returns samples that together use every member of every enum.</summary>
+    public static IEnumerable<T> AllOf<T>() => Enumerable.Range(0, Variants).Select(variant => (T)new FilledSample(variant).Create(typeof(T)));
+
+    private object Create(Type declared)
+    {
+        var type = Nullable.GetUnderlyingType(declared) ?? declared;
+        return type switch
+        {
+            { IsEnum: true } => Member(Enum.GetValues(type)),
+            { IsPrimitive: true } => Convert.ChangeType(1, type),
+            { IsArray: true } => ArrayOf(type.GetElementType()!),
+            _ when type == typeof(string) => Text,
+            _ when type == typeof(DateTimeOffset) => DateTimeOffset.UnixEpoch,
+            _ when type == typeof(TimeSpan) => TimeSpan.FromSeconds(1),
+            _ when type == typeof(JsonNode) => new JsonObject(),
+            _ when typeof(IEnumerable).IsAssignableFrom(type) => Collection(type),
+            _ => Record(type),
+        };
+    }
+
+    private object Member(Array members)
+    {
+        Assert.InRange(members.Length, 1, Variants);
+        return members.GetValue(variant % members.Length)!;
+    }
+
+    private Array ArrayOf(Type item)
+    {
+        var array = Array.CreateInstance(item, 1);
+        array.SetValue(Create(item), 0);
+        return array;
+    }
+
+    private object Collection(Type type)
+    {
+        var arguments = type.GetGenericArguments();
+        var immutable = type.IsInterface ? (arguments.Length == 1 ? typeof(ImmutableList<>) : typeof(ImmutableDictionary<,>)).MakeGenericType(arguments) : type;
+        var empty = immutable.GetField("Empty")?.GetValue(null) ?? throw new NotSupportedException($"{type} is not an immutable collection");
+        return immutable.GetMethod("Add", arguments)!.Invoke(empty, [.. arguments.Select(Create)])!;
+    }
+
+    private object Record(Type type)
+    {
+        var constructor = type.GetConstructors().MinBy(c => c.GetParameters().Length);
+        var sample = constructor?.Invoke([.. constructor.GetParameters().Select(p => Create(p.ParameterType))]) ?? Activator.CreateInstance(type)!;
+        // A format's version keeps its real value.
+        foreach (var property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.CanWrite && p.Name != "Schema"))
+            property.SetValue(sample, Create(property.PropertyType));
+        return sample;
+    }
+}

@@ -1,0 +1,68 @@
+namespace RedisInfra.Cli.Tests.Contract;
+
+/// <summary>
+/// The API analyzer and the snapshots trust their files. These tests compare the files with git history, so that deleting a line does not hide a removal.
+/// </summary>
+public sealed class ReleasedLinesTests
+{
+    private const string Corrections = "tests/RedisInfra.Cli.Tests/Contract/corrections.tsv";
+
+    private static readonly string[] s_files = ["*/PublicAPI.*.txt", ContractSnapshot.Directory];
+
+    private static readonly string[] s_patchOptions = ["--unified=0", "--no-renames", "--no-color", "--no-prefix", "--no-ext-diff"];
+
+    [Fact]
+    public void No_public_member_is_marked_as_removed() =>
+        Assert.Empty(Listed().Where(entry => entry.Line.StartsWith("*REMOVED*", StringComparison.Ordinal)).Select(entry => $"{entry.List}: {entry.Line}").ToList());
+
+    [Fact]
+    public void Every_line_that_was_ever_on_main_is_still_listed()
+    {
+        Requires.That(Release.IsInHistory, "this clone does not have the released commit: run `git fetch --unshallow`");
+        var emptyTree = Release.Git("hash-object", "-t", "tree", "/dev/null").Trim();
+        var released = Added(Release.Git(["diff", .. s_patchOptions, emptyTree, Release.Commit, "--", .. s_files])).ToList();
+        var since = Added(Release.Git(["log", "--patch", "--first-parent", "-m", "--format=", .. s_patchOptions, $"{Release.Commit}..{NewestCommitOnMain()}", "--", .. s_files]));
+        Assert.NotEmpty(released);
+
+        // A correction never excuses a member of the released commit.
+        var missing = released.Union(since.Except(Corrected())).Except(Listed()).Select(entry => $"{entry.List}: {entry.Line}").ToList();
+        Assert.True(missing.Count == 0, $"These lines were released and are no longer listed. Restore them (docs/compatibility.md):\n  {string.Join("\n  ", missing)}");
+    }
+
+    /// <summary>Leaves out the commits of a branch, which are not released yet.</summary>
+    private static string NewestCommitOnMain()
+    {
+        var main = Lines(Release.Git("for-each-ref", "--format=%(refname)", "refs/heads/main", "refs/remotes/origin/main"));
+        return main.Length == 0 ? "HEAD" : Release.Git(["merge-base", "HEAD", .. main]).Trim();
+    }
+
+    private static IEnumerable<(string List, string Line)> Added(string patch)
+    {
+        var file = "";
+        foreach (var line in Lines(patch))
+        {
+            if (line.StartsWith("+++ ", StringComparison.Ordinal))
+                file = line[4..];
+            else if (line is ['+', _, ..])
+                yield return Entry(file, line[1..]);
+        }
+    }
+
+    private static IEnumerable<(string List, string Line)> Listed() =>
+        from file in Lines(Release.Git(["ls-files", "--cached", "--others", "--exclude-standard", "--", .. s_files]))
+        where File.Exists(Repository.Path(file))
+        from line in Lines(Repository.Read(file))
+        select Entry(file, line);
+
+    private static IEnumerable<(string List, string Line)> Corrected() =>
+        Lines(Repository.Read(Corrections)).Skip(1).Select(row => row.Split('\t') is [var list, var line, [_, ..]]
+            ? (list, line)
+            : throw new FormatException($"{Corrections}: a row needs a list, a line and a reason, separated by tabs: {row}"));
+
+    /// <summary>A project's shipped and unshipped files are one list. A type may move to another assembly if a type forwarder stays.</summary>
+    private static (string List, string Line) Entry(string file, string line) => file.Split('/') is [.., var project, var name] && name.StartsWith("PublicAPI.", StringComparison.Ordinal)
+        ? (project, line.Split(" (forwarded, contained in ")[0])
+        : (Path.GetFileName(file), line);
+
+    private static string[] Lines(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+}
