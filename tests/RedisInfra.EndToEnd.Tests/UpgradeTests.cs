@@ -1,0 +1,198 @@
+using System.Diagnostics;
+using System.Runtime.Versioning;
+using System.Text.Json.Nodes;
+using StackExchange.Redis;
+
+namespace RedisInfra.EndToEnd.Tests;
+
+/// <summary>Today's CLI takes over the deployments and files of the released CLI. See docs/compatibility.md.</summary>
+[UnsupportedOSPlatform("windows")]
+public sealed class UpgradeTests
+{
+    private const int Keys = 200;
+    private const int DataNodes = 1 + 3 + 3 + 6;
+    private const string Exporter = "prometheus-redis-exporter";
+    private const string WrittenAfterBackup = "written-after-the-backup";
+
+    /// <summary>It sets no port, because the default ports must not move.</summary>
+    private const string Stack = """
+        config:
+          redisinfra:verification: { drills: [graceful], budgets: { writeGap: 30s } }
+          redisinfra:defaults:
+            platform: { kind: local }
+            memory: { limit: 128Mi }
+            monitoring: { enabled: true }
+            backup: { to: { directory: backups } }
+          redisinfra:deployments:
+            cache: { topology: { kind: standalone } }
+            catalog: { topology: { kind: replication }, auth: { users: { shop: { keys: ["*"] } } } }
+            sessions: { topology: { kind: sentinel } }
+            events: { topology: { kind: cluster } }
+        """;
+
+    private static readonly string[] s_deployments = ["cache", "catalog", "sessions", "events"];
+
+    [RedisFact(Effort.Ci, Exporter, "git")]
+    public async Task Running_deployments_are_upgraded_in_place_and_their_backups_proofs_and_plans_open()
+    {
+        await using var checkout = await ReleasedCheckout(Stack);
+        await File.WriteAllTextAsync(Path.Combine(checkout.Root, "Pulumi.next.yaml"), Stack.Replace("128Mi", "256Mi", StringComparison.Ordinal));
+        CommitStackFiles(checkout);
+
+        // The drill leaves replicas promoted, as they are in deployments that have run for a while.
+        await checkout.Succeeds("up", "--proof", "proof.json");
+        var outputs = await WriteKeys(checkout);
+        await checkout.Succeeds("backup");
+        await ForEachDeployment(outputs, database => database.StringSetAsync(WrittenAfterBackup, "yes"));
+        await checkout.Succeeds("preview", "--plan", "plan.json", "-c", "redisinfra:deployments.planned={ topology: { kind: standalone }, networking: { port: 12100 }, monitoring: { port: 12101 } }");
+        var (servers, passwords) = (checkout.DataServerIds(), InternalPasswords(checkout));
+        Assert.Equal(DataNodes, servers.Count);
+
+        checkout.Cli = Checkout.DefaultCli;
+        await VerifyRunsEveryReleasedCheck(checkout);
+        await ThePlanOpens(checkout);
+        await checkout.Up();
+
+        await AssertClientsNoticeNothing(checkout, outputs);
+        await ForEachDeployment(outputs, async database => Assert.True(await database.KeyExistsAsync(WrittenAfterBackup)));
+        Assert.Equal(servers, checkout.DataServerIds());
+        Assert.Equal(passwords, InternalPasswords(checkout));
+        await checkout.Succeeds("preview", "--detailed-exitcode");
+        await TheProofOpens(checkout);
+        await TheBackupsRestore(checkout, outputs);
+
+        await checkout.Succeeds("destroy", "--yes", "--delete-data");
+        await checkout.LeavesNoProcess();
+    }
+
+    [RedisFact(Effort.Ci, Exporter)]
+    public async Task Nodes_that_were_killed_before_the_upgrade_start_with_their_data_and_certificates()
+    {
+        await using var checkout = await ReleasedCheckout(Stack.Replace("{ kind: standalone }", "{ kind: standalone }, tls: { enabled: true }", StringComparison.Ordinal));
+        await checkout.Up();
+        var outputs = await WriteKeys(checkout);
+        await KillEverything(checkout);
+
+        checkout.Cli = Checkout.DefaultCli;
+        await checkout.Up();
+        await AssertClientsNoticeNothing(checkout, outputs);
+    }
+
+    // The default stack is `local`, and `promote` takes no --stack.
+    private static async Task<Checkout> ReleasedCheckout(string stack) => new(stack)
+    {
+        Cli = await Release.CliAsync(),
+        NamesStack = false,
+        Through = ["env", $"REDISINFRA_PROOF_KEY={new string('k', 32)}"],
+    };
+
+    /// <summary>A proof names the commit of its stack file.</summary>
+    private static void CommitStackFiles(Checkout checkout)
+    {
+        Release.Git("-C", checkout.Root, "init", "--quiet");
+        Release.Git("-C", checkout.Root, "add", ".");
+        Release.Git("-C", checkout.Root, "-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "--quiet", "--message", "stack");
+    }
+
+    /// <summary>Writes keys to every deployment, and returns the outputs.</summary>
+    private static async Task<JsonNode> WriteKeys(Checkout checkout)
+    {
+        var outputs = await checkout.Outputs();
+        await ForEachDeployment(outputs, database => Task.WhenAll(Enumerable.Range(0, Keys).Select(key => database.StringSetAsync($"key-{key}", key))));
+        return outputs;
+    }
+
+    /// <summary>Connects with the connection strings from before the upgrade.</summary>
+    private static async Task AssertClientsNoticeNothing(Checkout checkout, JsonNode outputs)
+    {
+        ClientFacts.AssertUnchanged(outputs, await checkout.Outputs());
+        await AssertKeys(outputs);
+        await AssertKeysOf(outputs["deployments"]!["catalog"]!["users"]!["shop"]!);
+    }
+
+    private static async Task AssertKeys(JsonNode outputs)
+    {
+        foreach (var deployment in s_deployments)
+            await AssertKeysOf(outputs["deployments"]![deployment]!);
+    }
+
+    private static async Task AssertKeysOf(JsonNode client)
+    {
+        await using var connection = await Application.ConnectAsync(client);
+        var values = await Task.WhenAll(Enumerable.Range(0, Keys).Select(key => connection.GetDatabase().StringGetAsync($"key-{key}")));
+        Assert.Equal(Enumerable.Range(0, Keys).Select(key => $"{key}"), values.Select(value => value.ToString()));
+    }
+
+    private static async Task ForEachDeployment(JsonNode outputs, Func<IDatabase, Task> use)
+    {
+        foreach (var deployment in s_deployments)
+        {
+            await using var connection = await Application.ConnectAsync(outputs["deployments"]![deployment]!);
+            await use(connection.GetDatabase());
+        }
+    }
+
+    /// <summary>The passwords that nodes use among themselves, which no output shows.</summary>
+    private static List<string> InternalPasswords(Checkout checkout) =>
+    [
+        .. from node in new[] { "cache-node-0", "catalog-node-0", "sessions-node-0", "events-shard-0-0" }
+           from user in new[] { "operator", "replication" }
+           select File.ReadAllText(Path.Combine(checkout.Home(node.Split('-')[0], node), "secrets", user)),
+    ];
+
+    /// <summary>Kills the servers and the scripts beside them, so that only the node directories remain.</summary>
+    private static Task KillEverything(Checkout checkout) => Eventually.TrueAsync(() =>
+    {
+        var running = checkout.Processes().Keys.ToList();
+        if (running.Count > 0)
+        {
+            using var kill = Process.Start("sh", ["-c", $"kill -9 {string.Join(' ', running)} 2>/dev/null"]);
+            kill.WaitForExit();
+        }
+
+        return running.Count == 0;
+    });
+
+    /// <summary>Verifies from the released state, before any update. Scripts find a check in a report by its name.</summary>
+    private static async Task VerifyRunsEveryReleasedCheck(Checkout checkout)
+    {
+        static IEnumerable<string> Checks(JsonNode report) =>
+            s_deployments.SelectMany(deployment => report["deployments"]![deployment]!["checks"]!.AsArray().Select(check => $"{deployment} {check!["name"]}"));
+
+        await checkout.Succeeds("verify", "--json", "report.json");
+        var released = Checks(Read(checkout, "proof.json")["proof"]!["report"]!).ToHashSet();
+        Assert.NotEmpty(released);
+        Assert.Superset(released, Checks(Read(checkout, "report.json")).ToHashSet());
+    }
+
+    private static JsonNode Read(Checkout checkout, string file) => JsonNode.Parse(File.ReadAllText(Path.Combine(checkout.Root, file)))!;
+
+    /// <summary>The plan adds a deployment that the stack file lacks. The CLI can name that deployment only if it has read the plan.</summary>
+    private static async Task ThePlanOpens(Checkout checkout)
+    {
+        var refused = await checkout.Run("up", "--plan", "plan.json");
+        Assert.True(refused.ExitCode == 2 && refused.Error.Contains("planned-node-0", StringComparison.Ordinal), refused.ToString());
+    }
+
+    /// <summary>A proof is valid only for the CLI version that made it. That must be the only objection, so its signature, settings and drills were read.</summary>
+    private static async Task TheProofOpens(Checkout checkout)
+    {
+        var run = await checkout.Run("promote", "--from", "local", "--to", "next", "--proof", "proof.json", "--json");
+        Assert.True(run.Output.StartsWith('{'), run.ToString());
+        var promotion = JsonNode.Parse(run.Output)!;
+        var version = (string)Read(checkout, "proof.json")["proof"]!["version"]!;
+        Assert.All(promotion["refusals"]!.AsArray(), refusal => Assert.Contains(version, (string?)refusal));
+        Assert.Equal(
+            s_deployments.Select(deployment => $"{deployment} memory.limit 128Mi 256Mi").Order(),
+            promotion["differences"]!.AsArray().Select(d => $"{d!["deployment"]} {d["path"]} {d["from"]} {d["to"]}").Order());
+    }
+
+    private static async Task TheBackupsRestore(Checkout checkout, JsonNode outputs)
+    {
+        await ForEachDeployment(outputs, database => database.KeyDeleteAsync("key-0"));
+        foreach (var deployment in s_deployments)
+            await checkout.Succeeds("restore", "--deployment", deployment, "--overwrite", "--yes");
+        await AssertKeys(outputs);
+        await ForEachDeployment(outputs, async database => Assert.False(await database.KeyExistsAsync(WrittenAfterBackup)));
+    }
+}
