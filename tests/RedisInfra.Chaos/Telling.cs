@@ -38,8 +38,8 @@ internal sealed class Telling(Story story, HostClock? clock)
     {
         if (await world.UpAsync(story.Begin) is { } atFirst)
             return atFirst;
-        world.StartWriting();
-        await Task.Delay(500);
+        if (!await world.StartWritingAsync())
+            return "the client's first writes were not acknowledged";
         var shape = story.Begin;
         foreach (var step in story.Steps)
         {

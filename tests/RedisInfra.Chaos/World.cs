@@ -8,6 +8,8 @@ namespace RedisInfra.Chaos;
 /// <summary>One deployment, an application that writes to it, and what happens to both.</summary>
 internal sealed class World : IAsyncDisposable
 {
+    private const int FirstWrites = 100;
+
     private static readonly TimeSpan s_clockSettles = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_budget = TimeSpan.FromMinutes(5);
 
@@ -38,7 +40,15 @@ internal sealed class World : IAsyncDisposable
 
     public int Written => _ledger.Count;
 
-    public void StartWriting() => _application.Start();
+    /// <summary>Starts the client and waits for its first writes, because a replica without keys is no copy to repair a node from.</summary>
+    /// <returns>Whether they were acknowledged in time.</returns>
+    public async Task<bool> StartWritingAsync()
+    {
+        _application.Start();
+        for (var deadline = Now + s_budget; Written < FirstWrites && Now < deadline;)
+            await Task.Delay(20);
+        return Written >= FirstWrites;
+    }
 
     /// <summary>Null when all is well.</summary>
     public async Task<string?> UpAsync(Shape shape)
