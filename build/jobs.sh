@@ -30,7 +30,7 @@ prepare() {
   job cli '' 'sh build/cli.sh'
   [ -n "${CI:-}" ] || return 0
   job images '' 'sh tests/images/build.sh redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42'
-  [ ! -f build/released.sh ] || job released '' 'sh build/released.sh'
+  job released '' 'sh build/released.sh'
   job pulumi build 'sh build/pulumi.sh true'
 }
 
