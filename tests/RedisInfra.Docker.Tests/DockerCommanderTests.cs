@@ -5,34 +5,41 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Docker.Tests;
 
-/// <summary>The page that shows keys, by its own API.</summary>
-[Collection("real servers")]
+/// <summary>The web UI, through its own API.</summary>
 public sealed class DockerCommanderTests
 {
     private const string Image = "redisinfra-test/commander:0.9";
 
-    private const string Stack = $$"""
-        config:
-          redisinfra:defaults:
-            platform: { kind: docker, image: "redisinfra-test/redis:7.0", uiImage: "{{Image}}" }
-          redisinfra:deployments:
-            sessions: { topology: { kind: sentinel, replicas: 1 }, monitoring: { ui: { enabled: true, port: 12801 } }, tls: { enabled: true, clientCertificates: required } }
-            events: { topology: { kind: cluster, replicasPerShard: 0 }, monitoring: { ui: { enabled: true, port: 12802 } } }
-        """;
-
-    [DockerFact(Image, mayLack: true)]
+    [DockerFact(Effort.Everyday, Image, OptionalInCi = true)]
     public async Task It_shows_a_deployments_servers_to_whoever_knows_the_password()
     {
-        await using var checkout = new Checkout(Stack, "shown");
+        await using var stack = new DockerStack();
+        var (checkout, slot) = (stack.Checkout, stack.Slot);
+        checkout.WriteStack($$"""
+            config:
+              redisinfra:defaults:
+                platform: { kind: docker, image: "{{TestImage.Name}}", uiImage: "{{Image}}" }
+              redisinfra:deployments:
+                sessions:
+                  topology: { kind: sentinel, replicas: 1 }
+                  platform: { subnet: {{slot.Subnet(0)}} }
+                  monitoring: { ui: { enabled: true, port: {{slot.Port(0)}} } }
+                  tls: { enabled: true, clientCertificates: required }
+                events:
+                  topology: { kind: cluster, replicasPerShard: 0 }
+                  platform: { subnet: {{slot.Subnet(1)}} }
+                  monitoring: { ui: { enabled: true, port: {{slot.Port(1)}} } }
+            """);
         await checkout.Up();
-        foreach (var (deployment, port) in new[] { ("sessions", 12801), ("events", 12802) })
+        foreach (var (deployment, port) in new[] { ("sessions", slot.Port(0)), ("events", slot.Port(1)) })
         {
             using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
-            await Eventually.TrueAsync(() => Answers(client).GetAwaiter().GetResult());
+            var container = stack.Container($"{deployment}-ui");
+            await Poll.UntilAsync(60, () => Answers(client), () => Task.FromResult(Engine.Logs(container)));
             Assert.Equal(HttpStatusCode.Unauthorized, (await client.GetAsync("/apiv2/server/info")).StatusCode);
 
             var password = (string)(await checkout.Outputs())["deployments"]![deployment]!["password"]!;
-            Assert.DoesNotContain(password, Engine.Do("inspect", $"shown-{deployment}-ui"), StringComparison.Ordinal);
+            Assert.DoesNotContain(password, Engine.Do("inspect", container), StringComparison.Ordinal);
             var login = await (await client.PostAsJsonAsync("/signin", new { username = "default", password })).Content.ReadFromJsonAsync<JsonNode>();
             client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", (string)login!["bearerToken"]!);
             Assert.Contains("Redis version", await client.GetStringAsync("/apiv2/server/info"), StringComparison.Ordinal);

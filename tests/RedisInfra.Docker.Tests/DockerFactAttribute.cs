@@ -1,32 +1,35 @@
 namespace RedisInfra.Docker.Tests;
 
-/// <summary>A fact about containers: skipped where no engine runs or the image isn't built, except in CI.</summary>
+/// <summary>A test that runs containers. Outside CI it is skipped if Docker isn't running or an image is missing or outdated.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class DockerFactAttribute : FactAttribute
 {
-    /// <summary>On <see cref="TestImage"/>.</summary>
-    public DockerFactAttribute(Effort effort)
-        : this(TestImage.Name, effort)
-    {
-    }
+    private const string Prefix = "redisinfra-test/";
 
-    /// <param name="image">What the fact runs on.</param>
-    /// <param name="mayLack">Whether the image takes more than CI has, so that the fact is skipped there, too, where it isn't built.</param>
-    public DockerFactAttribute(string image, Effort effort = Effort.Everyday, bool mayLack = false)
-    {
-        Skip = effort.WhyNot();
-        if (Skip is not null || (!mayLack && Efforts.InCi))
-        {
-            return;
-        }
+    /// <summary>The images that were built from the current recipe. Null if Docker isn't running.</summary>
+    private static readonly Lazy<string[]?> s_current = new(() => Engine.Try("info") is null
+        ? null
+        : Engine.Run("sh", [Cli.Tests.Repository.Path("tests/images/build.sh"), "--list"], input: null).Output.Split('\n'));
 
-        if (Engine.Try("info") is null)
-        {
-            Skip = "no Docker engine runs";
-        }
-        else if (Engine.Try("image", "inspect", image) is null)
-        {
-            Skip = $"{image} isn't built: tests/images/build.sh {image.Split('/')[^1]}";
-        }
+    private readonly Effort _effort;
+    private readonly string[] _images;
+
+    /// <param name="images">The images that the test needs besides <see cref="TestImage"/>.</param>
+    public DockerFactAttribute(Effort effort, params string[] images) => (_effort, _images) = (effort, [TestImage.Name, .. images]);
+
+    /// <param name="image">The only image that the test needs.</param>
+    public DockerFactAttribute(string image) => (_effort, _images) = (Effort.Everyday, [image]);
+
+    /// <summary>Whether CI doesn't build one of the images, so that the test is skipped there too unless the image exists.</summary>
+    public bool OptionalInCi { get; set; }
+
+    public override string? Skip => _effort.WhyNot() ?? (Efforts.InCi && !OptionalInCi ? null : WhatIsMissing());
+
+    private string? WhatIsMissing()
+    {
+        if (s_current.Value is not { } current)
+            return "Docker isn't running";
+        var missing = _images.Where(image => image.StartsWith(Prefix, StringComparison.Ordinal)).Except(current, StringComparer.Ordinal).ToList();
+        return missing.Count == 0 ? null : $"images are missing or outdated: run tests/images/build.sh {string.Join(' ', missing.Select(image => image[Prefix.Length..]))}";
     }
 }

@@ -3,45 +3,55 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Docker.Tests;
 
 /// <summary>A stack's Prometheus as a container.</summary>
-[Collection("real servers")]
 public sealed class DockerPrometheusTests
 {
     private const string Image = "redisinfra-test/prometheus:2.42";
-    private const string Server = "watched-prometheus";
+    private const string Exporter = "redisinfra-test/exporter:latest";
 
-    [DockerFact(Image)]
+    [DockerFact(Effort.Everyday, Image, Exporter)]
     public async Task It_reaches_each_deployments_exporter_keeps_what_it_knows_and_lets_networks_go()
     {
-        await using var checkout = new Checkout(With("catalog: { topology: { kind: replication, replicas: 1 } }"), "watched");
+        await using var stack = new DockerStack();
+        var checkout = stack.Checkout;
+        checkout.WriteStack(StackFile(stack.Slot, $"catalog: {{ topology: {CacheStack.Replication}, platform: {{ subnet: {stack.Slot.Subnet(1)} }} }}"));
         await checkout.Up();
-        // An exporter that isn't reached has no series but this one.
-        await Eventually.TrueAsync(() => Names("up == 1").SetEquals(["cache-node-0", "catalog-node-0", "catalog-node-1"]));
-        var started = StartedAt();
+        await UntilAllAreScraped(stack.Slot);
+        var started = stack.StartedAt("prometheus");
         await checkout.Succeeds("up", "--skip-drills", "-c", "redisinfra:deployments.cache.monitoring.alerts.enabled=false");
-        Assert.Equal(started, StartedAt());
+        Assert.Equal(started, stack.StartedAt("prometheus"));
 
-        const string Elsewhere = "redisinfra:deployments.cache.platform.subnet=10.64.0.0/10";
-        await checkout.Succeeds("up", "--skip-drills", "-c", Elsewhere);
-        await Eventually.TrueAsync(() => Names("up == 1").SetEquals(["cache-node-0", "catalog-node-0", "catalog-node-1"]));
+        await checkout.Succeeds("up", "--skip-drills", "-c", $"redisinfra:deployments.cache.platform.subnet={stack.Slot.Range}");
+        await UntilAllAreScraped(stack.Slot);
 
-        checkout.WriteStack(With(""));
+        checkout.WriteStack(StackFile(stack.Slot, ""));
         await checkout.Up();
-        Assert.Null(Engine.Try("network", "inspect", "watched-catalog"));
-        Assert.Contains("catalog-node-0", Names("last_over_time(up[10m])"));
+        Assert.Null(Engine.Try("network", "inspect", $"{stack.Name}-catalog"));
+        Assert.Contains("catalog-node-0", await NodesOf(stack.Slot, "last_over_time(up[10m])"), StringComparison.Ordinal);
     }
 
-    private static string With(string another) => $$"""
+    private static string StackFile(Slot slot, string another) => $$"""
         config:
           redisinfra:defaults:
-            platform: { kind: docker, image: "{{TestImage.Name}}", exporterImage: "redisinfra-test/exporter:latest", prometheusImage: "{{Image}}" }
-            monitoring: { enabled: true, prometheus: { enabled: true, port: 12803 } }
+            platform: { kind: docker, image: "{{TestImage.Name}}", exporterImage: "{{Exporter}}", prometheusImage: "{{Image}}" }
+            monitoring: { enabled: true, prometheus: { enabled: true, port: {{slot.Port(0)}} } }
           redisinfra:deployments:
-            cache: { topology: { kind: standalone } }
+            cache: { topology: { kind: standalone }, platform: { subnet: {{slot.Subnet(0)}} } }
             {{another}}
         """;
 
-    private static string StartedAt() => Engine.Do("inspect", "--format", "{{.State.StartedAt}}", Server);
+    // Only samples from now on count, because Prometheus keeps earlier ones across a restart.
+    private static Task UntilAllAreScraped(Slot slot)
+    {
+        var query = FormattableString.Invariant($"up == 1 and timestamp(up) >= {TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()}");
+        return Poll.UntilAsync(90, () => NodesOf(slot, query), nodes => nodes == "cache-node-0 catalog-node-0 catalog-node-1");
+    }
 
-    private static HashSet<string> Names(string query) => [.. JsonNode.Parse(Engine.Do(
-        "exec", Server, "promtool", "query", "instant", "--format=json", "http://127.0.0.1:9090", query))!.AsArray().Select(s => (string)s!["metric"]!["node"]!)];
+    /// <summary>The sorted names of the nodes in a query's result.</summary>
+    private static async Task<string> NodesOf(Slot slot, string query)
+    {
+        using var client = new HttpClient();
+        var answer = await client.GetStringAsync(FormattableString.Invariant($"http://127.0.0.1:{slot.Port(0)}/api/v1/query?query={Uri.EscapeDataString(query)}"));
+        var series = JsonNode.Parse(answer)!["data"]!["result"]!.AsArray();
+        return string.Join(' ', series.Select(s => (string?)s!["metric"]!["node"]).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
+    }
 }

@@ -2,162 +2,150 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Docker.Tests;
 
-[Collection("real servers")]
-public sealed class DockerTests
+/// <summary>The four topologies in one stack, from the first <c>up</c> to <c>destroy</c>.</summary>
+public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
-    private const string Redis8 = "redisinfra-test/redis:8.0";
+    private const string Redis80 = "redisinfra-test/redis:8.0";
     private const string Valkey8 = "redisinfra-test/valkey:8.1";
-    private const string Stack = "e2e";
+    private const string Exporter = "redisinfra-test/exporter:latest";
     private const int Nodes = 16;
     private const int Exporters = 4;
 
-    private static readonly string[] s_label = ["--filter", $"label=redisinfra.stack={Stack}"];
+    private static readonly string[] s_keys = [.. Enumerable.Range(0, 200).Select(i => $"key-{i}")];
+    private static readonly string[] s_drills = ["graceful", "crash", "restart", "partition"];
+    private static readonly string[] s_withKeys = ["catalog-node-0", "events-shard-0-0"];
 
-    [DockerFact(Effort.Ci)]
-    public async Task Four_topologies_are_deployed_drilled_killed_restarted_rescaled_and_destroyed()
+    [DockerFact(Effort.Ci, Exporter)]
+    public Task Sentinel_passes_every_drill() => OnFourTopologies(stack => Drill(stack, ["sessions"], s_drills));
+
+    [DockerFact(Effort.Ci, Exporter)]
+    public Task Cluster_passes_the_crash_drill() => OnFourTopologies(stack => Drill(stack, ["events"], "crash"));
+
+    [DockerFact(Effort.Thorough, Exporter)]
+    public Task The_other_topologies_pass_every_drill() => OnFourTopologies(stack => Drill(stack, ["cache", "catalog", "events"], s_drills));
+
+    [DockerFact(Effort.Ci, Exporter)]
+    public Task Containers_show_no_secret_and_run_unprivileged() => OnFourTopologies(async stack =>
     {
-        await using var checkout = new Checkout(StackOn(TestImage.Name), Stack);
-        await DeployedAndDrilled(checkout, Efforts.Thorough ? ["cache", "catalog", "sessions", "events"] : ["sessions", "events"], "--drill", "restart", "--drill", "partition");
-        Assert.Equal(Nodes + Exporters, Running().Length);
-        await NoSecretIsToBeSeen(checkout);
-
-        var second = await checkout.Run("up", "--skip-drills", "--json");
-        Assert.Empty(JsonNode.Parse(second.Output)!["operations"]!.AsArray().Where(o => (string?)o!["operation"] != "same").Select(o => o!.ToJsonString()));
-
-        Write("catalog-node-0", "events-shard-0-0");
-        await WhatWasKilledComesBack(checkout);
-        await AllAtOnceComeBack(checkout);
-        if (Efforts.Thorough)
-            await DeploymentsGrowAndShrink(checkout);
-        Read("catalog-node-0", "events-shard-0-0");
-        await DataOutlivesTheContainers(checkout);
-    }
-
-    [DockerFact(Redis8, Effort.Thorough)]
-    public Task The_same_holds_on_Redis_8_with_TLS() => DeployedDrilledAndRestartedOn(Redis8, "{ enabled: true }");
-
-    [DockerFact(Valkey8, Effort.Thorough)]
-    public Task The_same_holds_on_Valkey_with_certificates_for_clients() =>
-        DeployedDrilledAndRestartedOn(Valkey8, "{ enabled: true, clientCertificates: required }");
-
-    private static async Task DeployedDrilledAndRestartedOn(string image, string tls)
-    {
-        await using var checkout = new Checkout(StackOn(image, tls), Stack);
-        await DeployedAndDrilled(checkout, ["sessions", "events"]);
-        Write("catalog-node-0", "events-shard-0-0");
-        await AllAtOnceComeBack(checkout);
-        Read("catalog-node-0", "events-shard-0-0");
-    }
-
-    private static string StackOn(string image, string tls = "{ enabled: false }") => $$"""
-        config:
-          redisinfra:verification: { budgets: { writeGap: 30s } }
-          redisinfra:defaults:
-            platform: { kind: docker, image: {{image}}, exporterImage: "redisinfra-test/exporter:latest" }
-            memory: { limit: 128Mi }
-            failover: { downAfter: 2s, nodeTimeout: 2s }
-            monitoring: { enabled: true }
-            tls: {{tls}}
-          redisinfra:deployments:
-            cache: { topology: { kind: standalone } }
-            catalog: { topology: { kind: replication, replicas: 2 } }
-            sessions: { topology: { kind: sentinel, replicas: 2, sentinels: 3 } }
-            events: { topology: { kind: cluster, shards: 3, replicasPerShard: 1 } }
-        """;
-
-    // One after another: what the faults of one cost another on two cores isn't what a failover costs.
-    private static async Task DeployedAndDrilled(Checkout checkout, string[] deployments, params string[] more)
-    {
-        var up = await checkout.Run("up", "--skip-drills");
-        Assert.True(up.ExitCode == 0, up.ToString());
-        foreach (var deployment in deployments)
-        {
-            var drilled = await checkout.Run(["verify", "--deployment", deployment, "--drill", "graceful", "--drill", "crash", .. more]);
-            Assert.True(drilled.ExitCode == 0, drilled.ToString());
-        }
-    }
-
-    private static async Task NoSecretIsToBeSeen(Checkout checkout)
-    {
-        var seen = Engine.Do(["inspect", .. All()]) + string.Concat(All().Select(c => Engine.Do("logs", c)));
-        var deployments = (await checkout.Outputs())["deployments"]!.AsObject();
-        var secrets = deployments.Select(d => (string)d.Value!["password"]!).Append(Engine.Do(
-            "exec", "e2e-sessions-node-0", "cat", "/redisinfra/nodes/sessions-node-0/secrets/operator"));
+        const string Node = "sessions-node-0";
+        const string Password = $"/redisinfra/nodes/{Node}/secrets/operator";
+        var containers = stack.Containers();
+        var seen = Engine.Do(["inspect", .. containers]) + string.Concat(containers.Select(Engine.Logs));
+        var deployments = (await stack.Checkout.Outputs())["deployments"]!.AsObject();
+        var secrets = deployments.Select(d => (string)d.Value!["password"]!).Append(stack.Exec(Node, "cat", Password));
         Assert.All(secrets, secret => Assert.DoesNotContain(secret, seen, StringComparison.Ordinal));
-        Assert.Equal("400 999", Engine.Do(
-            "exec", "e2e-sessions-node-0", "stat", "-c", "%a %u", "/redisinfra/nodes/sessions-node-0/secrets/operator").Trim());
-        Assert.Equal("999", Engine.Do("exec", "e2e-sessions-node-0", "id", "-u").Trim());
-        Assert.Null(Engine.Try("exec", "e2e-sessions-node-0", "touch", "/anything"));
-    }
+        Assert.Equal("400 999", stack.Exec(Node, "stat", "-c", "%a %u", Password));
+        Assert.Equal("999", stack.Exec(Node, "id", "-u"));
+        Assert.Null(Engine.Try("exec", stack.Container(Node), "touch", "/anything"));
+    });
 
-    private static async Task WhatWasKilledComesBack(Checkout checkout)
+    [DockerFact(Effort.Ci, Exporter)]
+    public Task Another_up_changes_nothing() => OnFourTopologies(async stack =>
     {
-        Engine.Do("kill", "e2e-cache-node-0", "e2e-catalog-node-0", "e2e-sessions-node-0", "e2e-sessions-sentinel-1", "e2e-events-shard-0-0", "e2e-events-exporter");
-        Engine.Do("rm", "--force", "--volumes", "e2e-events-shard-1-1");
-        var repaired = await checkout.Run("up", "--skip-drills");
-        Assert.True(repaired.ExitCode == 0, repaired.ToString());
-        Assert.Equal(Nodes + Exporters, Running().Length);
-        Read("catalog-node-0", "events-shard-0-0");
-    }
+        var second = await stack.Checkout.Run("up", "--skip-drills", "--json");
+        Assert.True(second.ExitCode == 0, second.ToString());
+        Assert.Empty(JsonNode.Parse(second.Output)!["operations"]!.AsArray().Where(o => (string?)o!["operation"] != "same").Select(o => o!.ToJsonString()));
+    });
 
-    // By hand and all of them, as a host does that comes up again.
-    private static async Task AllAtOnceComeBack(Checkout checkout)
+    [DockerFact(Effort.Ci, Exporter)]
+    public Task Up_brings_back_containers_that_were_killed_or_removed() => OnFourTopologies(async stack =>
     {
-        Engine.Do(["kill", .. Running()]);
-        Engine.Do(["start", .. All().Where(name => !name.EndsWith("-files", StringComparison.Ordinal))]);
-        var verified = await checkout.Run("verify");
-        Assert.True(verified.ExitCode == 0, verified.ToString());
-    }
+        var value = Write(stack);
+        stack.Kill("cache-node-0", "catalog-node-0", "sessions-node-0", "sessions-sentinel-1", "events-shard-0-0", "events-exporter");
+        Engine.Do("rm", "--force", "--volumes", stack.Container("events-shard-1-1"));
+        await stack.Checkout.Up();
+        AssertHasKeys(stack, value);
+    });
 
-    private static async Task DeploymentsGrowAndShrink(Checkout checkout)
+    [DockerFact(Effort.Ci, Exporter)]
+    public Task All_containers_come_back_at_once_as_after_a_reboot() => OnFourTopologies(Reboot);
+
+    [DockerFact(Effort.Thorough, Exporter)]
+    public Task Deployments_grow_and_shrink() => OnFourTopologies(async stack =>
     {
-        var grown = await checkout.Run(
+        var value = Write(stack);
+        await stack.Checkout.Succeeds(
             "up", "--skip-drills",
             "-c", "redisinfra:deployments.sessions.topology.replicas=3",
             "-c", "redisinfra:deployments.events.topology.shards=4");
-        Assert.True(grown.ExitCode == 0, grown.ToString());
-        Assert.Equal(Nodes + Exporters + 3, Running().Length);
+        Assert.Equal(Nodes + Exporters + 3, stack.Running().Length);
+        await stack.Checkout.Up();
+        AssertHasKeys(stack, value);
+    });
 
-        var shrunk = await checkout.Run("up", "--skip-drills");
-        Assert.True(shrunk.ExitCode == 0, shrunk.ToString());
-        Assert.Equal(Nodes + Exporters, Running().Length);
-    }
-
-    private static async Task DataOutlivesTheContainers(Checkout checkout)
+    [DockerFact(Effort.Thorough, Exporter)]
+    public Task Data_outlives_destroy_unless_it_is_deleted_too() => shared.UseAsync(nameof(DockerTests), () => DeployAsync(TestImage.Name), keep: false, test: stack =>
     {
-        var destroyed = await checkout.Run("destroy", "--yes");
-        Assert.True(destroyed.ExitCode == 0, destroyed.ToString());
-        Assert.Empty(All());
-        Assert.Empty(Engine.Do(["network", "ls", "-q", .. s_label]));
+        var value = Write(stack);
+        return stack.AssertDataOutlivesDestroy(() => AssertHasKeys(stack, value));
+    });
 
-        var again = await checkout.Run("up", "--skip-drills");
-        Assert.True(again.ExitCode == 0, again.ToString());
-        Read("catalog-node-0", "events-shard-0-0");
+    [DockerFact(Effort.Thorough, Redis80, Exporter)]
+    public Task The_same_holds_on_Redis_8_0_with_TLS() => DrillAndReboot(Redis80, "{ enabled: true }");
 
-        await checkout.Run("destroy", "--yes", "--delete-data");
-        Assert.Empty(All());
-        Assert.Empty(Engine.Do(["volume", "ls", "-q", .. s_label]));
-        Assert.False(File.Exists(checkout.StateFile));
+    [DockerFact(Effort.Thorough, Valkey8, Exporter)]
+    public Task The_same_holds_on_Valkey_with_certificates_for_clients() => DrillAndReboot(Valkey8, "{ enabled: true, clientCertificates: required }");
+
+    private Task OnFourTopologies(Func<DockerStack, Task> test) => shared.UseAsync(nameof(DockerTests), () => DeployAsync(TestImage.Name), keep: true, test: async stack =>
+    {
+        await test(stack);
+        Assert.Equal(Nodes + Exporters, stack.Running().Length);
+    });
+
+    private static async Task DrillAndReboot(string image, string tls)
+    {
+        await using var stack = await DeployAsync(image, tls);
+        await Drill(stack, ["sessions", "events"], "graceful", "crash");
+        await Reboot(stack);
     }
 
-    private static void Write(params string[] nodes) => Assert.All(nodes, node =>
-        Assert.All(Engine.Redis(Leader(node), Leader(node)["e2e-".Length..], Keys.Select(k => $"SET {k} kept")), reply => Assert.Equal("OK", reply)));
+    private static Task<DockerStack> DeployAsync(string image, string tls = "{ enabled: false }") => DockerStack.SetUpAsync(new DockerStack(), stack =>
+    {
+        stack.Checkout.WriteStack($$"""
+            config:
+              redisinfra:verification: { budgets: { writeGap: 30s } }
+              redisinfra:defaults:
+                platform: { kind: docker, image: "{{image}}", exporterImage: "{{Exporter}}" }
+                memory: { limit: 128Mi }
+                failover: { downAfter: 2s, nodeTimeout: 2s }
+                monitoring: { enabled: true }
+                tls: {{tls}}
+              redisinfra:deployments:
+                cache: { topology: { kind: standalone }, platform: { subnet: {{stack.Slot.Subnet(0)}} } }
+                catalog: { topology: { kind: replication, replicas: 2 }, platform: { subnet: {{stack.Slot.Subnet(1)}} } }
+                sessions: { topology: { kind: sentinel, replicas: 2, sentinels: 3 }, platform: { subnet: {{stack.Slot.Subnet(2)}} } }
+                events: { topology: { kind: cluster, shards: 3, replicasPerShard: 1 }, platform: { subnet: {{stack.Slot.Subnet(3)}} } }
+            """);
+        return stack.Checkout.Up();
+    });
 
-    private static void Read(params string[] nodes) => Assert.All(nodes, node =>
-        Assert.All(Engine.Redis($"e2e-{node}", node, Keys.Select(k => $"GET {k}")), reply => Assert.Equal("kept", reply)));
+    // One deployment at a time: on two cores, the faults of one would slow down the failover of another.
+    private static async Task Drill(DockerStack stack, string[] deployments, params string[] drills)
+    {
+        foreach (var deployment in deployments)
+            await stack.Checkout.Succeeds(["verify", "--deployment", deployment, .. drills.SelectMany(drill => new[] { "--drill", drill })]);
+    }
 
-    private static IEnumerable<string> Keys => Enumerable.Range(0, 200).Select(i => $"key-{i}");
+    private static async Task Reboot(DockerStack stack)
+    {
+        var value = Write(stack);
+        var running = stack.Running();
+        Engine.Do(["kill", .. running]);
+        Engine.Do(["start", .. running]);
+        await stack.Checkout.Succeeds("verify");
+        AssertHasKeys(stack, value);
+    }
 
-    // A drill may have left the lead with another node; -c takes a cluster's client to the right one.
-    private static string Leader(string node) => node.StartsWith("events", StringComparison.Ordinal)
-        ? $"e2e-{node}"
-        : Running().Where(c => c.StartsWith("e2e-catalog-node", StringComparison.Ordinal))
-            .Single(c => Engine.Redis(c, c["e2e-".Length..], ["ROLE"])[0].Contains("master", StringComparison.Ordinal));
+    /// <summary>Sets all keys to a value that no earlier test wrote, and returns the value.</summary>
+    private static string Write(DockerStack stack)
+    {
+        var value = Guid.NewGuid().ToString("N");
+        // A drill may have promoted another node of the replication. In the cluster, redis-cli follows redirects.
+        foreach (var node in new[] { Enumerable.Range(0, 3).Select(i => $"catalog-node-{i}").Single(stack.IsPrimary), "events-shard-0-0" })
+            Assert.Equal(s_keys.Select(_ => "OK"), stack.Redis(node, s_keys.Select(key => $"SET {key} {value}")));
+        return value;
+    }
 
-    private static string[] Running() => Names("ps");
-
-    private static string[] All() => Names("ps", "--all");
-
-    private static string[] Names(params string[] list) =>
-        Engine.Do([.. list, .. s_label, "--format", "{{.Names}}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    private static void AssertHasKeys(DockerStack stack, string value) =>
+        Assert.All(s_withKeys, node => Assert.Equal(s_keys.Select(_ => value), stack.Redis(node, s_keys.Select(key => $"GET {key}"))));
 }

@@ -17,12 +17,12 @@ public sealed partial class ExampleTests
     public Task It_is_deployed_verified_used_and_destroyed(string example, string stack, string deployment, params string[] program) =>
         TryAsync(example, stack, program, $"deployments.{deployment}.networking.port=12620", $"deployments.{deployment}.networking.sentinelPort=12640");
 
-    [DockerFact("redisinfra-test/prometheus:2.42")]
+    [DockerFact(Effort.Everyday, "redisinfra-test/prometheus:2.42", "redisinfra-test/exporter:latest")]
     public async Task So_it_is_in_containers_encrypted_and_watched()
     {
         const string platform = "defaults.platform";
         await TryAsync(
-            "novacron", "dev", ["jobs.cs"], $"{platform}.image=redisinfra-test/redis:7.0", $"{platform}.exporterImage=redisinfra-test/exporter:latest",
+            "novacron", "dev", ["jobs.cs"], $"{platform}.image={TestImage.Name}", $"{platform}.exporterImage=redisinfra-test/exporter:latest",
             $"{platform}.prometheusImage=redisinfra-test/prometheus:2.42", "defaults.monitoring.prometheus.port=12650", "defaults.monitoring.ui.enabled=false");
 
         Assert.Empty(Engine.Do("ps", "--all", "--quiet", "--filter", "name=dev-jobs"));

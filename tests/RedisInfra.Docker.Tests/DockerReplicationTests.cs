@@ -1,0 +1,60 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace RedisInfra.Docker.Tests;
+
+/// <summary>Changing and destroying a primary with one replica.</summary>
+public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
+{
+    [DockerFact(Effort.Ci)]
+    public Task Another_way_to_keep_data_loses_none_though_all_containers_were_killed() => OnReplication(async cache =>
+    {
+        Assert.Equal("OK", cache.Ask("cache-node-0", "SAVE"));
+        foreach (var mode in new[] { "aof", "rdb", "both" })
+        {
+            cache.Kill(cache.DataNodes);
+            cache.Settings = $"persistence: {{ mode: {mode} }}";
+            await cache.Up();
+            cache.AssertHasAllKeys();
+        }
+    });
+
+    [DockerFact(Effort.Ci)]
+    public Task Addresses_that_another_network_has_can_be_taken_back() => OnReplication(async cache =>
+    {
+        var (taken, other) = (cache.Slot.Subnet(1), $"{cache.Name}-in-the-way");
+        Engine.Do("network", "create", "--label", cache.Label, "--subnet", taken, other);
+        cache.Subnet = taken;
+        Assert.Equal(1, (await cache.Run("up", "--skip-drills")).ExitCode);
+        Engine.Do("network", "rm", other);
+
+        cache.Subnet = null;
+        await cache.Up();
+        cache.AssertHasAllKeys();
+    });
+
+    [DockerFact(Effort.Ci)]
+    public Task Nodes_get_IPv6_addresses_beside_the_others_and_answer_there() => OnReplication(async cache =>
+    {
+        cache.Ipv6Subnet = $"{cache.Slot.Ipv6Prefix}:/48";
+        await cache.Up();
+        cache.AssertHasAllKeys();
+        foreach (var node in cache.DataNodes)
+        {
+            var address = Engine.Do("inspect", "--format", "{{range .NetworkSettings.Networks}}{{.GlobalIPv6Address}}{{end}}", cache.Container(node)).Trim();
+            Assert.StartsWith(cache.Slot.Ipv6Prefix, address, StringComparison.Ordinal);
+            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+            using var client = new TcpClient(AddressFamily.InterNetworkV6);
+            await client.ConnectAsync(IPAddress.Parse(address), 6379, timeout.Token);
+            await client.GetStream().WriteAsync("PING\r\n"u8.ToArray(), timeout.Token);
+            using var reader = new StreamReader(client.GetStream());
+            Assert.StartsWith("-NOAUTH", await reader.ReadLineAsync(timeout.Token), StringComparison.Ordinal);
+        }
+    });
+
+    [DockerFact(Effort.Ci)]
+    public Task Data_outlives_destroy_unless_it_is_deleted_too() => OnReplication(cache => cache.AssertDataOutlivesDestroy(() => cache.AssertHasAllKeys()), keep: false);
+
+    private Task OnReplication(Func<CacheStack, Task> test, bool keep = true) =>
+        shared.UseAsync(CacheStack.Replication, () => CacheStack.DeployAsync(CacheStack.Replication, "persistence: { mode: rdb }"), test, keep);
+}

@@ -1,0 +1,56 @@
+namespace RedisInfra.Docker.Tests;
+
+/// <summary>Changes and damage to a deployment with sentinels.</summary>
+public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
+{
+    [DockerFact(Effort.Ci)]
+    public Task Passwords_and_certificates_are_changed_while_containers_run_on() => WithTls(async cache =>
+    {
+        var running = cache.StartedAt(cache.DataNodes);
+        foreach (var what in new string[][] { [], ["--certificates"], [] })
+            await cache.Succeeds(["rotate", .. what]);
+        Assert.Equal(running, cache.StartedAt(cache.DataNodes));
+        cache.AssertHasAllKeys();
+    });
+
+    [DockerFact(Effort.Ci)]
+    [Trait("Pass", "EveryServer")]
+    public Task Sentinels_that_lost_their_state_during_a_failover_agree_on_a_primary() => WithTls(async cache =>
+    {
+        await cache.StartFailoverAsync();
+        foreach (var sentinel in new[] { "cache-sentinel-0", "cache-sentinel-1", "cache-sentinel-2" })
+            cache.Damage(sentinel, "rm -rf /data/*");
+        await cache.Up();
+        cache.AssertHasAllKeys();
+    });
+
+    [DockerFact(Effort.Ci)]
+    public async Task Another_port_and_other_addresses_lose_nothing_though_nothing_is_kept_on_disk()
+    {
+        await using var cache = await CacheStack.DeployAsync(CacheStack.Sentinel, "persistence: { mode: none }");
+        await cache.StartFailoverAsync();
+        cache.Settings += ", networking: { port: 6400 }";
+        await cache.Up();
+        cache.AssertHasAllKeys(6400);
+        cache.Subnet = cache.Slot.Range;
+        await cache.Up();
+        cache.AssertHasAllKeys(6400);
+    }
+
+    [DockerFact(Effort.Thorough)]
+    public async Task Sentinels_go_and_passwords_and_encryption_come_and_go_whichever_node_is_primary()
+    {
+        await using var cache = await CacheStack.DeployAsync("{ kind: sentinel, replicas: 1, sentinels: 5 }");
+        await cache.StartFailoverAsync();
+        cache.Topology = CacheStack.Sentinel;
+        foreach (var settings in new[] { "auth: { enabled: false }", "tls: { enabled: true }", "tls: { enabled: false }" })
+        {
+            cache.Settings = settings;
+            await cache.Up();
+            cache.AssertHasAllKeys();
+        }
+    }
+
+    private Task WithTls(Func<CacheStack, Task> test) =>
+        shared.UseAsync(CacheStack.Sentinel, () => CacheStack.DeployAsync(CacheStack.Sentinel, "tls: { enabled: true }"), test, keep: true);
+}

@@ -1,0 +1,101 @@
+namespace RedisInfra.Docker.Tests;
+
+/// <summary>A stack on the Docker daemon, in a <see cref="Slot"/> of its own.</summary>
+internal class DockerStack : IAsyncDisposable
+{
+    public DockerStack()
+    {
+        Checkout = new Checkout("", Name) { DestroysOnDispose = false };
+        RemoveAll(); // a killed run may have left this slot's containers behind
+    }
+
+    public Slot Slot { get; } = Slot.Take();
+
+    public Checkout Checkout { get; }
+
+    public string Name => Slot.Stack;
+
+    /// <summary>The label of everything that is removed with the stack.</summary>
+    public string Label => $"redisinfra.stack={Name}";
+
+    public string Container(string node) => $"{Name}-{node}";
+
+    /// <summary>The names of the running containers.</summary>
+    public string[] Running() => List("ps", "--format", "{{.Names}}");
+
+    /// <summary>The names of all containers.</summary>
+    public string[] Containers() => List("ps", "--all", "--format", "{{.Names}}");
+
+    /// <summary>Changes when one of the nodes is restarted or replaced.</summary>
+    public string StartedAt(params string[] nodes) => Engine.Do(["inspect", "--format", "{{.Id}} {{.State.StartedAt}}", .. nodes.Select(Container)]);
+
+    public string Exec(string node, params string[] command) => Engine.Do(["exec", Container(node), .. command]).Trim();
+
+    public void Kill(params string[] nodes) => Engine.Do(["kill", .. nodes.Select(Container)]);
+
+    /// <summary>Sends each line to a node as the operator and returns the replies.</summary>
+    public string[] Redis(string node, IEnumerable<string> lines, int port = 6379) => Engine.Redis(Container(node), node, lines, port);
+
+    public bool IsPrimary(string node) => Redis(node, ["ROLE"])[0] == "master";
+
+    /// <summary>Destroys the stack, deploys it again and checks the data. Then destroys it with its data.</summary>
+    public async Task AssertDataOutlivesDestroy(Action assertHasData)
+    {
+        await Checkout.Succeeds("destroy", "--yes");
+        Assert.Empty(Containers());
+        Assert.Empty(Networks());
+
+        await Checkout.Up();
+        assertHasData();
+
+        await Checkout.Succeeds("destroy", "--yes", "--delete-data");
+        Assert.Empty(Containers());
+        Assert.Empty(Volumes());
+        Assert.False(File.Exists(Checkout.StateFile));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        using (Slot)
+        {
+            RemoveAll();
+            await Checkout.DisposeAsync();
+        }
+    }
+
+    /// <summary>Runs the setup, and removes the stack if the setup fails.</summary>
+    public static async Task<T> SetUpAsync<T>(T stack, Func<T, Task> setUp)
+        where T : DockerStack
+    {
+        try
+        {
+            await setUp(stack);
+            return stack;
+        }
+        catch
+        {
+            await stack.DisposeAsync();
+            throw;
+        }
+    }
+
+    // Much cheaper than `destroy`, which stops the nodes one at a time and switches the primary over.
+    private void RemoveAll()
+    {
+        Remove(Containers(), "rm", "--force", "--volumes");
+        Remove(Networks(), "network", "rm");
+        Remove(Volumes(), "volume", "rm");
+    }
+
+    private static void Remove(string[] objects, params string[] command)
+    {
+        if (objects.Length > 0)
+            Engine.Do([.. command, .. objects]);
+    }
+
+    private string[] Networks() => List("network", "ls", "--quiet");
+
+    private string[] Volumes() => List("volume", "ls", "--quiet");
+
+    private string[] List(params string[] command) => Engine.Do([.. command, "--filter", $"label={Label}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+}

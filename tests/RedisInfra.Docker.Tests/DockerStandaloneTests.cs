@@ -1,0 +1,35 @@
+namespace RedisInfra.Docker.Tests;
+
+/// <summary>Replacing a container whose data no other node has.</summary>
+public sealed class DockerStandaloneTests
+{
+    private const string Node = "cache-node-0";
+    private const string NeedsReplacement = ", monitoring: { latency: 50ms }";
+
+    [DockerFact(Effort.Ci)]
+    public async Task Another_container_goes_on_with_what_the_last_one_held_though_nothing_is_kept_on_disk()
+    {
+        await using var cache = await CacheStack.DeployAsync(CacheStack.Standalone, "persistence: { mode: none }");
+        var before = cache.StartedAt(Node);
+        cache.Settings += NeedsReplacement;
+        await cache.Up();
+        Assert.NotEqual(before, cache.StartedAt(Node));
+        cache.AssertHasAllKeys();
+    }
+
+    [DockerFact(Effort.Ci)]
+    public async Task A_node_that_cannot_save_the_only_copy_is_not_stopped()
+    {
+        await using var cache = await CacheStack.DeployAsync(CacheStack.Standalone, "persistence: { mode: rdb }");
+        cache.Exec(Node, "sh", "-c", "rm -f /data/dump.rdb; mkdir -p /data/dump.rdb/in-the-way");
+        cache.Settings += NeedsReplacement;
+        Assert.Matches($@"{Node}: .*\[save-failed\]", await cache.RefusedUp());
+        Assert.Equal(1, (await cache.Run("restart")).ExitCode);
+        Assert.Equal(1, (await cache.Run("destroy", "--yes")).ExitCode);
+        cache.AssertHasAllKeys();
+
+        cache.Exec(Node, "rm", "-r", "/data/dump.rdb");
+        await cache.Up();
+        cache.AssertHasAllKeys();
+    }
+}

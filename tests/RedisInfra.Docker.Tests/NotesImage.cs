@@ -1,0 +1,29 @@
+namespace RedisInfra.Docker.Tests;
+
+/// <summary>The test image with <see cref="NotesModule"/> added as /notes.so. Each test builds its own, which is removed afterwards.</summary>
+internal sealed class NotesImage : IDisposable
+{
+    private NotesImage()
+    {
+    }
+
+    public string Name { get; } = $"redisinfra-test/notes:{Guid.NewGuid():N}";
+
+    public static async Task<NotesImage> BuildAsync()
+    {
+        var (image, context) = (new NotesImage(), Directory.CreateTempSubdirectory("redisinfra-notes-"));
+        try
+        {
+            await NotesModule.BuildIn(context.FullName);
+            await File.WriteAllTextAsync(Path.Combine(context.FullName, "Dockerfile"), $"FROM {TestImage.Name}\nCOPY --chown=999 notes.so /\n");
+            Engine.Do("build", "--tag", image.Name, context.FullName);
+            return image;
+        }
+        finally
+        {
+            context.Delete(recursive: true);
+        }
+    }
+
+    public void Dispose() => Engine.Try("image", "rm", Name);
+}
