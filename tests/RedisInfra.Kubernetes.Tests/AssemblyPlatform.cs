@@ -1,5 +1,6 @@
 using System.Runtime.Versioning;
 
-// Each test has a dozen containers: one after the other.
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+// Test classes run in parallel, each with its own network. With more than three, servers on two cores start to miss their timeouts.
+[assembly: CollectionBehavior(MaxParallelThreads = 3)]
+[assembly: TestCaseOrderer(DeclarationOrder.TypeName, "RedisInfra.Kubernetes.Tests")]
 [assembly: UnsupportedOSPlatform("windows")]

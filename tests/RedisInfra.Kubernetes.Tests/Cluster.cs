@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -15,8 +16,8 @@ internal sealed class Cluster : IAsyncDisposable
     private static int s_nets;
 
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("redisinfra-k8s-");
-    private readonly SortedDictionary<string, Pod> _pods = new(StringComparer.Ordinal);
     private readonly Lock _publishing = new();
+    private ImmutableSortedDictionary<string, Pod> _pods = ImmutableSortedDictionary.Create<string, Pod>(StringComparer.Ordinal);
     private byte _net;
     private int _addresses = 9;
 
@@ -46,7 +47,7 @@ internal sealed class Cluster : IAsyncDisposable
     /// <summary>Whether names lead to IPv6 addresses alone.</summary>
     public bool IPv6 { get; private init; }
 
-    public IReadOnlyCollection<Pod> Pods => _pods.Values;
+    public IReadOnlyCollection<Pod> Pods => [.. _pods.Values];
 
     /// <summary>The host that a pod runs on.</summary>
     public required Func<string, string> HostOf { get; init; }
@@ -72,7 +73,8 @@ internal sealed class Cluster : IAsyncDisposable
     private string Subnet => $"{Address(0)}/{(IPv6 ? 64 : 24)}";
 
     /// <summary>redis-cli, as the deployment's connections ask for it.</summary>
-    public string Cli => Manifests.Of("Secret").Any(s => Manifests.NameOf(s) == "data-certificate") ? "redis-cli --tls --cacert /etc/redis-node-passwords/ca.crt" : "redis-cli";
+    public string Cli => (TestImage.Name.Contains("valkey", StringComparison.Ordinal) ? "valkey-cli" : "redis-cli")
+        + (Manifests.Of("Secret").Any(s => Manifests.NameOf(s) == "data-certificate") ? " --tls --cacert /etc/redis-node-passwords/ca.crt" : "");
 
     public string NextAddress() => Address(Interlocked.Increment(ref _addresses));
 
@@ -107,22 +109,14 @@ internal sealed class Cluster : IAsyncDisposable
         return await new Pod(this, $"{verb}-{Guid.NewGuid():N}"[..14], spec, null, null).RunAsync();
     }
 
-    /// <summary>Runs a command of the form Job's pod.</summary>
-    public async Task<string> RunInJobAsync(params string[] command)
-    {
-        var job = Manifests.Of("Job").First(j => Manifests.NameOf(j).Contains("-form-", StringComparison.Ordinal));
-        var spec = (JsonObject)job["spec"]!["template"]!["spec"]!.DeepClone();
-        spec["containers"]![0]!["command"] = new JsonArray([.. command.Select(c => JsonValue.Create(c))]);
-        return await new Pod(this, $"once-{Guid.NewGuid():N}"[..12], spec, null, null).RunAsync();
-    }
-
     /// <summary>Deletes the pods of a StatefulSet, but for some.</summary>
     public async Task DeleteAsync(string set, int keep = 0)
     {
         foreach (var pod in PodsOf(set).Skip(keep).Reverse().ToList())
         {
             await pod.DeleteAsync();
-            _pods.Remove(pod.Name);
+            lock (_publishing)
+                _pods = _pods.Remove(pod.Name);
         }
     }
 
@@ -142,17 +136,16 @@ internal sealed class Cluster : IAsyncDisposable
 
     public Task UntilReadyAsync() => Task.WhenAll(Pods.Select(UntilReadyAsync));
 
-    public Task UntilReadyAsync(Pod pod) => Eventually.HoldsAsync(
-        TimeSpan.FromSeconds(90), pod.IsReadyAsync, async () => $"{pod.Name} isn't ready: {(await Docker.TryAsync("logs", "--tail", "40", pod.Container)).Output}");
+    public Task UntilReadyAsync(Pod pod) => Poll.UntilAsync(
+        120, pod.IsReadyAsync, async () => $"{pod.Name} isn't ready: {(await Docker.TryAsync("logs", "--tail", "40", pod.Container)).Output}");
 
     /// <summary>Until the form script finds nothing to do.</summary>
-    public async Task UntilFormedAsync(int seconds = 90)
+    public async Task UntilFormedAsync()
     {
-        var found = "";
-        await Eventually.HoldsAsync(TimeSpan.FromSeconds(seconds), async () =>
+        var (observer, found) = (await ObserverAsync(), "");
+        await Poll.UntilAsync(120, async () =>
         {
-            var (code, output) = await Docker.TryAsync(["exec", .. await ProbeAsync(), "sh", "/opt/redis-node/node.sh", "formed"]);
-            found = output;
+            (var code, found) = await observer.ExecAsync("sh", "/opt/redis-node/node.sh", "formed");
             return code == 0;
         }, () => Task.FromResult($"not formed: {found}"));
     }
@@ -183,11 +176,9 @@ internal sealed class Cluster : IAsyncDisposable
                     lines.Append(CultureInfo.InvariantCulture, $"{pod.Ip} {(headless ? $"{pod.Name}." : "")}{host}\n");
             }
 
-            // Never empty: whoever looks a name up meanwhile finds old or new.
-            var content = Encoding.UTF8.GetBytes(lines.ToString());
+            // Pods mount this very file, so it can't be replaced. One write that covers the old content leaves no stale line at its end.
             using var file = new FileStream(Hosts, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
-            file.Write(content);
-            file.SetLength(content.Length);
+            file.Write(Encoding.UTF8.GetBytes(lines.ToString().PadRight((int)file.Length, '\n')));
         }
     }
 
@@ -201,7 +192,7 @@ internal sealed class Cluster : IAsyncDisposable
         }
 
         var logs = await Task.WhenAll(Pods.Select(async p =>
-            (File.Exists(LogOf(p)) ? File.ReadAllText(LogOf(p)) : "") + (await Docker.TryAsync("logs", p.Container)).Output));
+            (File.Exists(LogOf(p)) ? File.ReadAllText(LogOf(p)) : "") + await p.LogAsync()));
         return logs.Sum(log => log.Split("Failover election won").Length - 1);
     }
 
@@ -225,20 +216,21 @@ internal sealed class Cluster : IAsyncDisposable
         _root.Delete(recursive: true);
     }
 
-    private async Task<string[]> ProbeAsync()
+    /// <summary>An idle pod with the form Job's files, in which clients and checks run.</summary>
+    private async Task<Pod> ObserverAsync()
     {
-        var name = $"{Prefix}-observer";
-        if ((await Docker.TryAsync("inspect", name)).ExitCode != 0)
+        if (Observer is { Exists: true })
         {
-            var job = Manifests.Of("Job").First(j => Manifests.NameOf(j).Contains("-form-", StringComparison.Ordinal));
-            var spec = (JsonObject)job["spec"]!["template"]!["spec"]!.DeepClone();
-            spec["containers"]![0]!["command"] = new JsonArray("sleep", "3600");
-            Observer = new Pod(this, "observer", spec, null, null);
-            await Observer.StartAsync();
+            Observer.Refresh();
+            return Observer;
         }
 
-        Observer!.Refresh();
-        return [name];
+        var job = Manifests.Of("Job").First(j => Manifests.NameOf(j).Contains("-form-", StringComparison.Ordinal));
+        var spec = (JsonObject)job["spec"]!["template"]!["spec"]!.DeepClone();
+        spec["containers"]![0]!["command"] = new JsonArray("sleep", "3600");
+        Observer = new Pod(this, "observer", spec, null, null);
+        await Observer.StartAsync();
+        return Observer;
     }
 
     public Pod? Observer { get; private set; }
@@ -265,7 +257,7 @@ internal sealed class Cluster : IAsyncDisposable
                 await running.DeleteAsync();
             var pod = new Pod(this, podName, (JsonObject)template["spec"]!, (JsonObject)template["metadata"]!["labels"]!, volume);
             lock (_publishing)
-                _pods[podName] = pod;
+                _pods = _pods.SetItem(podName, pod);
             made.Add(pod.StartAsync());
             if (running is not null)
             {

@@ -5,6 +5,8 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>The docker command line.</summary>
 internal static class Docker
 {
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(8);
+
     public static async Task<(int ExitCode, string Output)> TryAsync(params IEnumerable<string> arguments)
     {
         using var process = Process.Start(new ProcessStartInfo("docker", arguments)
@@ -15,7 +17,16 @@ internal static class Docker
         })!;
         var output = process.StandardOutput.ReadToEndAsync();
         var error = process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
+        try
+        {
+            await process.WaitForExitAsync().WaitAsync(s_timeout);
+        }
+        catch (TimeoutException e)
+        {
+            process.Kill();
+            throw new TimeoutException($"docker {string.Join(' ', arguments)} did not finish within {s_timeout}", e);
+        }
+
         return (process.ExitCode, (await output + await error).Trim());
     }
 

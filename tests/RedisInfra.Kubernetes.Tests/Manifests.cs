@@ -32,7 +32,7 @@ internal sealed class Manifests
         await File.WriteAllTextAsync(Path.Combine(project, "Pulumi.yaml"), "name: redisinfra\nruntime: dotnet\n");
         await File.WriteAllTextAsync(Path.Combine(project, "Pulumi.test.yaml"), stack);
         using var process = Process.Start(new ProcessStartInfo("dotnet",
-            [Path.Combine(AppContext.BaseDirectory, "redisinfra.dll"), "render", "--stack", "test", "--out", "manifests", .. options])
+            [Checkout.DefaultCli, "render", "--stack", "test", "--out", "manifests", .. options])
         {
             WorkingDirectory = project,
             UseShellExecute = false,

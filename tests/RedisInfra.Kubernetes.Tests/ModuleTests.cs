@@ -1,11 +1,8 @@
-using RedisInfra.EndToEnd.Tests;
-
 namespace RedisInfra.Kubernetes.Tests;
 
 /// <summary>A module of the image, under data: here nothing is tried before a pod goes.</summary>
 public sealed class ModuleTests
 {
-    private const string Image = "redisinfra-test/notes:pods";
     private const string Without = "memory: { limit: 128Mi }";
     private const string With = $"{Without}, modules: [/notes.so]";
 
@@ -15,9 +12,9 @@ public sealed class ModuleTests
     [ThoroughData(Stacks.Sentinel, "none")]
     public async Task Where_it_goes_before_its_keys_the_rollout_stops_at_the_first_pod_and_the_way_back_has_them_all(string topology, string persistence)
     {
-        string StackOf(string settings) => Stacks.Of(topology, $"{settings}, persistence: {{ mode: {persistence} }}").Replace(TestImage.Name, Image, StringComparison.Ordinal);
+        using var image = await NotesImage.BuildAsync();
+        string StackOf(string settings) => Stacks.Of(topology, $"{settings}, persistence: {{ mode: {persistence} }}").Replace(TestImage.Name, image.Name, StringComparison.Ordinal);
         await using var cluster = await Cluster.CreateAsync();
-        await BuildImageIn(cluster.Root);
         await cluster.ApplyAsync(StackOf(With));
         await cluster.RunJobsAsync();
         await cluster.UntilFormedAsync();
@@ -28,11 +25,7 @@ public sealed class ModuleTests
         var missed = persistence == "aof" ? "Unknown command 'NOTE.SET'" : "no matching module type";
         await Assert.ThrowsAsync<OperationCanceledException>(() => cluster.ApplyAsync(StackOf(Without), async pod =>
         {
-            var logged = "";
-            await Eventually.HoldsAsync(
-                TimeSpan.FromSeconds(60),
-                async () => (logged = (await Docker.TryAsync("logs", pod.Container)).Output).Contains(missed, StringComparison.Ordinal),
-                () => Task.FromResult(logged));
+            await Poll.UntilAsync(60, pod.LogAsync, log => log.Contains(missed, StringComparison.Ordinal));
             Assert.False(await pod.IsReadyAsync());
             throw new OperationCanceledException();
         }));
@@ -43,12 +36,5 @@ public sealed class ModuleTests
         await client.HasAllAsync();
         foreach (var pod in cluster.PodsOf("data-node"))
             Assert.Equal("21", await pod.OperatorAsync("DBSIZE"));
-    }
-
-    private static async Task BuildImageIn(string directory)
-    {
-        await NotesModule.BuildIn(directory);
-        await File.WriteAllTextAsync(Path.Combine(directory, "Dockerfile"), $"FROM {TestImage.Name}\nCOPY --chown=999 notes.so /\n");
-        await Docker.RunAsync("build", "--tag", Image, directory);
     }
 }

@@ -33,6 +33,7 @@ internal sealed class Pod(Cluster cluster, string name, JsonObject spec, JsonObj
     {
         Ip = address ?? cluster.NextAddress();
         _home = Directory.CreateDirectory(Path.Combine(cluster.Root, "pods", name)).FullName;
+        GiveToGroup(_home, "2755");
         Uid = Guid.NewGuid().ToString();
         Exists = true;
         cluster.Publish();
@@ -79,7 +80,7 @@ internal sealed class Pod(Cluster cluster, string name, JsonObject spec, JsonObj
         for (var i = 0; ; i++)
         {
             var code = await Docker.RunAsync("wait", Container);
-            var (_, log) = await Docker.TryAsync("logs", Container);
+            var log = await LogAsync();
             if (code == "0" || i == RestartsOnFailure || (string?)spec["restartPolicy"] == "Never")
             {
                 await LoseAsync();
@@ -98,9 +99,7 @@ internal sealed class Pod(Cluster cluster, string name, JsonObject spec, JsonObj
         "sh", "-c", "REDISCLI_AUTH=$(cat $PASSWORDS/operator) exec " + cluster.Cli + " --user operator --no-auth-warning -p $(sed -n \"s/^PORT='\\(.*\\)'/\\1/p\" $CONFIG/node.env) \"$@\"",
         "redis-cli", .. command])).Output;
 
-    /// <summary>The same of a pod that started before the deployment was to encrypt.</summary>
-    public async Task<string> PlainAsync(params string[] command) => (await ExecAsync([
-        "sh", "-c", "REDISCLI_AUTH=$(cat $PASSWORDS/operator) exec redis-cli --user operator --no-auth-warning \"$@\" | sed 1d", "redis-cli", .. command])).Output;
+    public async Task<string> LogAsync() => (await Docker.TryAsync("logs", Container)).Output;
 
     /// <summary>Brings changed ConfigMaps and Secrets into the running pod.</summary>
     public void Refresh() => _ = Exists ? Mounts().ToList() : [];
@@ -192,10 +191,10 @@ internal sealed class Pod(Cluster cluster, string name, JsonObject spec, JsonObj
             var claim = (string?)declared?["persistentVolumeClaim"]?["claimName"];
             var path = declared is null ? volume! : claim is null ? Path.Combine(_home, volumeName) : Path.Combine(cluster.Root, "claims", claim);
             var writable = declared is null || claim is not null || declared["emptyDir"] is not null;
-            if (writable)
-                Own(Directory.CreateDirectory(path).FullName, "2777");
-            else
+            if (!writable)
                 WriteFiles(path, (JsonObject)declared!);
+            else if (!Directory.Exists(path))
+                GiveToGroup(Directory.CreateDirectory(path).FullName, "2777");
             yield return "--volume";
             yield return $"{path}:{mount["mountPath"]}{((bool?)mount["readOnly"] == true ? ":ro" : "")}";
         }
@@ -205,21 +204,27 @@ internal sealed class Pod(Cluster cluster, string name, JsonObject spec, JsonObj
     {
         Directory.CreateDirectory(path);
         var source = (JsonObject)(declared["configMap"] ?? declared["secret"] ?? declared["projected"])!;
-        var mode = Convert.ToString((int?)source["defaultMode"] ?? 0b110_100_100, 8);
+        var mode = (UnixFileMode)((int?)source["defaultMode"] ?? 0b110_100_100);
         var parts = source["sources"] is JsonArray sources
             ? sources.SelectMany(s => cluster.FilesOf((JsonObject)(s!["secret"] ?? s["configMap"])!, s["secret"] is not null))
             : cluster.FilesOf(source, declared["secret"] is not null);
         foreach (var (file, text) in parts)
         {
-            File.WriteAllText(Path.Combine(path, file), text);
-            Own(Path.Combine(path, file), mode);
+            var (target, staged) = (Path.Combine(path, file), Path.Combine(_home, "staged"));
+            if (File.Exists(target) && File.ReadAllText(target) == text)
+                continue;
+            // Like a kubelet, this never shows a running pod a partly written file.
+            File.WriteAllText(staged, text);
+            File.SetUnixFileMode(staged, mode);
+            File.Move(staged, target, overwrite: true);
         }
     }
 
-    private void Own(string path, string mode)
+    /// <summary>Gives a directory to the pod's fsGroup. With the setgid bit in the mode, new files in it get that group too.</summary>
+    private void GiveToGroup(string directory, string mode)
     {
-        File.SetUnixFileMode(path, (UnixFileMode)Convert.ToInt32(mode, 8));
-        using var chgrp = System.Diagnostics.Process.Start("chgrp", [$"{Group}", path]);
-        chgrp.WaitForExit();
+        var changed = Engine.Run("chgrp", [$"{Group}", directory], input: null);
+        Assert.True(changed.ExitCode == 0, changed.Error);
+        File.SetUnixFileMode(directory, (UnixFileMode)Convert.ToInt32(mode, 8));
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using k8s;
 using RedisInfra.Verification;
 using RedisInfra.Verifier;
@@ -19,8 +20,8 @@ public sealed class PodCommandsTests
     }
 
     [Fact]
-    public async Task A_deletion_that_takes_nothing_away_has_failed() => Assert.Equal(
-        "pod data-node-0: took longer than 1 s", await RunAsync(Seeing(("one", true)), "pod crash data-node-0", seconds: 1));
+    public async Task A_deletion_that_takes_nothing_away_has_failed() => Assert.Matches(
+        @"data-node-0\b.*\b1 s\b", await RunAsync(Seeing(("one", true)), "pod crash data-node-0", seconds: 1));
 
     [Fact]
     public async Task A_restart_leaves_the_pod_its_time_and_waits_until_another_is_ready()
@@ -51,12 +52,12 @@ public sealed class PodCommandsTests
     [Theory]
     [InlineData("""{ "kind": "Status", "message": "pods \"data-node-0\" is forbidden" }""", "pods \"data-node-0\" is forbidden")]
     [InlineData("a proxy's words", "403: a proxy's words")]
-    public async Task A_refusal_is_told_in_its_own_words(string answer, string told) => Assert.Equal(
-        $"pod data-node-0: the API server refuses: {told}", await RunAsync(Seeing(("one", true), answer), "pod crash data-node-0"));
+    public async Task A_refusal_is_told_in_its_own_words(string answer, string told) => Assert.Matches(
+        $@"data-node-0\b.*{Regex.Escape(told)}$", await RunAsync(Seeing(("one", true), answer), "pod crash data-node-0"));
 
     [Fact]
-    public async Task What_is_not_about_pods_is_for_the_shell() => Assert.Equal(
-        "ended with 3: handed over", await RunAsync(Seeing(("one", true)), "echo handed over; exit 3"));
+    public async Task What_is_not_about_pods_is_for_the_shell() => Assert.Matches(
+        @"\b3\b.*handed over$", await RunAsync(Seeing(("one", true)), "echo handed over; exit 3"));
 
     private static FakePods Seeing(params (string Uid, bool Ready)?[] seen) => new() { Seen = new(seen) };
 

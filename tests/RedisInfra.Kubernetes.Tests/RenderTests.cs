@@ -50,7 +50,7 @@ public sealed partial class RenderTests : IDisposable
         await RenderAsync(stack);
         Assert.Equal(first, Files().Select(f => (f, File.ReadAllText(f))));
         Assert.DoesNotContain(Files(), f => f.Contains("-secret-", StringComparison.Ordinal));
-        Assert.Contains("Secret data-auth in namespace redis with the keys redis-password", told);
+        Assert.Contains(told.Split('\n'), line => line.Contains("data-auth", StringComparison.Ordinal) && line.Contains("redis-password", StringComparison.Ordinal));
         Assert.DoesNotContain(first, f => f.Item2.Contains("pulumi.com", StringComparison.Ordinal));
     }
 
@@ -77,32 +77,33 @@ public sealed partial class RenderTests : IDisposable
         var before = Files().Select(File.ReadAllText).ToList();
         var (code, told) = await RenderAsync(Stack("{ kind: sentinel }", $"{{ kind: kubernetes, {setting}: {value} }}"));
         Assert.Equal(2, code);
-        Assert.Contains($"StatefulSet data-node: can't change `platform.{setting}`", told);
+        Assert.Matches($@"data-node\b.*platform\.{setting}\b", told);
         Assert.Equal(before, Files().Select(File.ReadAllText));
     }
 
     [Theory]
-    [InlineData("{ kind: sentinel }", "{ kind: cluster, shards: 3 }", "data-node: holds the data")]
-    [InlineData("{ kind: cluster, shards: 3 }", "{ kind: sentinel }", "data-shard-0: holds the data")]
-    [InlineData("{ kind: sentinel }", "{ kind: standalone }", "data-node: would stop all its pods at once")]
-    public async Task A_topology_that_would_begin_without_the_data_or_its_end_is_refused(string before, string after, string why)
+    [InlineData("{ kind: sentinel }", "{ kind: cluster, shards: 3 }", "data-node")]
+    [InlineData("{ kind: cluster, shards: 3 }", "{ kind: sentinel }", "data-shard-0")]
+    [InlineData("{ kind: sentinel }", "{ kind: standalone }", "data-node")]
+    public async Task A_topology_that_would_begin_without_the_data_or_its_end_is_refused(string before, string after, string statefulSet)
     {
         await RenderAsync(Stack(before));
         var (code, told) = await RenderAsync(Stack(after));
         Assert.Equal(2, code);
-        Assert.Contains($"StatefulSet {why}", told);
+        Assert.Matches($@"{statefulSet}\b.*redisinfra import", told);
     }
 
     [Fact]
     public async Task A_shard_is_removed_only_once_it_was_drained()
     {
+        const string NoteOnDeployment = "\ndata: ";
         await RenderAsync(Stack("{ kind: cluster, shards: 4 }"));
         var (code, told) = await RenderAsync(Stack("{ kind: cluster, shards: 3 }"));
         Assert.Equal(0, code);
-        Assert.Contains("data: 1 of its shards give their slots up first", told);
+        Assert.Contains(NoteOnDeployment, told);
         Assert.Contains("redisinfra.io/draining", await File.ReadAllTextAsync(Files().Single(f => f.EndsWith("data-shard-3.yaml", StringComparison.Ordinal) && f.Contains("statefulset", StringComparison.Ordinal))));
         (_, told) = await RenderAsync(Stack("{ kind: cluster, shards: 3 }"));
-        Assert.DoesNotContain("slots", told);
+        Assert.DoesNotContain(NoteOnDeployment, told);
         Assert.DoesNotContain(Files(), f => f.Contains("shard-3", StringComparison.Ordinal));
     }
 

@@ -1,0 +1,36 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace RedisInfra.Kubernetes.Tests;
+
+/// <summary>One line of the verifier's output, <c>deployment: check: status: detail</c>. Of the detail, only names and numbers are read.</summary>
+internal sealed partial record Verdict(string Status, string Detail)
+{
+    /// <summary>The nodes that the detail names.</summary>
+    public string[] Nodes => [.. NodeName().Matches(Detail).Select(m => m.Value).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+
+    public static Verdict Of(string output, string check)
+    {
+        var prefix = $"data: {check}: ";
+        var start = output.LastIndexOf(prefix, StringComparison.Ordinal);
+        Assert.True(start >= 0, output);
+        var parts = output[(start + prefix.Length)..].Split('\n')[0].Split(": ", 2);
+        return new(parts[0], parts[1]);
+    }
+
+    /// <summary>Asserts that a drill passed and measured something. Returns how many acknowledged writes it lost.</summary>
+    public int AssertMeasured()
+    {
+        Assert.True(Status == "passed", ToString());
+        // A drill's line ends with the write gap, the lost writes and the acknowledged writes.
+        var numbers = Number().Matches(Detail).Select(m => int.Parse(m.Value, CultureInfo.InvariantCulture)).TakeLast(3).ToList();
+        Assert.True(numbers is [> 0, _, > 0], ToString());
+        return numbers[1];
+    }
+
+    [GeneratedRegex(@"data-(node|shard-\d+)-\d+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex NodeName();
+
+    [GeneratedRegex(@"\d+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Number();
+}
