@@ -8,24 +8,25 @@ public sealed class DockerUpgradeTests
     [DockerFact(Effort.Thorough)]
     public async Task A_deployment_keeps_its_keys_passwords_and_addresses()
     {
-        var stack = $"t{Guid.NewGuid():N}"[..7];
-        await using var checkout = new Checkout($$"""
+        await using var stack = new DockerStack();
+        var checkout = stack.Checkout;
+        checkout.WriteStack($$"""
             config:
               redisinfra:deployments:
                 cache:
                   topology: { kind: replication, replicas: 1 }
-                  platform: { kind: docker, image: "{{TestImage.Name}}", subnet: 10.64.0.0/10 }
-            """, stack);
+                  platform: { kind: docker, image: "{{TestImage.Name}}", subnet: {{stack.Slot.Range}} }
+            """);
         checkout.Cli = await Release.CliAsync();
         await checkout.Up();
         var keys = Enumerable.Range(0, 200).Select(key => $"key-{key}").ToList();
-        Engine.Redis($"{stack}-{Node}", Node, keys.Select(key => $"SET {key} {key}"));
+        stack.Redis(Node, keys.Select(key => $"SET {key} {key}"));
         var outputs = await checkout.Outputs();
 
         checkout.Cli = Checkout.DefaultCli;
         await checkout.Up();
 
         ClientFacts.AssertUnchanged(outputs, await checkout.Outputs());
-        Assert.Equal(keys, Engine.Redis($"{stack}-{Node}", Node, keys.Select(key => $"GET {key}")));
+        Assert.Equal(keys, stack.Redis(Node, keys.Select(key => $"GET {key}")));
     }
 }

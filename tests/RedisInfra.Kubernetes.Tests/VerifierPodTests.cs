@@ -23,6 +23,7 @@ public sealed class VerifierPodTests
     }
 
     [ClusterFact]
+    [TimingSensitive] // a backup fails if its first TLS connection takes more than two seconds
     public async Task Backups_are_taken_and_restored_from_inside()
     {
         await using var cluster = await Stacks.UpAsync(Stacks.Cluster, Stacks.Tls);
