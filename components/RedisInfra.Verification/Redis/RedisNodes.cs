@@ -14,6 +14,9 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     private static readonly TimeSpan s_least = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_most = TimeSpan.FromSeconds(16);
 
+    // A process's first connection also compiles the client library, which takes seconds on a busy machine.
+    private static volatile bool s_hasConnected;
+
     // Whoever answered too late may be on a host that is only slow, and gets twice the time when asked again.
     private readonly ConcurrentDictionary<string, TimeSpan> _patience = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<(string Node, Login Login), Lazy<Task<NodeConnection>>> _connections = new();
@@ -138,11 +141,13 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     {
         var key = (node.Name, login);
         var (patience, began) = (PatienceWith(node), time.GetTimestamp());
-        var opening = _connections.GetOrAdd(key, _ => new(() => NodeConnection.OpenAsync(node, deployment, login, patience)));
+        var connectTimeout = s_hasConnected ? patience : 3 * patience;
+        var opening = _connections.GetOrAdd(key, _ => new(() => NodeConnection.OpenAsync(node, deployment, login, connectTimeout)));
         try
         {
             // The library has bounds of its own, and yet was seen to connect for ever.
-            var connection = await opening.Value.WaitAsync(3 * patience, time);
+            var connection = await opening.Value.WaitAsync(3 * connectTimeout, time);
+            s_hasConnected = true;
             return read(await connection.ExecuteAsync(command).WaitAsync(patience, time));
         }
         catch (RedisServerException e)
