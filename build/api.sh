@@ -7,7 +7,7 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
 
-if ! DOTNET_CLI_UI_LANGUAGE=en dotnet build "${1:-$root/build/packages.slnf}" -v quiet --nologo -p:CollectNewApi=true >"$log" 2>&1; then
+if ! DOTNET_CLI_UI_LANGUAGE=en dotnet build "${1:-$root/build/packages.slnf}" -v quiet --nologo --no-incremental -p:CollectNewApi=true >"$log" 2>&1; then
   grep -v 'warning RS0016' "$log" >&2
   if grep -q 'error RS0017' "$log"; then
     echo "api: a public member was removed or changed. Restore it, and add the new one beside it: docs/compatibility.md" >&2
