@@ -10,8 +10,8 @@ public sealed record HostNeed(string Name, string Use, string Remedy, string? Fo
     /// <summary>Whether deployments do without, and only <see cref="Use"/> is missed.</summary>
     public bool Optional { get; init; }
 
-    /// <summary>What deploys where this project's own engine doesn't.</summary>
-    public static HostNeed Pulumi => Program("deploying", "https://www.pulumi.com/docs/iac/download-install", "pulumi");
+    /// <summary>The Pulumi CLI. A version that is too old counts as missing.</summary>
+    public static HostNeed Pulumi => PulumiCli.Need;
 
     /// <summary>A program, by any of its names on the PATH.</summary>
     public static HostNeed Program(string use, string remedy, params ReadOnlySpan<string> names)

@@ -24,6 +24,7 @@ public sealed class Redis : ComponentResource
         Plan = deployed.Plan;
         CertificatesEnd = deployed.CertificatesEnd;
         Network = deployed.Network;
+        Revision = deployed.Revision;
         HasPassword = args.Platform.GivesPassword(args.Settings);
         Running = Output.CreateSecret(deployed.Running);
         Nodes = deployed.Formed.Apply(_ => deployed.Nodes.Select(NodeView.Of).ToImmutableArray());
@@ -116,6 +117,9 @@ public sealed class Redis : ComponentResource
     /// <inheritdoc cref="FormedNodes.Network"/>
     internal Output<string>? Network { get; }
 
+    /// <inheritdoc cref="FormedNodes.Revision"/>
+    internal Output<string>? Revision { get; }
+
     /// <summary>What it was made of.</summary>
     internal RedisArgs Args { get; }
 
@@ -129,6 +133,7 @@ public sealed class Redis : ComponentResource
         Refuse(DeploymentRules.Validate(name, args.Topology, args.Platform, args.Settings, args.Password is not null, [.. args.UserPasswords.Keys]));
         var plan = args.Platform.Plan(name!, args);
         Refuse([.. args.Platform.Check(plan, args.Settings), .. DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(options))]);
+        Refuse(HostInspection.IsEnabled ? OwnershipRules.Validate(args.Platform, plan) : []);
         return args.With(args.Platform, plan);
     }
 

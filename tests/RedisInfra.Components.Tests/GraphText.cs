@@ -1,4 +1,5 @@
 using Pulumi.Testing;
+using RedisInfra.Components.Local;
 
 namespace RedisInfra.Components.Tests;
 
@@ -11,7 +12,8 @@ internal static class GraphText
         .Select(r => $"{r.Type} {r.Name}\n" + string.Concat(r.Inputs
             .Where(i => i.Key is not "stdin").OrderBy(i => i.Key, StringComparer.Ordinal)
             .Select(i => $"  {i.Key} = {(i.Key == "uploads" ? Files(i.Value) : Of(i.Value))}\n"))))
-        .Replace(deployed.Redis.Plan.Fingerprint, "[fingerprint]", StringComparison.Ordinal);
+        .Replace(deployed.Redis.Plan.Fingerprint, "[fingerprint]", StringComparison.Ordinal)
+        .Replace(ShellWord.Of(LocalScripts.All["remove.sh"]), "[remove.sh]", StringComparison.Ordinal);
 
     public static IEnumerable<string> Names(Deployed deployed) =>
         deployed.Mocks.Resources.Select(r => $"{r.Type} {r.Name}").Order(StringComparer.Ordinal);
@@ -19,7 +21,7 @@ internal static class GraphText
     public static string Of(object value) => value switch
     {
         IReadOnlyDictionary<string, object> map => string.Join(
-            ", ", map.OrderBy(e => e.Key, StringComparer.Ordinal).Select(e => $"{e.Key}: {Of(e.Value)}")),
+            ", ", map.OrderBy(e => e.Key, StringComparer.Ordinal).Select(e => $"{e.Key}: {(e.Key == CommandRevision.Variable ? "[revision]" : Of(e.Value))}")),
         IEnumerable<object> list => string.Join(", ", list.Select(Of)),
         _ => value.ToString()!,
     };

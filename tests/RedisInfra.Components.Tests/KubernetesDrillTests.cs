@@ -36,7 +36,7 @@ public sealed class KubernetesDrillTests
             ["kind ServiceAccount", "name orders-verification", "namespace redis"],
             Assert.Single(binding["subjects"]!.AsArray())!.AsObject().Select(s => $"{s.Key} {s.Value}").Order(StringComparer.Ordinal));
         Assert.All(Manifests(deployed, "ServiceAccount"), account => Assert.False((bool)account["automountServiceAccountToken"]!));
-        Assert.All(Workloads(deployed), workload =>
+        Assert.All(PodOwners(deployed), workload =>
         {
             var pod = workload["spec"]!["template"]!["spec"]!;
             var verifies = ((string)workload["metadata"]!["name"]!).StartsWith("orders-verification-", StringComparison.Ordinal);
@@ -49,7 +49,7 @@ public sealed class KubernetesDrillTests
     public async Task Its_pod_alone_reaches_the_API_server_through_the_policy()
     {
         var deployed = await Of("sentinel 2 3", platform: s_granted);
-        var pods = Workloads(deployed).Select(w => ((string)w["metadata"]!["name"]!, w["spec"]!["template"]!["metadata"]!["labels"]!));
+        var pods = PodOwners(deployed).Select(w => ((string)w["metadata"]!["name"]!, w["spec"]!["template"]!["metadata"]!["labels"]!));
         var policy = Manifests(deployed, "NetworkPolicy").Single(p => (string?)p["metadata"]!["name"] == "orders-verification");
         Assert.StartsWith("orders-verification-", Assert.Single(Matching(pods, policy["spec"]!["podSelector"]!["matchLabels"]!)), StringComparison.Ordinal);
         Assert.Equal(["Egress"], Texts(policy["spec"]!["policyTypes"]));

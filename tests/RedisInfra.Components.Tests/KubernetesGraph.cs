@@ -36,7 +36,7 @@ internal static class KubernetesGraph
         orderby resource.Name
         select manifest;
 
-    public static IEnumerable<JsonNode> Workloads(Deployed deployed) => Manifests(deployed, "StatefulSet").Concat(Manifests(deployed, "Job"));
+    public static IEnumerable<JsonNode> PodOwners(Deployed deployed) => Manifests(deployed, "StatefulSet").Concat(Manifests(deployed, "Job"));
 
     public static IEnumerable<string> Matching(IEnumerable<(string Owner, JsonNode Labels)> pods, JsonNode selector) =>
         from pod in pods

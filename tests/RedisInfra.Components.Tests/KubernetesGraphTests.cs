@@ -60,7 +60,7 @@ public sealed partial class KubernetesGraphTests
     public async Task Pods_are_restricted_pinned_bounded_and_probed(string size)
     {
         var deployed = await Of(size);
-        Assert.All(Workloads(deployed), workload =>
+        Assert.All(PodOwners(deployed), workload =>
         {
             var pod = workload["spec"]!["template"]!["spec"]!;
             Assert.False((bool)pod["automountServiceAccountToken"]!);
@@ -118,7 +118,7 @@ public sealed partial class KubernetesGraphTests
     public async Task Selectors_match_their_own_pods_and_nobody_elses(string size)
     {
         var deployed = await Of(size);
-        var pods = Workloads(deployed).Select(w => (
+        var pods = PodOwners(deployed).Select(w => (
             Owner: (string)w["metadata"]!["name"]!, Labels: w["spec"]!["template"]!["metadata"]!["labels"]!)).ToList();
         Assert.All(Manifests(deployed, "StatefulSet"), set => Assert.Equal(
             [(string)set["metadata"]!["name"]!], Matching(pods, set["spec"]!["selector"]!["matchLabels"]!)));
@@ -186,7 +186,7 @@ public sealed partial class KubernetesGraphTests
     public async Task Clients_are_led_to_no_pod_that_is_drained()
     {
         var deployed = await Of("cluster 3 1", platform: new() { DrainingShards = 1 });
-        var pods = Workloads(deployed).Select(w => (
+        var pods = PodOwners(deployed).Select(w => (
             Owner: (string)w["metadata"]!["name"]!, Labels: w["spec"]!["template"]!["metadata"]!["labels"]!)).ToList();
         var seed = Assert.Single(Manifests(deployed, "Service"), s => (string?)s["metadata"]!["name"] == "orders-seed");
         Assert.Equal(["orders-shard-0", "orders-shard-1", "orders-shard-2"], Matching(pods, seed["spec"]!["selector"]!));

@@ -101,7 +101,7 @@ public sealed class KubernetesSettingsTests
             VerificationImage = "verifier:1",
             Resources = new() { Sentinel = new() { Memory = MemorySize.Mebibytes(96) }, Exporter = new() { Cpu = "0.2" }, Jobs = new() { Memory = MemorySize.Mebibytes(1024), Cpu = "1" } },
         };
-        var containers = Workloads(await Of("sentinel 2 3", platform: platform)).SelectMany(w => w["spec"]!["template"]!["spec"]!["containers"]!.AsArray()).ToLookup(
+        var containers = PodOwners(await Of("sentinel 2 3", platform: platform)).SelectMany(w => w["spec"]!["template"]!["spec"]!["containers"]!.AsArray()).ToLookup(
             c => (string)c!["name"]!, c => $"{c!["resources"]!["limits"]!["memory"]} {c["resources"]!["requests"]!["cpu"]}", StringComparer.Ordinal);
         Assert.Equal("96Mi 50m", Assert.Single(containers["sentinel"]));
         Assert.Equal(["64Mi 0.2"], containers["exporter"].Distinct());

@@ -42,7 +42,7 @@ public sealed class TlsGraphTests
     {
         var deployed = await Of("kubernetes", new() { Enabled = true, Issuer = TlsIssuer.ExistingSecret, Source = "shop-tls" });
         Assert.DoesNotContain(deployed.Mocks.Resources, r => r.Type!.StartsWith("tls:", StringComparison.Ordinal) || r.Name == "orders-certificate");
-        Assert.All(KubernetesGraph.Workloads(deployed), workload => Assert.Contains("\"name\":\"shop-tls\"", workload.ToJsonString(), StringComparison.Ordinal));
+        Assert.All(KubernetesGraph.PodOwners(deployed), workload => Assert.Contains("\"name\":\"shop-tls\"", workload.ToJsonString(), StringComparison.Ordinal));
         Assert.Null(deployed.Redis.CertificateAuthority);
     }
 

@@ -97,7 +97,7 @@ public sealed partial class UsersGraphTests
     {
         var deployed = await Of("kubernetes", s_auth with { ExistingSecret = "shop-redis" });
         Assert.DoesNotContain(deployed.Mocks.Resources, r => r.Name!.Contains("user.", StringComparison.Ordinal));
-        Assert.All(KubernetesGraph.Workloads(deployed), workload => Assert.Equal(
+        Assert.All(KubernetesGraph.PodOwners(deployed), workload => Assert.Equal(
             "shop-redis",
             (string?)workload["spec"]!["template"]!["spec"]!["volumes"]!.AsArray().Single(v => (string?)v!["name"] == "applications")!["secret"]!["secretName"]));
         Assert.DoesNotContain("password=", await Deployed.Value(deployed.Redis.Users["shop"].ConnectionString), StringComparison.Ordinal);

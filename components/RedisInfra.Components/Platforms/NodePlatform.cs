@@ -73,7 +73,8 @@ public abstract record NodePlatform : RedisPlatform
         var plan = request.Args.Plan!;
         var credentials = new Credentials(request, request.Args.Settings.Tls.Enabled ? HostsOf(plan) : ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty);
         var nodes = plan.Nodes.Select(n => RunningNode.Of(n, ControlOf(plan, n)) with { Data = n.Kind == NodeKind.Data ? DataOf(plan, n) : null }).ToImmutableArray();
-        var (formed, network) = DeployNodes(request, plan, credentials);
+        var deployed = DeployNodes(request, plan, credentials);
+        var formed = deployed.Known;
         var running = Output.Tuple(formed, credentials.Secrets).Apply(t => new RunningDeployment
         {
             Name = plan.Deployment,
@@ -98,7 +99,8 @@ public abstract record NodePlatform : RedisPlatform
         return new PlatformDeployment(plan, nodes, formed, formed.Apply(_ => ClientTarget.Of(plan, request.Args.Settings.Tls.Enabled)), running)
         {
             CertificatesEnd = credentials.CertificatesEnd,
-            Network = network,
+            Network = deployed.Network,
+            Revision = deployed.Revision,
         };
     }
 

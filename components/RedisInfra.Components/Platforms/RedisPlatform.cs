@@ -96,6 +96,18 @@ public abstract record RedisPlatform
     /// <summary>Whose deployments these are, apart from other stacks'. Null where nobody said so: a component has it from its program.</summary>
     internal string? Stack { get; init; }
 
+    /// <summary>The engine that runs the program.</summary>
+    internal DeploymentEngine Engine { get; init; }
+
+    /// <summary>Whether a deployment's data is still stored after the deployment was removed.</summary>
+    internal virtual bool RetainsData => false;
+
+    /// <summary>Whether the platform checks a deployment from inside, because this machine cannot reach the nodes.</summary>
+    internal virtual bool VerifiesInside => false;
+
+    /// <summary>Returns the engine that created the deployment's nodes. Null if there are none, or if only one engine can deploy here.</summary>
+    internal virtual DeploymentEngine? OwnerOf(RedisPlan plan) => null;
+
     /// <summary>What a component's options lack, given those that it has: a provider that nothing else names.</summary>
     internal virtual IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options) => [];
 

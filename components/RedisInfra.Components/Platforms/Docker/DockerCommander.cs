@@ -18,7 +18,7 @@ internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, C
 
     public Container Register(Network network, Resource after)
     {
-        var labels = new DockerLabels(_names, platform.Labels);
+        var labels = new DockerLabels(_names, platform);
         var image = new RemoteImage($"{request.Name}-ui-image", new RemoteImageArgs { Name = platform.UiImage, KeepLocally = true }, request.Child());
         var volume = new Volume(
             $"{request.Name}-ui-conf",

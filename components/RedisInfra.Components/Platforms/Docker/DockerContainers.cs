@@ -26,7 +26,7 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
             $"DATA_DIR={DataDirectory}",
             $"DEPLOYMENT_HOME={DockerNames.FormHome}",
         ];
-        args.Labels = new DockerLabels(_names, platform.Labels).OfContainer(WireName.Of(node.Role), FingerprintOf(node));
+        args.Labels = new DockerLabels(_names, platform).OfContainer(WireName.Of(node.Role), FingerprintOf(node));
         if (node.Kind == NodeKind.Sentinel && request.Args.Settings.Tls.Enabled)
         {
             // It can't be told that its certificate was renewed.

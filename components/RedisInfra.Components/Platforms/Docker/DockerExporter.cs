@@ -16,7 +16,7 @@ internal sealed class DockerExporter(PlatformRequest request, RedisPlan plan, Cr
 
     public Container Register(RemoteImage image, RemoteImage exporterImage, Network network, Resource after)
     {
-        var labels = new DockerLabels(_names, platform.Labels);
+        var labels = new DockerLabels(_names, platform);
         var args = DockerSandbox.Args(platform, _names.Exporter, s_limit, DockerSandbox.HelperUser);
         args.Image = exporterImage.ImageId;
         args.Command = [.. Arguments()];

@@ -53,7 +53,7 @@ internal sealed class DockerFiles(PlatformRequest request, RedisPlan plan, Crede
                 Attach = true,
                 MustRun = false,
                 Restart = "no",
-                Labels = labels.Of("files").Append((Name: EngineHints.ProjectLabel, Value: Deployment.Instance.ProjectName))
+                Labels = labels.OfAnyContainer("files").Append((Name: EngineHints.ProjectLabel, Value: Deployment.Instance.ProjectName))
                     .Select(l => new ContainerLabelArgs { Label = l.Name, Value = l.Value }).ToList(),
                 Volumes = volumes,
                 Uploads = uploads,

@@ -11,6 +11,7 @@ internal sealed class DockerHost(string? host)
     [
         HostNeed.Program("nodes", "https://docs.docker.com/engine/install", "docker"),
         new("engine", "nodes", "start Docker, or name another engine with `platform.host` or DOCKER_HOST", Information("{{.ServerVersion}}")),
+        PulumiCli.Need with { Optional = true },
     ];
 
     // An engine that doesn't answer is told by whoever deploys to it.
@@ -23,6 +24,15 @@ internal sealed class DockerHost(string? host)
                 + "an address of the engine's host that containers reach too, such as 192.168.1.20");
         }
     }
+
+    /// <summary>Returns the engine that created a deployment's containers. Null if there are none, or if the daemon does not answer.</summary>
+    public DeploymentEngine? OwnerOf(DockerNames names) => Ask(
+        "ps", "--all", "--filter", $"label=redisinfra.stack={names.Stack}", "--filter", $"label=redisinfra.deployment={names.Deployment}",
+        "--format", $"pulumi={{{{.Label \"{DockerLabels.PulumiLabel}\"}}}}") switch
+    {
+        null => null,
+        var lines => lines.Contains("pulumi=true", StringComparison.Ordinal) ? DeploymentEngine.Pulumi : DeploymentEngine.Embedded,
+    };
 
     private string? Obstacle(string information)
     {
@@ -37,9 +47,11 @@ internal sealed class DockerHost(string? host)
             : null;
     }
 
-    private string? Information(string format)
+    private string? Information(string format) => Ask("info", "--format", format);
+
+    private string? Ask(params string[] words)
     {
-        var start = new ProcessStartInfo("docker", [.. host is null ? Array.Empty<string>() : ["--host", host], "info", "--format", format])
+        var start = new ProcessStartInfo("docker", [.. host is null ? Array.Empty<string>() : ["--host", host], .. words])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -95,6 +95,8 @@ public sealed record DockerPlatform : NodePlatform
 
     public override bool HasUi => true;
 
+    internal override bool RetainsData => true;
+
     public override string? InsteadOfPrometheus => null;
 
     public override IEnumerable<Claim> Claims(RedisPlan plan) =>
@@ -129,6 +131,8 @@ public sealed record DockerPlatform : NodePlatform
 
     internal override Output<string> RunPrometheus(PrometheusRequest request) => new DockerPrometheus(request, this).Register().Stdout;
 
+    internal override DeploymentEngine? OwnerOf(RedisPlan plan) => new DockerHost(Host).OwnerOf(NamesOf(plan.Deployment));
+
     private protected override NodeControl? ControlOf(RedisPlan plan, NodePlan node)
     {
         var names = NamesOf(plan.Deployment);
@@ -148,7 +152,7 @@ public sealed record DockerPlatform : NodePlatform
                 Means = "docker network disconnect",
                 Cut = Command($"network disconnect {names.Network} {name}"),
                 // It fails where the container is connected.
-                Join = $"{Command($"network connect --ip {AddressOf(plan, node)}{(Ipv6AddressOf(plan, node) is { } second ? $" --ip6 {second}" : "")} --alias {node.Name} {names.Network} {name}")} 2>&1 || "
+                Join = $"{Command($"network connect {EndpointOf(plan, node)} {names.Network} {name}")} 2>&1 || "
                     + $"[ -n \"$({Docker($"inspect --format '{{{{range .NetworkSettings.Networks}}}}{{{{.IPAddress}}}}{{{{end}}}}' {name}")})\" ]",
                 Aside = Docker($"exec -i {name} sh {DockerNames.Script} client"),
             },
@@ -163,6 +167,10 @@ public sealed record DockerPlatform : NodePlatform
 
     /// <summary>Its second one; null where it has IPv4 alone.</summary>
     internal string? Ipv6AddressOf(RedisPlan plan, NodePlan node) => Ipv6SubnetOf(plan.Deployment)?.Of(node);
+
+    /// <summary>The options of <c>docker network connect</c> that give a node its addresses and its name.</summary>
+    internal string EndpointOf(RedisPlan plan, NodePlan node) =>
+        $"--ip {AddressOf(plan, node)}{(Ipv6AddressOf(plan, node) is { } second ? $" --ip6 {second}" : "")} --alias {node.Name}";
 
     private protected override string DataOf(RedisPlan plan, NodePlan node) => $"volume {NamesOf(plan.Deployment).Data(node.Name)}";
 

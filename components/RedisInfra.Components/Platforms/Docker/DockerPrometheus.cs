@@ -19,7 +19,7 @@ internal sealed class DockerPrometheus(PrometheusRequest request, DockerPlatform
     private static readonly MemorySize s_limit = MemorySize.Mebibytes(512);
 
     private readonly DockerNames _names = platform.NamesOf(request.Name);
-    private readonly DockerLabels _labels = new(platform.NamesOf(request.Name), platform.Labels);
+    private readonly DockerLabels _labels = new(platform.NamesOf(request.Name), platform);
     private readonly string _server = platform.NamesOf(request.Name).Node(request.Name);
 
     public Command Register()

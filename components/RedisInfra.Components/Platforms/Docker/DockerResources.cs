@@ -19,12 +19,14 @@ internal sealed class DockerResources
     private readonly DockerLabels _labels;
     private readonly DockerSubnet _subnet;
     private readonly DockerTrials _trials;
+    private readonly DockerReconciler? _reconciler;
 
     public DockerResources(PlatformRequest request, RedisPlan plan, Credentials credentials, DockerPlatform platform)
     {
         (_request, _plan, _credentials, _platform) = (request, plan, credentials, platform);
         _names = platform.NamesOf(plan.Deployment);
-        _labels = new(_names);
+        _labels = new(_names, platform);
+        _reconciler = platform.Engine == DeploymentEngine.Pulumi ? new(request, plan, platform) : null;
         _trials = new(plan, platform, _names);
         _subnet = platform.SubnetOf(plan.Deployment);
     }
@@ -42,14 +44,14 @@ internal sealed class DockerResources
         var network = Network(readable); // another one takes all nodes with it
 
         // One after the other, the planned primary last: an update that replaces them then costs one handover.
-        var nodes = new List<Resource> { readable };
+        var nodes = new List<Resource> { _reconciler?.Cleanup(network) ?? readable };
         foreach (var node in _plan.DataNodes.Reverse().Concat(_plan.Sentinels))
         {
             nodes.Add(containers.Node(node, image, network, data[node.Name], configuration, nodes[^1]));
         }
 
-        var form = Form(nodes);
-        var formed = (_request.Args.Settings is { Auth.Enabled: false, Tls.Enabled: false } ? form : Secrets(form)).Stdout;
+        var (form, revision) = Form(nodes, files);
+        var formed = (_request.Args.Settings is { Auth.Enabled: false, Tls.Enabled: false } ? form : Secrets(form, revision)).Stdout;
         var beside = new List<Container>();
         if (_plan.Exporter is not null)
         {
@@ -61,7 +63,7 @@ internal sealed class DockerResources
             beside.Add(new DockerCommander(_request, _plan, _credentials, _platform).Register(network, form));
         }
 
-        return new(beside.Aggregate(formed, (known, container) => Output.Tuple(known, container.Name).Apply(t => t.Item1)), network.Name!);
+        return new(beside.Aggregate(formed, (known, container) => Output.Tuple(known, container.Name).Apply(t => t.Item1)), network.Name!) { Revision = revision };
     }
 
     // Other stacks, and other people, use the image too.
@@ -111,47 +113,50 @@ internal sealed class DockerResources
     }
 
     // Nodes run on while users come, change and go, passwords are changed, and certificates are renewed.
-    private Command Secrets(Command form)
+    private Command Secrets(Command form, Output<string>? revision)
     {
         var verbs = _plan.Nodes.Select(n => _platform.Command($"exec {_names.Node(n.Name)} sh {DockerNames.Script} secrets")).ToList();
         var auth = _request.Args.Settings.Auth;
-        return new Command(
-            $"{_request.Name}-secrets",
-            new CommandArgs
+        var args = new CommandArgs
+        {
+            Create = string.Join(" && ", verbs),
+            Update = string.Join(" && ", verbs),
+            Environment =
             {
-                Create = string.Join(" && ", verbs),
-                Update = string.Join(" && ", verbs),
-                Environment =
-                {
-                    ["REDISINFRA_USERS"] = _credentials.Fingerprint(
-                        AclUsers.OwnRules(NodeKind.Data, monitored: false, auth) + AclUsers.ApplicationsRules(NodeKind.Data, auth)),
-                    ["REDISINFRA_CERTIFICATES"] = _credentials.FingerprintOfCertificates,
-                },
+                ["REDISINFRA_USERS"] = _credentials.Fingerprint(
+                    AclUsers.OwnRules(NodeKind.Data, monitored: false, auth) + AclUsers.ApplicationsRules(NodeKind.Data, auth)),
+                ["REDISINFRA_CERTIFICATES"] = _credentials.FingerprintOfCertificates,
             },
-            _request.Child(form));
+        };
+        if (revision is not null)
+        {
+            // Pulumi keeps the old inputs of a Command that failed half way, so a revert alone would not run it.
+            args.Environment.Add(CommandRevision.Variable, revision);
+        }
+
+        return new Command($"{_request.Name}-secrets", args, _request.Child(form));
     }
 
     // By a command: a container that ends with an error would count as deployed, and the next update not try again.
-    private Command Form(IReadOnlyCollection<Resource> after)
+    private (Command Resource, Output<string>? Revision) Form(IReadOnlyCollection<Resource> after, Container files)
     {
         var first = _names.Node(_plan.Nodes[0].Name);
         string Verb(string verb) => _platform.Command($"exec --env NODE_HOME={DockerNames.FormHome} {first} sh {DockerNames.Script} {verb}");
-        return new Command(
-            $"{_request.Name}-form",
-            new CommandArgs
+        var args = new CommandArgs
+        {
+            Create = Verb("form"),
+            Update = Verb("form"),
+            // Before its nodes go: the engine kills one that can't save, and its volume stays.
+            Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_trials.Savable}) "
+                + $"|| {{ echo 'see to that, or give its data up: --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
+            Environment =
             {
-                Create = Verb("form"),
-                Update = Verb("form"),
-                // Before its nodes go: the engine kills one that can't save, and its volume stays.
-                Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_trials.Savable}) "
-                    + $"|| {{ echo 'see to that, or give its data up: --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
-                Environment =
-                {
-                    [EngineHints.Probe] = Verb("formed"),
-                    // Whatever changes in any node is followed by a look at the whole.
-                    ["REDISINFRA_PLAN"] = $"{_plan.Fingerprint} {_platform.Image}{(_platform.Ipv6SubnetOf(_plan.Deployment) is { } second ? $" {second}" : "")}",
-                },
+                [EngineHints.Probe] = Verb("formed"),
+                // Whatever changes in any node is followed by a look at the whole.
+                ["REDISINFRA_PLAN"] = $"{_plan.Fingerprint} {_platform.Image}{(_platform.Ipv6SubnetOf(_plan.Deployment) is { } second ? $" {second}" : "")}",
             },
-            _request.Child(after));
+        };
+        var revision = _reconciler?.Extend(args, after.OfType<Container>().Append(files));
+        return (new Command($"{_request.Name}-form", args, _request.Child(after)), revision);
     }
 }

@@ -137,6 +137,10 @@ public sealed record KubernetesPlatform : NodePlatform
 
     public override bool ReachableFromHere => false;
 
+    internal override bool RetainsData => true;
+
+    internal override bool VerifiesInside => VerificationImage is not null;
+
     // Not what the platform is: the Jobs' names follow from that, and each machine has its own programs.
     [JsonIgnore]
     public override IEnumerable<HostNeed> Needs =>

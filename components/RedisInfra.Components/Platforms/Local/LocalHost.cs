@@ -27,6 +27,7 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
         Exporter with { Optional = true },
         .. Prometheus,
         HostNeed.Program("the drill partition, as root", "apt-get install iptables", "iptables") with { Optional = true },
+        PulumiCli.Need with { Optional = true },
     ];
 
     public IEnumerable<SettingError> Check(RedisPlan plan)

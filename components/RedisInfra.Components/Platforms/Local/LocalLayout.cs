@@ -20,7 +20,8 @@ internal sealed record LocalLayout(string Root, string Deployment)
     /// <summary>The exporter's directory.</summary>
     public const string Exporter = "exporter";
 
-    private const string Bin = "bin";
+    /// <summary>The directory of the scripts.</summary>
+    public const string Bin = "bin";
 
     private readonly string _quoted = ShellWord.WithinQuotes(Path.Combine(Root, Deployment));
 
@@ -28,8 +29,6 @@ internal sealed record LocalLayout(string Root, string Deployment)
     public string Nodes { get; } = Path.Combine(Root, Deployment);
 
     public string Home(string node) => Path.Combine(Nodes, node);
-
-    public string Scripts => Path.Combine(Nodes, Bin);
 
     /// <summary>A command that runs a verb of a script on a node's directory.</summary>
     public string Script(string verb, string node, string script = Entry) =>
@@ -41,18 +40,4 @@ internal sealed record LocalLayout(string Root, string Deployment)
 
     /// <summary>Where a script is, as a word for sh.</summary>
     public string PathOf(string script) => $"'{_quoted}/{Bin}/{script}'";
-
-    /// <summary>A command that removes what is left when every node is gone.</summary>
-    public string RemoveAll =>
-        $"rm -rf {ShellWord.Of(Scripts)} {ShellWord.Of(Home("dissolved"))}; "
-        + $"rmdir {ShellWord.Of(Nodes)} {ShellWord.Of(Root)} 2>/dev/null || true";
-
-    /// <summary>A command that unpacks a <see cref="FileBundle"/> from its standard input, in a directory.</summary>
-    /// <param name="directory">Made when missing, for the owner alone, whatever a default ACL above it says.</param>
-    /// <param name="verb">What the bundle's last line does.</param>
-    public static string Unpack(string directory, string verb)
-    {
-        var quoted = ShellWord.WithinQuotes(directory);
-        return $"umask 077 && mkdir -p -m 700 '{quoted}' && cd '{quoted}' && exec sh -s {verb}";
-    }
 }

@@ -8,8 +8,7 @@ namespace RedisInfra.Components;
 /// redis-server processes on this machine: for development, and for proving the node scripts.
 /// </summary>
 /// <remarks>
-/// Each node is a Command whose changes are applied in place by its <c>update</c>; none is ever replaced, since a replacement runs the old
-/// delete last.
+/// Each node is a Command that applies changes in place. Replacing one, as <c>pulumi up --replace</c> does, keeps the process and its data.
 /// </remarks>
 public sealed record LocalPlatform : NodePlatform
 {
@@ -62,13 +61,15 @@ public sealed record LocalPlatform : NodePlatform
 
     private protected override FormedNodes DeployNodes(
         PlatformRequest request, RedisPlan plan, Credentials credentials) =>
-        new(new LocalResources(request, ServerFact is not { } fact ? plan : plan with
+        new LocalResources(request, ServerFact is not { } fact ? plan : plan with
         {
             Nodes = [.. plan.Nodes.Select(node => node with { Facts = node.Facts + fact })],
             Facts = plan.Facts + fact,
-        }, credentials, LayoutOf(plan)).Register());
+        }, credentials, LayoutOf(plan)).Register();
 
-    internal override Output<string> RunPrometheus(PrometheusRequest request) => PrometheusNamed(request.Name).Register(request).Stdout;
+    internal override Output<string> RunPrometheus(PrometheusRequest request) => PrometheusNamed(request.Name).Register(request, Engine).Stdout;
+
+    internal override DeploymentEngine? OwnerOf(RedisPlan plan) => LocalCommands.OwnerOf(LayoutOf(plan).Nodes);
 
     private protected override NodeControl? ControlOf(RedisPlan plan, NodePlan node)
     {

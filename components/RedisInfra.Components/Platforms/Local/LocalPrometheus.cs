@@ -11,24 +11,17 @@ internal sealed class LocalPrometheus(string home)
     private const string Entry = "prometheus.sh";
     private const string Arguments = "arguments";
 
-    private static readonly string s_scripts = NodeScripts.All.AddRange(NodeScripts.Read(typeof(LocalPrometheus).Assembly))
-        .Where(s => s.Key is Entry or LocalLayout.Process or NodeScripts.Library)
-        .Aggregate(new FileBundle(), (bundle, script) => bundle.Add($"bin/{script.Key}", script.Value))
-        .ToString();
+    private static readonly string s_scripts = LocalScripts.Bundle(Entry, LocalLayout.Process, NodeScripts.Library);
 
-    public Command Register(PrometheusRequest request)
+    public Command Register(PrometheusRequest request, DeploymentEngine engine)
     {
         var arguments = string.Join('\n', PrometheusFiles.ArgumentsOf(Path.Combine(home, "conf"), Path.Combine(home, "data"), ListenOn(request.Port)));
-        return new Command($"{request.Name}-server", new CommandArgs
-        {
-            Create = LocalLayout.Unpack(home, "create"),
-            Update = LocalLayout.Unpack(home, "update"),
-            Delete = Script("delete"),
-            Stdin = request.Files.Apply(files => s_scripts + files.Add(Arguments, arguments)
-                .Aggregate(new FileBundle(), (bundle, file) => bundle.Add($"conf/{file.Key}", file.Value))
-                .EndWith($"exec {Script("\"$1\"")}")),
-            Environment = { [EngineHints.Probe] = Script("probe") },
-        }, request.Child());
+        var bundle = request.Files.Apply(files => files.Add(Arguments, arguments)
+            .Aggregate(new FileBundle(), (all, file) => all.Add($"conf/{file.Key}", file.Value))
+            .EndWith($"exec {Script("\"$1\"")}"));
+        var commands = new LocalCommands(request, engine, home);
+        var server = new LocalCommand($"{request.Name}-server", home, bundle) { Delete = Script("delete"), Probe = Script("probe") };
+        return commands.Register(server, commands.Scripts(s_scripts, Entry)).Resource;
     }
 
     /// <summary>What of this machine stands in the way.</summary>
@@ -53,5 +46,5 @@ internal sealed class LocalPrometheus(string home)
 
     private static string ListenOn(int port) => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");
 
-    private string Script(string verb) => $"sh {ShellWord.Of(Path.Combine(home, "bin", Entry))} {verb} {ShellWord.Of(home)}";
+    private string Script(string verb) => $"sh {ShellWord.Of(Path.Combine(home, LocalLayout.Bin, Entry))} {verb} {ShellWord.Of(home)}";
 }

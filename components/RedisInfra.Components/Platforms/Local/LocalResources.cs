@@ -8,68 +8,55 @@ namespace RedisInfra.Components.Local;
 internal sealed class LocalResources(
     PlatformRequest request, RedisPlan plan, Credentials credentials, LocalLayout layout)
 {
-    private static readonly string s_scripts = NodeScripts.All
-        .AddRange(NodeScripts.Read(typeof(LocalResources).Assembly).Where(s => s.Key is LocalLayout.Entry or LocalLayout.Partition or LocalLayout.Process or "known.sh" or "revive.sh" or "dropped.sh"))
-        .Aggregate(new FileBundle(), (bundle, script) => bundle.Add(script.Key, script.Value, script.Key == LocalLayout.Entry ? "700" : "600"))
-        .ToString();
+    private static readonly string s_scripts = LocalScripts.Bundle(
+        LocalLayout.Entry, [.. NodeScripts.All.Keys, LocalLayout.Partition, LocalLayout.Process, "known.sh", "revive.sh", "dropped.sh", "reconcile.sh"]);
+
+    private readonly LocalCommands _commands = new(request, request.Args.Platform.Engine, layout.Nodes);
 
     /// <summary>Registers everything; the result is known once the deployment has formed.</summary>
-    public Output<string> Register()
+    public FormedNodes Register()
     {
-        var scripts = Scripts();
-        var nodes = Nodes(scripts);
-        var form = Form([scripts, .. nodes]);
-        return plan.Exporter is null ? form.Stdout : Output.Tuple(form.Stdout, Exporter(form).Stdout).Apply(t => t.Item1);
-    }
-
-    private Command Scripts()
-    {
-        var unpack = LocalLayout.Unpack(layout.Scripts, "create");
-        return new Command($"{request.Name}-scripts", new CommandArgs
-        {
-            Create = unpack,
-            Update = unpack,
-            Delete = layout.RemoveAll,
-            Stdin = s_scripts,
-            Environment = { [EngineHints.Probe] = $"test -x {layout.PathOf(LocalLayout.Entry)}" },
-        }, request.Child());
+        var scripts = _commands.Scripts(s_scripts, LocalLayout.Entry);
+        var (form, revision) = Form(scripts, Nodes(scripts));
+        var formed = plan.Exporter is null ? form.Stdout : Output.Tuple(form.Stdout, Exporter(form).Stdout).Apply(t => t.Item1);
+        return new(formed) { Revision = revision };
     }
 
     // One after the other, the planned primary last: an update that restarts nodes then costs one handover.
-    private List<Command> Nodes(Command scripts)
+    private List<(Command Resource, Output<string>? Revision)> Nodes(Command scripts)
     {
-        var commands = new List<Command> { scripts };
+        var nodes = new List<(Command Resource, Output<string>? Revision)>();
         foreach (var node in plan.DataNodes.Reverse().Concat(plan.Sentinels))
         {
-            commands.Add(Process(
-                node.Name,
-                credentials.Secrets.Apply(secrets => FilesFor(node.Name, NodeFiles.Of(node, secrets))),
-                holdsData: node.Kind == NodeKind.Data,
-                commands[^1]));
+            var command = Process(node.Name, node.Name, secrets => NodeFiles.Of(node, secrets)) with
+            {
+                Environment = node.Kind == NodeKind.Data ? [(EngineHints.HoldsData, "true")] : [],
+            };
+            nodes.Add(_commands.Register(command, nodes.Count == 0 ? scripts : nodes[^1].Resource));
         }
 
-        return commands[1..];
+        return nodes;
     }
 
-    private Command Form(IReadOnlyCollection<Command> after) => new($"{request.Name}-{LocalLayout.Form}", new CommandArgs
+    private (Command Resource, Output<string>? Revision) Form(Command scripts, List<(Command Resource, Output<string>? Revision)> nodes)
     {
-        Create = LocalLayout.Unpack(layout.Home(LocalLayout.Form), "form"),
-        Update = LocalLayout.Unpack(layout.Home(LocalLayout.Form), "form"),
-        Delete = layout.Script("dissolve", LocalLayout.Form),
-        Stdin = credentials.Secrets.Apply(secrets => FilesFor(LocalLayout.Form, NodeFiles.OfForm(plan, secrets))),
-        Environment =
+        var (verb, probe) = request.Args.Platform.Engine == DeploymentEngine.Pulumi ? ("reconcile", "reconciled") : ("form", "formed");
+        var fingerprint = ReferenceEquals(plan, request.Args.Plan) ? request.Args.Fingerprint! : plan.Fingerprint;
+        var form = new LocalCommand($"{request.Name}-{LocalLayout.Form}", layout.Home(LocalLayout.Form), Bundle(LocalLayout.Form, secrets => NodeFiles.OfForm(plan, secrets)))
         {
-            [EngineHints.Probe] = layout.Script("formed", LocalLayout.Form),
-            // Whatever changes in any node is followed by a look at the whole.
-            ["REDISINFRA_PLAN"] = ReferenceEquals(plan, request.Args.Plan) ? request.Args.Fingerprint! : plan.Fingerprint,
-        },
-    }, request.Child(after));
+            CreateVerb = verb,
+            UpdateVerb = verb,
+            Delete = layout.Script("dissolve", LocalLayout.Form),
+            Probe = layout.Script(probe, LocalLayout.Form),
+            // Any change to a node is followed by a look at the whole deployment.
+            Environment = [("REDISINFRA_PLAN", fingerprint)],
+            RunsAgainAfter = [.. nodes.SelectMany(node => node.Revision is null ? [] : new[] { node.Revision, node.Resource.Stdout })],
+        };
+        return _commands.Register(form, [scripts, .. nodes.Select(node => node.Resource)]);
+    }
 
-    private Command Exporter(Command form) => Process(
-        LocalLayout.Exporter,
-        credentials.Secrets.Apply(secrets => FilesFor(LocalLayout.Exporter, [Listener(), .. NodeFiles.OfExporter(plan, secrets)])),
-        holdsData: false,
-        form);
+    private Command Exporter(Command form) => _commands.Register(
+        Process($"{request.Name}-{LocalLayout.Exporter}", LocalLayout.Exporter, secrets => [Listener(), .. NodeFiles.OfExporter(plan, secrets)]), form).Resource;
 
     private NodeFile Listener()
     {
@@ -77,28 +64,13 @@ internal sealed class LocalResources(
         return new("conf/exporter.env", $"LISTEN='{plan.Exporter}'\nAUTH='{(auth ? "yes" : "no")}'\n{(tls ? "TLS='yes'\n" : "")}", Secret: false);
     }
 
-    private Command Process(string name, Output<string> files, bool holdsData, Resource after)
+    private LocalCommand Process(string resource, string name, Func<NodeSecrets, IEnumerable<NodeFile>> files) => new(resource, layout.Home(name), Bundle(name, files))
     {
-        var environment = new InputMap<string> { { EngineHints.Probe, layout.Script("probe", name) } };
-        if (holdsData)
-        {
-            environment.Add(EngineHints.HoldsData, "true");
-        }
+        Delete = layout.Script("delete", name),
+        Probe = layout.Script("probe", name),
+    };
 
-        return new Command(ResourceName(name), new CommandArgs
-        {
-            Create = LocalLayout.Unpack(layout.Home(name), "create"),
-            Update = LocalLayout.Unpack(layout.Home(name), "update"),
-            Delete = layout.Script("delete", name),
-            Stdin = files,
-            Environment = environment,
-        }, request.Child(after));
-    }
-
-    private string ResourceName(string name) =>
-        name == LocalLayout.Exporter ? $"{request.Name}-{name}" : name;
-
-    private string FilesFor(string name, IEnumerable<NodeFile> files) =>
-        files.Aggregate(new FileBundle(), (bundle, file) => bundle.Add(file.Path, file.Text)).EndWith(
-            $"exec {layout.Script("\"$1\"", name)}");
+    private Output<string> Bundle(string name, Func<NodeSecrets, IEnumerable<NodeFile>> files) => credentials.Secrets.Apply(secrets => files(secrets)
+        .Aggregate(new FileBundle(), (bundle, file) => bundle.Add(file.Path, file.Text))
+        .EndWith($"exec {layout.Script("\"$1\"", name)}"));
 }

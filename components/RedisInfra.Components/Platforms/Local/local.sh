@@ -19,6 +19,8 @@ deployment=${NODE_HOME%/*}
 . "$bin/revive.sh"
 # shellcheck source-path=SCRIPTDIR source=dropped.sh
 . "$bin/dropped.sh"
+# shellcheck source-path=SCRIPTDIR source=reconcile.sh
+. "$bin/reconcile.sh"
 
 exporter() {
   # shellcheck source=/dev/null
@@ -140,9 +142,16 @@ update() {
   esac
 }
 
+form() {
+  rm -f "$deployment/dissolved"
+  revive_planned
+  enlist_dropped
+  sh "$bin/node.sh" form
+}
+
 # With the whole deployment going, nobody is left to hand over to; else the others have to forget the node.
 delete() {
-  if [ -f "$deployment/dissolved" ] || [ -f "$NODE_HOME/conf/exporter.env" ]; then
+  if [ -f "$deployment/dissolved" ] || never_formed || [ -f "$NODE_HOME/conf/exporter.env" ]; then
     # With all that it started: what waits for its role has children, too.
     ! running || kill -KILL "-$(pid)" 2>/dev/null || kill -KILL "$(pid)" 2>/dev/null || :
     eventually 15 gone || say "is still there"
@@ -154,7 +163,7 @@ delete() {
 }
 
 # What a drill that was killed cut off: a server that starts would be, too.
-case $verb in create | update | delete | restart | rebirth) [ ! -f "$run/cut" ] || sh "$bin/partition.sh" join "$NODE_HOME" ;; esac
+case $verb in create | update | delete | restart | rebirth | recover) [ ! -f "$run/cut" ] || sh "$bin/partition.sh" join "$NODE_HOME" ;; esac
 
 case $verb in
   create) rm -f "$deployment/dissolved"; update ;;
@@ -171,7 +180,11 @@ case $verb in
   revive) revive ;;
   ready) as_it_was; exec sh "$bin/node.sh" ready ;;
   recall) running || launch resume ;;
-  form) rm -f "$deployment/dissolved"; revive_planned; enlist_dropped; sh "$bin/node.sh" form ;;
+  recover) ! running || kill -CONT "$(pid)" ;;
+  retire) retire ;;
+  form) form ;;
+  reconcile) recover_nodes; form; retire_dropped ;;
+  reconciled) none_dropped; exec sh "$bin/node.sh" formed ;;
   formed) exec sh "$bin/node.sh" formed ;;
   dissolve) touch "$deployment/dissolved"; rm -rf "$NODE_HOME" ;;
   *) say "unknown verb $verb"; exit 2 ;;

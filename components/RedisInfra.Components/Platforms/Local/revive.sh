@@ -15,7 +15,7 @@ the_dead() {
 
 # Whoever ended since it was started would be waited for in vain.
 revive_planned() {
-  planned="$(fact "$NODE_HOME/conf/deployment.env" NODES) $(fact "$NODE_HOME/conf/deployment.env" SENTINELS)"
+  planned=$(planned_addresses)
   for name in $(the_dead); do
     ! within "$(address_of "$deployment/$name")" "$planned" || sh "$bin/local.sh" revive "$deployment/$name"
   done

@@ -1,0 +1,52 @@
+using Pulumi;
+using Pulumi.Docker;
+using RedisInfra.Topology;
+using Command = Pulumi.Command.Local.Command;
+using CommandArgs = Pulumi.Command.Local.CommandArgs;
+
+namespace RedisInfra.Components.Docker;
+
+/// <summary>Adds what the embedded engine does by itself and the Pulumi engine does not. The work is done by docker-reconcile.sh.</summary>
+internal sealed class DockerReconciler(PlatformRequest request, RedisPlan plan, DockerPlatform platform)
+{
+    private static readonly string s_script = NodeScripts.Read(typeof(DockerReconciler).Assembly)["docker-reconcile.sh"];
+
+    private readonly DockerNames _names = platform.NamesOf(plan.Deployment);
+
+    /// <summary>Registers the Command whose delete removes containers that an interrupted create left outside the state.</summary>
+    /// <remarks>It is deleted after the nodes and before the network, which those containers would keep in use.</remarks>
+    public Command Cleanup(Network network) => new(
+        $"{request.Name}-cleanup",
+        new CommandArgs { Create = "sh -s claim", Delete = "sh -s sweep", Stdin = Script() },
+        request.Child(network));
+
+    /// <summary>Makes the form Command also restart failed nodes and stop dropped nodes.</summary>
+    /// <param name="containers">The nodes and the container that uploads their files. A new one is followed by a look at the whole deployment.</param>
+    /// <returns>The Command's <see cref="CommandRevision"/>.</returns>
+    public Output<string> Extend(CommandArgs form, IEnumerable<Container> containers)
+    {
+        var script = Script(
+            ("nodes", string.Join('\n', plan.Nodes.Select(node => $"{_names.Node(node.Name)} {platform.EndpointOf(plan, node)}"))),
+            ("helpers", $"{(plan.Exporter is null ? "" : _names.Exporter)} {(plan.UiPort is null ? "" : _names.Ui)}"));
+        string Run(string verb) => $"sh -c {ShellWord.Of(script)} docker-reconcile.sh {verb}";
+
+        // The stored revision need not be deleted first: a revert uploads the files again, with a container that has a new id.
+        var inputs = Output.All(containers.Select(container => container.Id)).Apply(ids => $"{script} {string.Join(' ', ids)}");
+        var revision = CommandRevision.Of(inputs, Run("revision"), Run("reconciled"));
+        form.Create = form.Update = "sh -s reconcile";
+        form.Stdin = script;
+        form.Environment.Add(CommandRevision.Variable, revision);
+        return revision;
+    }
+
+    private string Script(params (string Name, string Value)[] more)
+    {
+        (string Name, string Value)[] variables =
+        [
+            ("stack", _names.Stack), ("deployment", _names.Deployment), ("network", _names.Network), ("volume", _names.Configuration), ("files", _names.Files),
+            ("root", DockerNames.Root), ("script", DockerNames.Script), ("form_home", DockerNames.FormHome), ("user", DockerSandbox.NodeUser), ("image", platform.Image),
+            .. more,
+        ];
+        return $"{string.Concat(variables.Select(v => $"{v.Name}={ShellWord.Of(v.Value)}\n"))}docker() {{ command {platform.Docker("\"$@\"")}; }}\n{s_script}";
+    }
+}

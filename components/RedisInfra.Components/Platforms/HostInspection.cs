@@ -1,0 +1,26 @@
+using System.Diagnostics;
+
+namespace RedisInfra.Components;
+
+/// <summary>Lets the program read the state of a platform, which the Pulumi engine cannot do for a Command.</summary>
+internal static class HostInspection
+{
+    /// <summary>Whether the Pulumi CLI started this program. A unit test with mocks must not touch any host.</summary>
+    public static bool IsEnabled => Environment.GetEnvironmentVariable("PULUMI_MONITOR") is { Length: > 0 };
+
+    /// <summary>Runs a shell command. Returns its trimmed standard output if it succeeds, and its error output if it fails.</summary>
+    public static async Task<(bool Succeeded, string Text)> RunAsync(string command)
+    {
+        using var process = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", command])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            UseShellExecute = false,
+        })!;
+        process.StandardInput.Close();
+        var texts = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+        await process.WaitForExitAsync();
+        return process.ExitCode == 0 ? (true, texts[0].Trim()) : (false, texts[1].Trim());
+    }
+}

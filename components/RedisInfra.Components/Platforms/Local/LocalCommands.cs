@@ -1,0 +1,103 @@
+using Pulumi;
+using Pulumi.Command.Local;
+
+namespace RedisInfra.Components.Local;
+
+/// <summary>Registers the Commands that each manage one directory of a deployment, or of the stack's Prometheus.</summary>
+/// <remarks>
+/// Under Pulumi each directory has two more files. <c>revision</c> is its <see cref="CommandRevision"/>. <c>instance</c> is a random id that
+/// the create also prints. A replacement creates first and deletes last, so a delete acts only if the id is still its own. The id in <c>bin</c>
+/// also marks the whole deployment as Pulumi's.
+/// </remarks>
+/// <param name="root">The directory that holds <c>bin</c>.</param>
+internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engine, string root)
+{
+    private const string InstanceFile = "instance";
+    private const string RevisionFile = "revision";
+
+    private static readonly string s_remove = LocalScripts.All["remove.sh"];
+
+    private readonly string _bin = Path.Combine(root, LocalLayout.Bin);
+
+    /// <summary>Returns the engine that created the nodes under a deployment's directory, or null if there are none.</summary>
+    public static DeploymentEngine? OwnerOf(string root)
+    {
+        var directories = Directory.Exists(root) ? Directory.GetDirectories(root) : [];
+        if (directories.Any(directory => File.Exists(Path.Combine(directory, InstanceFile))))
+        {
+            return DeploymentEngine.Pulumi;
+        }
+
+        return directories.Any(directory => File.Exists(Path.Combine(directory, "conf", "node.env"))) ? DeploymentEngine.Embedded : null;
+    }
+
+    /// <summary>Registers the Command that installs the scripts. It is deleted last, and removes whatever an interrupted create left behind.</summary>
+    /// <param name="entry">The script whose presence shows that the scripts are installed.</param>
+    public Command Scripts(string bundle, string entry)
+    {
+        var isAnothers = engine == DeploymentEngine.Pulumi ? $"[ -d {ShellWord.Of(_bin)} ] && {IsReplaced(_bin)}" : $"[ -f {Instance(_bin)} ]";
+        var scripts = new LocalCommand($"{request.Name}-scripts", _bin, Output.Create(bundle))
+        {
+            UpdateVerb = "create",
+            Delete = $"{isAnothers} || sh -c {ShellWord.Of(s_remove)} remove.sh {ShellWord.Of(root)}",
+            Probe = $"test -x {ShellWord.Of(Path.Combine(_bin, entry))}",
+        };
+        return Create(scripts, []).Resource;
+    }
+
+    /// <summary>Registers a Command that uses the scripts. Its delete does nothing if the scripts are gone, or if the directory is another's by now.</summary>
+    /// <returns>The Command, and under Pulumi its <see cref="CommandRevision"/>.</returns>
+    public (Command Resource, Output<string>? Revision) Register(LocalCommand command, params IEnumerable<Resource> after)
+    {
+        var skip = engine == DeploymentEngine.Pulumi
+            ? $"[ ! -s {Instance(_bin)} ] || {IsReplaced(command.Directory)}"
+            : $"[ ! -d {ShellWord.Of(_bin)} ] || [ -f {Instance(_bin)} ]";
+        return Create(command with { Delete = $"{skip} || {command.Delete}" }, after);
+    }
+
+    private (Command Resource, Output<string>? Revision) Create(LocalCommand command, IEnumerable<Resource> after)
+    {
+        var environment = new InputMap<string> { { EngineHints.Probe, command.Probe } };
+        foreach (var (name, value) in command.Environment)
+        {
+            environment.Add(name, value);
+        }
+
+        var revision = engine == DeploymentEngine.Pulumi ? RevisionOf(command) : null;
+        if (revision is not null)
+        {
+            environment.Add(CommandRevision.Variable, revision);
+        }
+
+        var args = new CommandArgs
+        {
+            Create = Unpack(command.Directory, command.CreateVerb),
+            Update = Unpack(command.Directory, command.UpdateVerb),
+            Delete = command.Delete,
+            Stdin = command.Bundle,
+            Environment = environment,
+        };
+        return (new Command(command.Name, args, request.Child(after)), revision);
+    }
+
+    private static Output<string> RevisionOf(LocalCommand command) => CommandRevision.Of(
+        Output.All([command.Bundle, .. command.RunsAgainAfter]).Apply(texts => string.Join('\n', texts)),
+        $"cat {ShellWord.Of(Path.Combine(command.Directory, RevisionFile))}",
+        command.Probe);
+
+    /// <summary>Builds the shell command that runs a <see cref="FileBundle"/> from its standard input, in a directory that only its owner can read.</summary>
+    private string Unpack(string directory, string verb)
+    {
+        var quoted = ShellWord.Of(directory);
+        var enter = $"umask 077 && mkdir -p -m 700 {quoted} && cd {quoted}";
+        return engine == DeploymentEngine.Embedded
+            ? $"{enter} && exec sh -s {verb}"
+            : $"{enter} && rm -f {RevisionFile} && sh -s {verb} >&2 && echo \"${CommandRevision.Variable}\" >{RevisionFile} "
+                + $"&& echo \"${{PULUMI_COMMAND_STDOUT:-$(cat /proc/sys/kernel/random/uuid)}}\" | tee {InstanceFile}";
+    }
+
+    // The provider hands a Command's last standard output to its update and its delete.
+    private static string IsReplaced(string directory) => $"[ \"$(cat {Instance(directory)} 2>/dev/null)\" != \"$PULUMI_COMMAND_STDOUT\" ]";
+
+    private static string Instance(string directory) => ShellWord.Of(Path.Combine(directory, InstanceFile));
+}

@@ -1,0 +1,41 @@
+# shellcheck shell=sh disable=SC2154
+# What an update needs under the Pulumi engine beyond `form`. Sourced by local.sh, which sets the variables.
+
+# planned_addresses: those of the data nodes and the sentinels.
+planned_addresses() { echo "$(fact "$NODE_HOME/conf/deployment.env" NODES) $(fact "$NODE_HOME/conf/deployment.env" SENTINELS)"; }
+
+# An interrupted drill may have left a node frozen or cut off.
+recover_nodes() {
+  for facts in "$deployment"/*/conf/node.env; do sh "$bin/local.sh" recover "${facts%/conf/node.env}"; done
+}
+
+# dropped_nodes: the names of the nodes that are no longer planned and still need to be retired.
+dropped_nodes() {
+  planned=$(planned_addresses)
+  for facts in "$deployment"/*/conf/node.env; do
+    home=${facts%/conf/node.env}
+    within "$(address_of "$home")" "$planned" && continue
+    if [ ! -f "$home/instance" ] || sh "$bin/local.sh" probe "$home" 2>/dev/null; then echo "${home##*/}"; fi
+  done
+}
+
+# Pulumi deletes dropped nodes only after the program's checks, and the checks must see the final deployment.
+retire_dropped() {
+  for dropped in $(dropped_nodes); do sh "$bin/local.sh" retire "$deployment/$dropped"; done
+}
+
+# retire: the node leaves and stops. Its data stays until the engine deletes it, unless its create failed and the engine has no record of it.
+retire() {
+  KEEPS_DATA=yes
+  export KEEPS_DATA
+  halt leave
+  [ -f "$NODE_HOME/instance" ] || rm -rf "$NODE_HOME"
+}
+
+none_dropped() {
+  for dropped in $(dropped_nodes); do say "$dropped is not part of the deployment and must be removed" && return 1; done
+  return 0
+}
+
+# never_formed: whether Pulumi's first update stopped early. It then has no resource whose delete would dissolve the deployment.
+never_formed() { [ -f "$bin/instance" ] && [ ! -f "$deployment/form/instance" ]; }

@@ -1,0 +1,27 @@
+#!/bin/sh
+# usage: remove.sh DIRECTORY
+# Removes a deployment's directory and ends its processes, including those that the engine never recorded. Needs no other file.
+root=$(readlink -m "$1")
+
+# Each process holds its run/lock open as file descriptor 9, even after the directory was deleted.
+end_processes() {
+  tries=300
+  # shellcheck disable=SC2012 # one process reads all the links
+  while pids=$(ls -l /proc/[0-9]*/fd/9 2>/dev/null | while read -r link; do
+    case $link in *" -> $root/"*run/lock*) link=${link#* /proc/} && echo "${link%%/*}" ;; esac
+  done) && [ -n "$pids" ]; do
+    [ $((tries -= 1)) -gt 0 ] || { echo "cannot end these processes under $root: $pids" >&2 && exit 1; }
+    for pid in $pids; do kill -KILL "-$pid" 2>/dev/null || kill -KILL "$pid" 2>/dev/null; done
+    sleep 0.05
+  done
+}
+
+end_processes
+for home in "$root"/* "$root"; do
+  [ -d "$home/conf" ] && (cd "$home" && rm -rf conf data run secrets enlisted instance revision)
+  [ "$home" = "$root" ] || rmdir "$home" 2>/dev/null
+done
+end_processes # one may have been starting
+rm -rf "${root:?}/bin" "$root/dissolved"
+rmdir "$1" "${1%/*}" 2>/dev/null
+exit 0

@@ -1,0 +1,35 @@
+namespace RedisInfra.Components;
+
+/// <summary>The version of the Pulumi CLI that the program needs, and whether this machine has it.</summary>
+internal static class PulumiCli
+{
+    public const string Download = "https://www.pulumi.com/docs/iac/download-install";
+
+    /// <summary>The first release whose .NET language host passes the project's root directory to the program.</summary>
+    public static Version MinimumVersion { get; } = new(3, 188, 0);
+
+    /// <summary>Looks for the CLI on the PATH and asks for its version.</summary>
+    public static HostNeed Need
+    {
+        get
+        {
+            var need = HostNeed.Program("pulumi up", $"install {MinimumVersion} or later from {Download}", "pulumi");
+            return need.Found is { } path
+                ? WithVersion(need, HostInspection.RunAsync($"PULUMI_SKIP_UPDATE_CHECK=true {ShellWord.Of(path)} version").GetAwaiter().GetResult().Text)
+                : need;
+        }
+    }
+
+    /// <param name="printed">The output of <c>pulumi version</c>, such as <c>v3.200.0</c> or <c>v3.201.0-alpha.1</c>.</param>
+    internal static HostNeed WithVersion(HostNeed need, string printed)
+    {
+        if (!Version.TryParse(printed.TrimStart('v').Split('-', '+')[0], out var version))
+        {
+            return need with { Found = null, Remedy = $"{need.Found} does not print its version; {need.Remedy}" };
+        }
+
+        return version < MinimumVersion
+            ? need with { Found = null, Remedy = $"{need.Found} is {version}; {need.Remedy}" }
+            : need with { Found = $"{need.Found} ({version})" };
+    }
+}
