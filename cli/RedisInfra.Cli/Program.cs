@@ -1,10 +1,6 @@
 using System.Runtime.InteropServices;
-using RedisInfra.Backups;
 using RedisInfra.Cli;
-using RedisInfra.Cli.Verifying;
-using RedisInfra.Topology;
-using RedisInfra.Verification;
-using RedisInfra.Workloads;
+using RedisInfra.Stacks;
 
 using var warmup = args is ["up", ..] ? new Warmup() : null;
 using var stopping = new CancellationTokenSource();
@@ -19,25 +15,12 @@ void Stop(PosixSignalContext context)
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 
-var verifier = new Verifier(TimeProvider.System);
 return await App.RunAsync(
     args,
     new()
     {
         Definition = StackDefinition.Redis,
-        Verification = new(
-            verifier.CheckAsync,
-            request => (deployment, kind, stop) => kind == DrillKind.Restore
-                ? new RestoreDrill(TimeProvider.System).RunAsync(deployment, stop)
-                : new Verifier(TimeProvider.System, request.Budgets, request.Journal).DrillAsync(deployment, kind, stop),
-            new WorkloadRun(TimeProvider.System).RunAsync,
-            verifier.CountAsync,
-            verifier.HealAsync,
-            verifier.DescribeAsync,
-            TimeProvider.System)
-        {
-            StayConnected = verifier.StayConnected,
-        },
+        Verification = VerificationRun.Create(TimeProvider.System),
         Idled = () => warmup?.Idled(),
         Terminal = Terminal.Of(Environment.GetEnvironmentVariable),
         Environment = Environment.GetEnvironmentVariable,

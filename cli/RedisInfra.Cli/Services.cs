@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using RedisInfra.Cli.Verifying;
+using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 

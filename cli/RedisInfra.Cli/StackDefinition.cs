@@ -17,7 +17,7 @@ internal sealed record StackDefinition(
 {
     public static StackDefinition Redis { get; } = new(
         StackConfig.Read,
-        () => RedisDeployments.OfStack().Outputs,
+        () => RedisDeployments.OfStackForEmbeddedEngine().Outputs,
         StackProgram.ReadTargets)
     {
         AdviseChange = (config, running) => config.AdviseChange(running),

@@ -33,6 +33,13 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
         return Plan().DataNodes.Any(n => addresses.TryGetValue(n.Name, out var address) && address != n.Address) ? "networking.port" : null;
     }
 
+    /// <summary>Returns the paths of the settings whose values must not be printed.</summary>
+    internal ImmutableArray<string> SecretSettings()
+    {
+        var encrypted = EncryptedSettings.Read();
+        return [.. Written.Where(setting => setting.Value.IsHidden(encrypted)).Select(setting => setting.Key)];
+    }
+
     /// <summary>The component's arguments.</summary>
     public RedisArgs ToArgs() => new()
     {

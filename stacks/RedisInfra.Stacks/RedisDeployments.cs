@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Components;
-using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
@@ -23,12 +22,17 @@ public sealed class RedisDeployments
 
     /// <summary>Registers what the stack's configuration says.</summary>
     /// <exception cref="RunException">Settings that can't be accepted, all of them, each with its path.</exception>
-    public static RedisDeployments OfStack()
+    public static RedisDeployments OfStack() => Register(DeploymentEngine.Pulumi);
+
+    /// <inheritdoc cref="OfStack"/>
+    internal static RedisDeployments OfStackForEmbeddedEngine() => Register(DeploymentEngine.Embedded);
+
+    private static RedisDeployments Register(DeploymentEngine engine)
     {
         var config = StackProgram.Load();
         foreach (var advice in config.Advice)
         {
-            Tell(advice);
+            AdviceLog.Write(advice);
         }
 
         var cluster = new ClusterResources(config.Cluster, config.Deployments);
@@ -37,7 +41,8 @@ public sealed class RedisDeployments
         {
             var options = cluster.OptionsFor(d);
             engines.AddTo(options, d);
-            return (d.Name, d.Platform.Kind, Redis: new Redis(d.Name, d.ToArgs(), options));
+            var args = (d with { Platform = d.Platform with { Engine = engine } }).ToArgs();
+            return (d.Name, d.Platform.Kind, Redis: new Redis(d.Name, args, options));
         }).ToList();
         var byName = deployments.ToImmutableSortedDictionary(d => d.Name, d => d.Redis, StringComparer.Ordinal);
         var encrypted = EncryptedSettings.Read();
@@ -66,18 +71,6 @@ public sealed class RedisDeployments
 
     private static Dictionary<string, object?> SettingsOf(DeploymentConfig deployment, string[] encrypted) => deployment.Written.ToDictionary(
         s => s.Key, s => s.Value.IsHidden(encrypted) ? Output.CreateSecret(s.Value.Value) : (object?)s.Value.Value, StringComparer.Ordinal);
-
-    private static void Tell(SettingAdvice advice)
-    {
-        if (advice.IsWarning)
-        {
-            Log.Warn(advice.ToString());
-        }
-        else
-        {
-            Log.Info(advice.ToString());
-        }
-    }
 
     private static Dictionary<string, object?> OutputsOf(Redis redis, string platform)
     {

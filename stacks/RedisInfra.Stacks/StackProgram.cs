@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Pulumi;
+using RedisInfra.Components;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
@@ -9,8 +10,8 @@ namespace RedisInfra.Stacks;
 public static class StackProgram
 {
     /// <summary>
-    /// Looks at the hosts, registers what <paramref name="define"/> does, and checks what was deployed before the update counts as done:
-    /// the output <c>verification</c> says what was found.
+    /// Checks the hosts, registers the resources of <paramref name="define"/>, and verifies the deployments. A deployment that changed also gets the
+    /// configured drills and workloads. A failure fails the update. The outputs <c>verification</c> and <c>verifiedDrills</c> hold the results.
     /// </summary>
     /// <param name="define"><see cref="RedisDeployments.OfStack"/>, or a method that calls it and has resources of its own.</param>
     /// <returns>The process' exit code.</returns>
@@ -25,7 +26,10 @@ public static class StackProgram
         Refuse(config.CheckHosts);
         Refuse(config.CheckCluster);
         var stack = define();
-        stack.Outputs["verification"] = PostDeployment.Verify(Output.All(stack.ByName.Values.Select(d => (Input<RunningDeployment>)d.Running)));
+        var previous = PreviousUpdate.ReadAsync();
+        _ = Output.Create(ChangeLog.WriteAsync(config, previous)); // the SDK waits for the task of every output
+        PostDeployment.AddOutputs(config, stack, previous);
+        LongOutputs.Collapse(stack.Outputs);
         return stack.Outputs;
     }
 
@@ -40,6 +44,11 @@ public static class StackProgram
             .Where(v => v.Value is not null)
             .ToDictionary(v => v.Key, v => v.Value!, StringComparer.Ordinal);
         var deployment = Pulumi.Deployment.Instance;
+        if (string.IsNullOrEmpty(deployment.RootDirectory) && HostInspection.IsEnabled)
+        {
+            throw new RunException($"this Pulumi CLI is too old. Install version {PulumiCli.MinimumVersion} or later: {PulumiCli.Download} [pulumi-too-old]");
+        }
+
         StackConfig? read = null;
         Refuse(() => read = StackConfig.Read(values, deployment.RootDirectory, deployment.StackName));
         return read!;

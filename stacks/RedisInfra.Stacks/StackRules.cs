@@ -33,6 +33,12 @@ internal static class StackRules
         .Concat(new StackPrometheus(deployments).CheckHost())
         .Select(found => found.Error.Under(PathOf(found.Deployment)));
 
+    /// <summary>Finds the deployments that the embedded engine must not touch. Under Pulumi, each component checks this for itself.</summary>
+    public static IEnumerable<SettingError> OwnedByPulumi(IEnumerable<DeploymentConfig> deployments) =>
+        from deployment in deployments
+        from error in OwnershipRules.Validate(deployment.Platform with { Engine = DeploymentEngine.Embedded }, deployment.Plan())
+        select error.Under(PathOf(deployment));
+
     /// <summary>Limits that are lowered below what is in use.</summary>
     public static IEnumerable<SettingError> Room(IEnumerable<DeploymentConfig> deployments, IReadOnlyDictionary<string, KeyCensus> counts) =>
         from deployment in deployments

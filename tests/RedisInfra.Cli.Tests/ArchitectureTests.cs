@@ -27,7 +27,7 @@ public sealed class ArchitectureTests
         { typeof(Verifier).Assembly, ["Topology"] },
         { typeof(BackupManifest).Assembly, ["Topology", "Verification"] },
         { typeof(WorkloadRun).Assembly, ["Topology", "Verification"] },
-        { typeof(StackProgram).Assembly, ["Components", "Topology", "Verification"] },
+        { typeof(StackProgram).Assembly, ["Backups", "Components", "Topology", "Verification", "Workloads"] },
     };
 
     [Theory]

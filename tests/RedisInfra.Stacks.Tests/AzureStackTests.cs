@@ -132,6 +132,19 @@ public sealed class AzureStackTests
         Assert.Equal("kind: Config", await OutputUtilities.GetValueAsync(kubeconfig));
     }
 
+    [Theory]
+    [InlineData("", "^not verified: cache .*platform.verificationImage")]
+    [InlineData(""", "verificationImage": "verifier:1" """, "^verified in the cluster: cache ")]
+    public async Task A_stack_that_was_not_checked_from_here_says_why(string platform, string expected)
+    {
+        var outputs = await Run(new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["redisinfra:cluster"] = """{ "context": "test" }""",
+            ["redisinfra:deployments"] = $$"""{ "cache": { "topology": { "kind": "standalone" }, "platform": { "kind": "kubernetes"{{platform}} } } }""",
+        });
+        Assert.Matches(expected, await OutputUtilities.GetValueAsync((Output<string>)outputs["verification"]!));
+    }
+
     private static StackConfig Read(string defaults, string deployments) => JudgedConfig.Read(
         new Dictionary<string, string>(StringComparer.Ordinal)
         {
@@ -175,6 +188,7 @@ public sealed class AzureStackTests
                 ("sku", Map(("name", "Balanced_B0"))), ("location", "West Europe"), ("highAvailability", highAvailability),
                 ("provisioningState", "Succeeded"), ("resourceState", "Running")),
             "getDatabase" when _made => Of(("clusteringPolicy", "NoCluster"), ("clientProtocol", "Encrypted"), ("resourceState", "Running")),
+            "readStackOutputs" => Of(("outputs", Map())),
             "listDatabaseKeys" => Of(("primaryKey", "key")),
             "listManagedClusterUserCredentials" => Of(("kubeconfigs", ImmutableArray.Create<object>(
                 Map(("name", "user"), ("value", Convert.ToBase64String(Encoding.UTF8.GetBytes("kind: Config"))))))),

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Proving;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.Verifying;
+using RedisInfra.Stacks;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Commands;

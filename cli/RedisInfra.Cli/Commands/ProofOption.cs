@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Proving;
-using RedisInfra.Cli.Verifying;
 using RedisInfra.Stacks;
 using RedisInfra.Verification;
 

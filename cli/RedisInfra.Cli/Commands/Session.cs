@@ -70,6 +70,7 @@ internal sealed class Session
         var reading = _reading = Task.Run(Read); // meanwhile
         var config = ConfigurationOf(file);
         Refuse(DirectoryRules.Validate(config, new(() => reading.GetAwaiter().GetResult().State)));
+        Refuse(StackRules.OwnedByPulumi(config.Deployments));
         config.CheckHosts();
         Say(config.Advice);
         file.Export();

@@ -5,6 +5,7 @@ using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.Verifying;
+using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -104,7 +105,7 @@ internal static class UpCommand
             Recorded = recorded,
         };
         var report = await view.WhileAsync("verifying", () => session.Services.Verification.RunAsync(
-            session.Targets(store.State), options.AcceptLoss ? request.AcceptingLoss() : request, view, stop));
+            session.Targets(store.State), options.AcceptLoss ? request.AcceptingLoss() : request, new(view.Say, view.Progress), stop));
         HandoverCosts.Note(session.Paths, report);
         var whole = from d in report.Deployments
                     where d.Value.Census is not null && !d.Value.Failures.Any(f => f.Name == KeyLoss.Name)

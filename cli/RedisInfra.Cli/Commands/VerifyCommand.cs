@@ -91,7 +91,7 @@ internal static class VerifyCommand
         var view = session.View(print is not null);
         request = request with { Recorded = KeyRecords.Read(state), Journal = locks ? await session.HealAsync(state, view, stop) : null };
         var report = await view.WhileAsync("verifying", () =>
-            session.Services.Verification.RunAsync(targets, request, view, stop));
+            session.Services.Verification.RunAsync(targets, request, new(view.Say, view.Progress), stop));
         // Of what failed to deploy there may be nothing to verify.
         if (choice.Deployment is null && !state.Outputs.Failures.IsEmpty)
         {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Stacks;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Rendering;
@@ -44,12 +45,9 @@ internal static class Words
         _ => string.Create(CultureInfo.InvariantCulture, $"{age.TotalDays:0} days"),
     };
 
-    public static string Of(VerificationStatus status) =>
-        status == VerificationStatus.NotApplicable ? "not applicable" : status.ToString().ToLowerInvariant();
+    public static string Of(VerificationStatus status) => ResultText.Of(status);
 
-    /// <summary>With its unit; <c>-</c> where nothing was measured.</summary>
-    public static string Of(DrillNumber number, double? value) =>
-        value is { } v ? v.ToString(number.IsTime ? "#,0 ms" : "#,0.#", CultureInfo.InvariantCulture) : "-";
+    public static string Of(DrillNumber number, double? value) => ResultText.Of(number, value);
 
     /// <summary>With its unit; <c>-</c> where nothing was measured.</summary>
     public static string Of(WorkloadNumber number, WorkloadResult result) =>

@@ -4,7 +4,6 @@ using Pulumi;
 using Pulumi.Command.Local;
 using Pulumi.Random;
 using RedisInfra.Cli.Project;
-using RedisInfra.Cli.Verifying;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;

@@ -1,4 +1,4 @@
-using RedisInfra.Cli.Verifying;
+using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Commands;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.Verifying;
+using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Rendering;
 
@@ -29,7 +29,7 @@ public sealed class PlainViewTests
     {
         var (output, time) = (new StringWriter { NewLine = "\n" }, new Clock());
         var view = new PlainView(output, time);
-        var narrator = new Narrator(view);
+        var narrator = new Narrator(view.Say, view.Progress);
         await view.WhileAsync("verifying", () =>
         {
             foreach (var (deployment, what) in new[] { ("events", "checks"), ("cache", "checks"), ("events", "crash"), ("cache", null) })

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using System.Reflection;
-using RedisInfra.Cli.Rendering;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
+using RedisInfra.Workloads;
 
-namespace RedisInfra.Cli.Verifying;
+namespace RedisInfra.Stacks;
 
 /// <summary>Verifies deployments, all at once; the drills of one deployment run one after another.</summary>
 internal sealed class VerificationRun(
@@ -23,6 +24,25 @@ internal sealed class VerificationRun(
     /// <inheritdoc cref="Verifier.StayConnected"/>
     public Func<RunningDeployment, IDisposable>? StayConnected { get; init; }
 
+    /// <summary>Creates the run that both engines use on real deployments.</summary>
+    public static VerificationRun Create(TimeProvider time)
+    {
+        var verifier = new Verifier(time);
+        return new(
+            verifier.CheckAsync,
+            request => (deployment, kind, stop) => kind == DrillKind.Restore && !OperatingSystem.IsWindows()
+                ? new RestoreDrill(time).RunAsync(deployment, stop)
+                : new Verifier(time, request.Budgets, request.Journal).DrillAsync(deployment, kind, stop),
+            new WorkloadRun(time).RunAsync,
+            verifier.CountAsync,
+            verifier.HealAsync,
+            verifier.DescribeAsync,
+            time)
+        {
+            StayConnected = verifier.StayConnected,
+        };
+    }
+
     /// <summary>Brings the named nodes of a deployment back, where a drill left them disturbed.</summary>
     public Task<Healing> HealAsync(RunningDeployment deployment, IReadOnlyCollection<string> disturbed, CancellationToken stop) =>
         heal(deployment, disturbed, stop);
@@ -31,14 +51,14 @@ internal sealed class VerificationRun(
     public async Task<ImmutableDictionary<string, KeyCensus>> CountAsync(IEnumerable<RunningDeployment> deployments, CancellationToken stop)
     {
         var counted = await Task.WhenAll(deployments.Select(async d => (d.Name, Census: await count(d, false, stop))));
-        return KeyRecords.None.AddRange(from c in counted where c.Census is not null select KeyValuePair.Create(c.Name, c.Census));
+        return ImmutableDictionary<string, KeyCensus>.Empty.AddRange(from c in counted where c.Census is not null select KeyValuePair.Create(c.Name, c.Census));
     }
 
-    /// <param name="view">Shows each result as it comes, and what is waited for.</param>
+    /// <param name="narrator">Shows each result as it comes, and what is waited for.</param>
     public async Task<VerificationReport> RunAsync(
-        IEnumerable<RunningDeployment> deployments, VerificationRequest request, IRunView view, CancellationToken stop)
+        IEnumerable<RunningDeployment> deployments, VerificationRequest request, Narrator narrator, CancellationToken stop)
     {
-        var (drill, narrator) = (drills(request), new Narrator(view));
+        var drill = drills(request);
         var began = time.GetUtcNow();
         var reports = await Task.WhenAll(deployments.Select(async d => (d.Name, Report: await VerifyAsync(d, request, drill, narrator, stop))));
         return new()
@@ -66,7 +86,7 @@ internal sealed class VerificationRun(
             {
                 narrator.Doing(deployment.Name, WireName.Of(kind));
                 var result = await DrillAsync(() => drill(deployment, kind, stop), kind, stop);
-                narrator.Say($"drilled {deployment.Name}: {result.Name}: {Words.Of(result.Status)}");
+                narrator.Say($"drilled {deployment.Name}: {result.Name}: {ResultText.Of(result.Status)}");
                 drilled.Add(result);
             }
 
@@ -100,7 +120,7 @@ internal sealed class VerificationRun(
         narrator.Doing(deployment.Name, "workloads");
         var results = await use(deployment, workloads, UntilEnoughAsync, narrator.Say);
         foreach (var result in results)
-            narrator.Say($"used {deployment.Name}: {result.Name}: {Words.Of(result.Status)}");
+            narrator.Say($"used {deployment.Name}: {result.Name}: {ResultText.Of(result.Status)}");
         return results;
 
         async Task<bool> UntilEnoughAsync()

@@ -1,14 +1,12 @@
-using RedisInfra.Cli.Rendering;
-
-namespace RedisInfra.Cli.Verifying;
+namespace RedisInfra.Stacks;
 
 /// <summary>Tells what came of a deployment's verification, and meanwhile what is done with each.</summary>
-internal sealed class Narrator(IRunView view)
+internal sealed class Narrator(Action<string> say, Action<string> progress)
 {
     private readonly Lock _telling = new();
     private readonly SortedDictionary<string, string> _doing = new(StringComparer.Ordinal);
 
-    public void Say(string line) => view.Say(line);
+    public void Say(string line) => say(line);
 
     /// <param name="what">Null when nothing is any more.</param>
     public void Doing(string deployment, string? what)
@@ -19,7 +17,7 @@ internal sealed class Narrator(IRunView view)
                 _doing.Remove(deployment);
             else
                 _doing[deployment] = what;
-            view.Progress(string.Join(", ", _doing.Select(d => $"{d.Key} {d.Value}")));
+            progress(string.Join(", ", _doing.Select(d => $"{d.Key} {d.Value}")));
         }
     }
 }

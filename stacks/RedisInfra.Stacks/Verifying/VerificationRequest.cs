@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
-namespace RedisInfra.Cli.Verifying;
+namespace RedisInfra.Stacks;
 
 /// <summary>What to verify besides the checks.</summary>
 internal sealed record VerificationRequest(ImmutableArray<DrillKind> Drills, int Repeat = 1)
@@ -20,15 +20,15 @@ internal sealed record VerificationRequest(ImmutableArray<DrillKind> Drills, int
     public IDrillJournal? Journal { get; init; }
 
     /// <summary>How many keys there were before the change that this run made, by deployment.</summary>
-    public ImmutableDictionary<string, KeyCensus> Before { get; init; } = KeyRecords.None;
+    public ImmutableDictionary<string, KeyCensus> Before { get; init; } = ImmutableDictionary<string, KeyCensus>.Empty;
 
     /// <summary>How many there were at the end of the last run that succeeded.</summary>
-    public ImmutableDictionary<string, KeyCensus> Recorded { get; init; } = KeyRecords.None;
+    public ImmutableDictionary<string, KeyCensus> Recorded { get; init; } = ImmutableDictionary<string, KeyCensus>.Empty;
 
     /// <summary>What one deployment is used for.</summary>
     public ImmutableSortedDictionary<WorkloadKind, WorkloadSettings> WorkloadsOf(string deployment) =>
         Workloads.RemoveRange(Workloads.Where(w => !w.Value.Deployments.IsEmpty && !w.Value.Deployments.Contains(deployment, StringComparer.Ordinal)).Select(w => w.Key));
 
     /// <summary>Of what an earlier run lost none is missed; what this one loses still is.</summary>
-    public VerificationRequest AcceptingLoss() => this with { Recorded = KeyRecords.None };
+    public VerificationRequest AcceptingLoss() => this with { Recorded = ImmutableDictionary<string, KeyCensus>.Empty };
 }

@@ -1,0 +1,20 @@
+using Pulumi;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Stacks;
+
+/// <summary>Prints advice among the engine's diagnostics.</summary>
+internal static class AdviceLog
+{
+    public static void Write(SettingAdvice advice)
+    {
+        if (advice.IsWarning)
+        {
+            Log.Warn(advice.ToString());
+        }
+        else
+        {
+            Log.Info(advice.ToString());
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using Pulumi;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Stacks;
+
+/// <summary>The stack's outputs after its last successful update. Empty for a new stack.</summary>
+internal sealed record PreviousUpdate
+{
+    public ImmutableArray<RunningDeployment> Deployments { get; init; } = [];
+
+    /// <summary>The stack file's values, by deployment and path.</summary>
+    public ImmutableDictionary<string, ImmutableDictionary<string, string>> Settings { get; init; } = [];
+
+    public ImmutableDictionary<string, UpdateRecord> Records { get; init; } = [];
+
+    public string? Verification { get; init; }
+
+    /// <summary>Reads the outputs with the engine's built-in function. A StackReference to this stack would show a change in every refresh.</summary>
+    public static async Task<PreviousUpdate> ReadAsync()
+    {
+        var deployment = Deployment.Instance;
+        var name = $"{deployment.OrganizationName}/{deployment.ProjectName}/{deployment.StackName}";
+        try
+        {
+            var result = await deployment.InvokeAsync<ImmutableDictionary<string, object>>(
+                "pulumi:pulumi:readStackOutputs", new DictionaryInvokeArgs(ImmutableDictionary<string, object?>.Empty.Add("name", name)));
+            return Of(Map(result.GetValueOrDefault("outputs")));
+        }
+        catch (Exception e)
+        {
+            // Without the outputs every deployment counts as changed, which is safe.
+            Log.Warn($"cannot read the previous outputs of stack {name}, so changed settings are not listed and all drills run: {e.Message} [previous-outputs-unreadable]");
+            return new();
+        }
+    }
+
+    private static PreviousUpdate Of(ImmutableDictionary<string, object> outputs) => new()
+    {
+        Deployments = [.. Texts(outputs.GetValueOrDefault("targets")).Values.Select(RunningDeployment.FromJson).OrderBy(d => d.Name, StringComparer.Ordinal)],
+        Settings = Map(outputs.GetValueOrDefault("settings")).ToImmutableDictionary(d => d.Key, d => Texts(d.Value), StringComparer.Ordinal),
+        Records = outputs.GetValueOrDefault(UpdateRecord.OutputName) is string records ? UpdateRecord.Read(records) : [],
+        Verification = outputs.GetValueOrDefault(PostDeployment.SummaryOutput) as string,
+    };
+
+    private static ImmutableDictionary<string, object> Map(object? value) => value as ImmutableDictionary<string, object> ?? [];
+
+    private static ImmutableDictionary<string, string> Texts(object? value) =>
+        Map(value).ToImmutableDictionary(entry => entry.Key, entry => (string)entry.Value, StringComparer.Ordinal);
+}

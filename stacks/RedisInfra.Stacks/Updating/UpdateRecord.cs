@@ -1,0 +1,22 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace RedisInfra.Stacks;
+
+/// <summary>What an update leaves about one deployment for the next update, in a secret stack output. A failed update leaves the outputs as they were.</summary>
+/// <param name="Revision">Changes with every change or repair of the deployment.</param>
+/// <param name="SecretSettings">The paths of the settings whose values must not be printed.</param>
+/// <param name="Drills">The results of the drills and workloads that followed the last change, one line each.</param>
+internal sealed record UpdateRecord(string Revision, ImmutableArray<string> SecretSettings, ImmutableArray<string> Drills)
+{
+    public const string OutputName = "lastUpdate";
+
+    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web) { RespectRequiredConstructorParameters = true };
+
+    public static string Write(IEnumerable<KeyValuePair<string, UpdateRecord>> records) =>
+        JsonSerializer.Serialize(records.ToImmutableSortedDictionary(StringComparer.Ordinal), s_json);
+
+    /// <exception cref="JsonException">The text does not hold records.</exception>
+    public static ImmutableDictionary<string, UpdateRecord> Read(string json) =>
+        JsonSerializer.Deserialize<ImmutableDictionary<string, UpdateRecord>>(json, s_json) ?? [];
+}

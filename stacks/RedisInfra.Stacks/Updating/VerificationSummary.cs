@@ -1,0 +1,62 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Stacks;
+
+/// <summary>Formats a verification for the stack's outputs.</summary>
+internal static class VerificationSummary
+{
+    private static readonly DrillNumber[] s_numbers = [DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.Lost];
+
+    /// <summary>Says how many checks passed, and which deployments were not verified and why.</summary>
+    /// <param name="report">Holds the deployments that this machine can reach.</param>
+    public static string Of(IEnumerable<DeploymentConfig> deployments, VerificationReport report)
+    {
+        var passed = report.Deployments.Values.Sum(d => d.Checks.Count(c => c.Status == VerificationStatus.Passed));
+        var parts = new List<string>();
+        if (passed > 0)
+        {
+            parts.Add(string.Create(CultureInfo.InvariantCulture, $"{passed} checks passed"));
+        }
+
+        var remarks = deployments.GroupBy(d => Remark(d, report.Deployments.GetValueOrDefault(d.Name)), d => d.Name);
+        foreach (var alike in remarks)
+        {
+            if (alike.Key is var (state, reason))
+            {
+                parts.Add($"{state}: {string.Join(", ", alike)} ({reason})");
+            }
+        }
+
+        return string.Join("; ", parts);
+    }
+
+    /// <summary>Formats one line for each drill and workload of a deployment.</summary>
+    public static ImmutableArray<string> DrillsOf(string deployment, DeploymentReport report) =>
+    [
+        .. report.Drills.Select(drill => $"{deployment} {drill.Name}: {ResultText.Of(drill.Status)}{DetailOf(drill)}"),
+        .. report.Workloads.Select(workload => $"{deployment} {workload.Name} workload: {ResultText.Of(workload.Status)} ({workload.Detail})"),
+    ];
+
+    private static string DetailOf(DrillResult drill)
+    {
+        var measured = s_numbers.Where(number => number.Of(drill) is not null).ToList();
+        return measured.Count == 0
+            ? $" ({drill.Detail})"
+            : string.Concat(measured.Select(number => $", {number.Title.ToLowerInvariant()} {ResultText.Of(number, number.Of(drill))}"));
+    }
+
+    private static (string State, string Reason)? Remark(DeploymentConfig deployment, DeploymentReport? report)
+    {
+        if (report is null)
+        {
+            return deployment.Platform.VerifiesInside
+                ? ("verified in the cluster", "see the log of the verification Job")
+                : ("not verified", "this machine cannot reach the nodes; set platform.verificationImage to verify them in the cluster");
+        }
+
+        var ping = report.Checks.FirstOrDefault(check => check.Name == "ping");
+        return ping is { Status: VerificationStatus.NotApplicable } ? ("not verified", ping.Detail) : null;
+    }
+}
