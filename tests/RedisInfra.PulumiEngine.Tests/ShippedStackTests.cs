@@ -6,7 +6,9 @@ namespace RedisInfra.PulumiEngine.Tests;
 [Isolated]
 public sealed class ShippedStackTests
 {
+    // Its drills have the default budgets.
     [PulumiFact]
+    [TimingSensitive]
     public async Task The_local_stack_is_previewed_deployed_refreshed_and_destroyed()
     {
         await using var stack = await Shipped("local");
@@ -17,7 +19,12 @@ public sealed class ShippedStackTests
         await stack.Up();
         var servers = stack.Checkout.ServerIds();
         Assert.Equal(1 + 3 + 6 + 6, servers.Count);
-        Assert.Equal(["cache", "catalog", "events", "sessions"], (await stack.Outputs())["deployments"]!.AsObject().Select(deployment => deployment.Key).Order(StringComparer.Ordinal));
+        var outputs = await stack.Outputs();
+        Assert.Equal(["cache", "catalog", "events", "sessions"], outputs["deployments"]!.AsObject().Select(deployment => deployment.Key).Order(StringComparer.Ordinal));
+        Assert.Equal("29 checks passed", (string?)outputs["verification"]);
+        Assert.Equal(
+            ["catalog graceful", "catalog crash", "events graceful", "events crash", "sessions graceful", "sessions crash"],
+            outputs["verifiedDrills"]!.AsArray().Select(line => ((string)line!).Split(": passed")).Where(parts => parts.Length == 2).Select(parts => parts[0]));
 
         await stack.Succeeds("up", "--yes", "--expect-no-changes");
         await stack.Succeeds("refresh", "--yes", "--skip-preview", "--expect-no-changes");

@@ -1,0 +1,142 @@
+using System.Runtime.Versioning;
+using RedisInfra.Docker.Tests;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>Changes, crashes and interruptions of Docker deployments under the Pulumi engine.</summary>
+[Independent]
+[UnsupportedOSPlatform("windows")]
+public sealed class DockerUpdateTests
+{
+    private const string Standalone = "{ kind: standalone }";
+    private const string Node = "cache-node-0";
+    private const string Refusal = "[owned-by-other-engine]";
+
+    [PulumiFact]
+    public async Task Replicas_and_sentinels_scale_in_with_one_update_and_failed_nodes_return()
+    {
+        await using var cache = await DockerCache.Init(DockerCache.File("{ kind: sentinel, replicas: 2, sentinels: 5 }"));
+        await cache.Deploy();
+
+        await cache.Change(DockerCache.File("{ kind: sentinel, replicas: 1, sentinels: 3 }"));
+        string[] planned = [Node, "cache-node-1", "cache-sentinel-0", "cache-sentinel-1", "cache-sentinel-2"];
+        Assert.Equal(planned, cache.Running());
+
+        Engine.Do("kill", cache.Container(Node));
+        Engine.Do("pause", cache.Container("cache-sentinel-1"));
+        Engine.Do("network", "disconnect", cache.Container("cache"), cache.Container("cache-sentinel-2"));
+        await cache.Stack.Up();
+        Assert.Equal(planned, cache.Running());
+        await cache.HasAllKeys();
+
+        await cache.Stack.Destroy();
+        Assert.Empty(cache.Leftovers());
+    }
+
+    [PulumiFact]
+    public async Task Shards_scale_in_with_one_update()
+    {
+        await using var cache = await DockerCache.Init(DockerCache.File("{ kind: cluster, shards: 4, replicasPerShard: 0 }"));
+        await cache.Deploy();
+
+        await cache.Change(DockerCache.File("{ kind: cluster, shards: 3, replicasPerShard: 0 }"));
+
+        Assert.Equal(3, cache.Running().Length);
+    }
+
+    [PulumiFact]
+    public async Task Replacing_resources_keeps_the_data_and_destroy_succeeds_when_everything_is_gone()
+    {
+        await using var cache = await DockerCache.Init(DockerCache.File(Standalone, "persistence: { mode: none }"));
+        await cache.Deploy();
+        var urns = (await cache.Stack.Resources()).Select(resource => (string)resource["urn"]!).ToList();
+
+        await cache.Stack.Up("--replace", urns.Single(urn => urn.EndsWith($"::{Node}", StringComparison.Ordinal)));
+        var starts = cache.Starts();
+        await cache.Stack.Up([.. urns.Where(urn => urn.Contains("command:local:Command::")).SelectMany(urn => new[] { "--replace", urn })]);
+        await cache.Stack.Succeeds("up", "--yes", "--refresh", "--expect-no-changes");
+        Assert.Equal(starts, cache.Starts());
+        await cache.HasAllKeys();
+
+        cache.RemoveByHand();
+        await cache.Stack.Destroy();
+        Assert.Empty(cache.Leftovers());
+    }
+
+    [PulumiFact]
+    public async Task A_reverted_change_leaves_a_node_that_returns_after_a_crash_or_its_removal()
+    {
+        var original = DockerCache.File(Standalone);
+        await using var cache = await DockerCache.Init(original);
+        await cache.Deploy();
+        Engine.Redis(cache.Container(Node), Node, ["SELECT 5", "SET in five"]);
+        var starts = cache.Starts();
+
+        cache.Stack.WriteStack(DockerCache.File(Standalone, "redis: { databases: 2 }"));
+        await cache.Stack.UpFails();
+        await cache.Change(original);
+        Assert.Equal(starts, cache.Starts());
+
+        Engine.Do("kill", cache.Container(Node));
+        await cache.Stack.Up("--refresh");
+        Assert.Equal("five", Engine.Redis(cache.Container(Node), Node, ["SELECT 5", "GET in"])[^1]);
+
+        Engine.Do("rm", "--force", cache.Container(Node));
+        Assert.Contains("pulumi up --refresh", (await cache.Stack.UpFails()).Output);
+        await cache.Stack.Up("--refresh");
+        await cache.HasAllKeys();
+    }
+
+    [PulumiFact]
+    public async Task A_reverted_skip_of_a_ca_generation_leaves_trusted_certificates()
+    {
+        static string Rotation(int number) => DockerCache.File(Standalone, $"tls: {{ enabled: true, rotation: {number} }}");
+        await using var cache = await DockerCache.Init(Rotation(0));
+        await cache.Deploy();
+
+        cache.Stack.WriteStack(Rotation(2));
+        await cache.Stack.UpFails();
+        await cache.Change(Rotation(0));
+
+        // A restart reads the certificate from the volume.
+        Engine.Do("kill", cache.Container(Node));
+        await cache.Change(Rotation(0));
+    }
+
+    [PulumiFact]
+    public async Task Destroy_leaves_nothing_after_an_interrupted_create()
+    {
+        await using var cache = await DockerCache.Init(DockerCache.File("{ kind: replication, replicas: 1 }"));
+        var up = await cache.Stack.Start("up", "--yes", "--skip-preview").InterruptWhen(() => cache.Running().Contains("cache-node-1"));
+        Assert.NotEqual(0, up.ExitCode);
+
+        // After one Ctrl-C the provider finishes its create. After a second one the state lacks the container, as it does after this.
+        await cache.Stack.Succeeds("state", "delete", await cache.Stack.UrnOf("cache-node-1"), "--target-dependents", "--yes");
+        Assert.Contains("cache-node-1", cache.Running());
+        await cache.Stack.Destroy();
+
+        Assert.Empty(cache.Leftovers());
+    }
+
+    [PulumiFact]
+    public async Task Each_engine_refuses_the_nodes_of_the_other()
+    {
+        var file = DockerCache.File(Standalone);
+        await using var cache = await DockerCache.Init(file);
+        var checkout = cache.Stack.Checkout;
+        checkout.WriteStack(file); // without Pulumi's salt, which would ask for the passphrase
+        await checkout.Up();
+        var starts = cache.Starts();
+
+        Assert.Contains(Refusal, (await cache.Stack.UpFails()).Output);
+        await cache.Stack.Destroy();
+        Assert.Equal(starts, cache.Starts());
+
+        checkout.WriteStack(file);
+        await checkout.Succeeds("destroy", "--yes");
+        await cache.Deploy();
+        checkout.WriteStack(file);
+        Assert.Contains(Refusal, (await checkout.Run("up")).Error);
+        await cache.HasAllKeys();
+    }
+}

@@ -1,0 +1,87 @@
+using System.Runtime.Versioning;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>Changes that succeed in one <c>pulumi up</c> and keep every key.</summary>
+[Isolated]
+[UnsupportedOSPlatform("windows")]
+public sealed class LocalChangeTests
+{
+    private const string Replication = "{ kind: replication, replicas: 2 }";
+
+    [PulumiFact]
+    public async Task Replicas_and_sentinels_scale_out_and_in()
+    {
+        static string Sentinel(int replicas, int sentinels) => LocalCache.File($"{{ kind: sentinel, replicas: {replicas}, sentinels: {sentinels} }}");
+        await using var cache = await LocalCache.Deploy(Sentinel(2, 5));
+
+        await cache.Change(Sentinel(2, 3));
+        Assert.Equal(6, cache.Checkout.ServerIds().Count);
+        await cache.Change(Sentinel(3, 3));
+        await cache.Change(Sentinel(1, 3));
+
+        Assert.Equal(["cache-node-0", "cache-node-1", "cache-sentinel-0", "cache-sentinel-1", "cache-sentinel-2"], cache.NodeDirectories());
+        Assert.Equal(5, (await cache.Stack.Outputs())["deployments"]!["cache"]!["nodes"]!.AsArray().Count);
+        await cache.Stack.Up("--expect-no-changes");
+    }
+
+    [PulumiFact]
+    public async Task Shards_scale_out_and_in_and_a_killed_node_returns_with_a_refresh()
+    {
+        static string Cluster(int shards) => LocalCache.File($"{{ kind: cluster, shards: {shards}, replicasPerShard: 1 }}");
+        await using var cache = await LocalCache.Deploy(Cluster(3));
+        var original = cache.NodeDirectories();
+
+        await cache.Change(Cluster(4));
+        Assert.Equal(8, cache.Checkout.ServerIds().Count);
+        await cache.Change(Cluster(3));
+        Assert.Equal(original, cache.NodeDirectories());
+
+        await cache.Kill(original[0]);
+        await cache.Stack.Up("--refresh");
+        Assert.Equal(6, cache.Checkout.ServerIds().Count);
+        await cache.HasAllKeys();
+    }
+
+    [PulumiFact]
+    public async Task Memory_persistence_tls_port_and_replicas_change()
+    {
+        const string Memory = "memory: { limit: 256Mi, maxmemory: 100Mi }", Snapshots = "persistence: { mode: rdb }", Tls = "tls: { enabled: true }";
+        await using var cache = await LocalCache.Deploy(LocalCache.File(Replication));
+
+        await cache.Change(LocalCache.File(Replication, Memory));
+        Assert.Equal("maxmemory\n104857600", await cache.Ask("cache-node-1", "config", "get", "maxmemory"));
+
+        await cache.Change(LocalCache.File(Replication, Memory, Snapshots));
+        Assert.Equal("appendonly\nno", await cache.Ask("cache-node-1", "config", "get", "appendonly"));
+
+        await cache.Change(LocalCache.File(Replication, Memory, Snapshots, Tls));
+        Assert.Equal("tls-port\n12100", await cache.Ask("cache-node-0", "config", "get", "tls-port"));
+
+        var moved = LocalCache.File(Replication, Memory, Snapshots, Tls).Replace("port: 12100", "port: 12200", StringComparison.Ordinal);
+        await cache.Change(moved);
+        Assert.Equal("tls-port\n12200", await cache.Ask("cache-node-0", "config", "get", "tls-port"));
+
+        await cache.Change(moved.Replace("replicas: 2", "replicas: 1", StringComparison.Ordinal));
+        Assert.Equal(["cache-node-0", "cache-node-1"], cache.NodeDirectories());
+    }
+
+    [PulumiFact]
+    public async Task Replacing_the_commands_keeps_the_server_and_its_data_and_destroy_still_removes_them()
+    {
+        await using var cache = await LocalCache.Deploy(LocalCache.File(LocalCache.Standalone, "persistence: { mode: none }"));
+        var servers = cache.Checkout.ServerIds();
+
+        await cache.Stack.Up("--replace", await cache.Stack.UrnOf("cache-node-0"));
+        Assert.Equal(servers, cache.Checkout.ServerIds());
+
+        await cache.Stack.Up("--replace", await cache.Stack.UrnOf("cache-scripts"), "--replace", await cache.Stack.UrnOf("cache-form"));
+        await cache.Stack.Up("--expect-no-changes");
+        Assert.Equal(servers, cache.Checkout.ServerIds());
+        await cache.HasAllKeys();
+
+        await cache.Stack.Destroy();
+        await cache.Checkout.LeavesNoProcess();
+        Assert.False(Directory.Exists(cache.Checkout.Home("cache", "")));
+    }
+}

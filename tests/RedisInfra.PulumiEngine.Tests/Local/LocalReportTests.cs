@@ -1,0 +1,69 @@
+using System.Runtime.Versioning;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>What <c>pulumi up</c> verifies, and what it and <c>pulumi preview</c> print.</summary>
+[Isolated]
+[UnsupportedOSPlatform("windows")]
+public sealed class LocalReportTests
+{
+    [PulumiFact]
+    public async Task Drills_follow_a_change_and_a_breached_budget_fails_every_retry()
+    {
+        static string Drilled(string budget) =>
+            $"{LocalCache.File(LocalCache.Standalone)}\n  redisinfra:verification: {{ drills: [restart, restore], budgets: {{ writeGap: {budget} }} }}";
+        await using var stack = await PulumiStack.Init(Drilled("1ms"));
+
+        Assert.Contains("[verification-failed]", (await stack.UpFails()).Output, StringComparison.Ordinal);
+        Assert.Contains("cache: restart: ", (await stack.UpFails()).Output, StringComparison.Ordinal);
+
+        stack.WriteStack(Drilled("60s"));
+        await stack.Up();
+        var outputs = await stack.Outputs();
+        Assert.Collection(
+            outputs["verifiedDrills"]!.AsArray().Select(line => (string)line!),
+            line => Assert.Matches("^cache restart: passed.* [0-9,]+ ms", line),
+            line => Assert.StartsWith("cache restore: passed", line, StringComparison.Ordinal));
+
+        var servers = stack.Checkout.ServerIds();
+        await stack.Up("--expect-no-changes");
+        Assert.Equal(servers, stack.Checkout.ServerIds());
+        Assert.Equal(outputs.ToJsonString(), (await stack.Outputs()).ToJsonString());
+    }
+
+    [PulumiFact]
+    public async Task A_preview_names_changed_settings_and_the_data_at_stake_but_no_secret()
+    {
+        const string Password = "chosen-password-0123456789";
+        await using var cache = await LocalCache.Deploy(LocalCache.File(LocalCache.Standalone, "memory: { limit: 128Mi }", $"auth: {{ password: {Password} }}"));
+
+        cache.Stack.WriteStack(LocalCache.File(LocalCache.Standalone, "memory: { limit: 256Mi }"));
+        var changed = (await cache.Stack.Succeeds("preview", "--diff")).Output;
+        Assert.Contains("cache: memory.limit: 128Mi → 256Mi", changed, StringComparison.Ordinal);
+        Assert.Contains("cache: auth.password: [secret]", changed, StringComparison.Ordinal);
+        Assert.DoesNotContain(Password, changed, StringComparison.Ordinal);
+
+        var renamed = Checkout.One.Replace("cache:", "other:", StringComparison.Ordinal).Replace("12100", "12300", StringComparison.Ordinal);
+        foreach (var file in new[] { renamed, Checkout.Cache("{ kind: cluster }", "", port: 12300) })
+        {
+            cache.Stack.WriteStack(file);
+            Assert.Matches(@"cache: .*5,000 keys.*\[data-deleted\]", (await cache.Stack.Succeeds("preview")).Output);
+        }
+
+        await cache.HasAllKeys();
+    }
+
+    [PulumiFact]
+    public async Task An_update_ends_with_few_lines_and_the_long_outputs_stay_available()
+    {
+        await using var stack = await PulumiStack.Init(LocalCache.File("{ kind: replication, replicas: 2 }"));
+
+        var up = await stack.Up();
+
+        Assert.InRange(up.Output.Split('\n').SkipWhile(line => line != "Outputs:").Count(), 10, 45);
+        var outputs = await stack.Outputs();
+        Assert.NotNull(outputs["deployments"]!["cache"]!["nodes"]![2]!["control"]!["crash"]);
+        Assert.Equal("replication", (string?)outputs["settings"]!["cache"]!["topology.kind"]);
+        Assert.Contains("127.0.0.1:12100", (await stack.Succeeds("stack", "output", "deployments", "--json")).Output, StringComparison.Ordinal);
+    }
+}
