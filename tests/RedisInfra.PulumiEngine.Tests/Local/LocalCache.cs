@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.Versioning;
-using StackExchange.Redis;
 
 namespace RedisInfra.PulumiEngine.Tests;
 
@@ -9,11 +8,7 @@ namespace RedisInfra.PulumiEngine.Tests;
 [UnsupportedOSPlatform("windows")]
 internal sealed class LocalCache(PulumiStack stack) : IAsyncDisposable
 {
-    public const int KeyCount = 5000;
-
     public const string Standalone = "{ kind: standalone }";
-
-    private static readonly string[] s_keys = [.. Enumerable.Range(0, KeyCount).Select(n => string.Create(CultureInfo.InvariantCulture, $"key:{n}"))];
 
     public PulumiStack Stack => stack;
 
@@ -28,8 +23,7 @@ internal sealed class LocalCache(PulumiStack stack) : IAsyncDisposable
     {
         var cache = new LocalCache(await PulumiStack.Init(file));
         await cache.Stack.Up();
-        await using var connection = await cache.Connect();
-        await Task.WhenAll(s_keys.Select(key => connection.GetDatabase().StringSetAsync(key, key)));
+        await CacheKeys.Write(cache.Stack);
         return cache;
     }
 
@@ -41,12 +35,7 @@ internal sealed class LocalCache(PulumiStack stack) : IAsyncDisposable
         await HasAllKeys();
     }
 
-    /// <summary>Connects with the stack's current outputs, so stale outputs fail too.</summary>
-    public async Task HasAllKeys()
-    {
-        await using var connection = await Connect();
-        Assert.Equal(s_keys, await Task.WhenAll(s_keys.Select(async key => (string?)await connection.GetDatabase().StringGetAsync(key))));
-    }
+    public Task HasAllKeys() => CacheKeys.AreAllThere(stack);
 
     /// <summary>The names of the nodes that have a directory.</summary>
     public string[] NodeDirectories() =>
@@ -64,6 +53,4 @@ internal sealed class LocalCache(PulumiStack stack) : IAsyncDisposable
     }
 
     public ValueTask DisposeAsync() => stack.DisposeAsync();
-
-    private async Task<ConnectionMultiplexer> Connect() => await Application.ConnectAsync((await stack.Outputs())["deployments"]!["cache"]!);
 }
