@@ -9,7 +9,7 @@ namespace RedisInfra.Cli;
 /// <summary>The command line.</summary>
 internal static class App
 {
-    public static RootCommand Create(Services services) => new("Deploys Redis - standalone, replication, sentinel, cluster - and proves that it fails over")
+    public static RootCommand Create(Services services) => new("Deploy Redis (standalone, replication, sentinel or cluster) and test its failover")
     {
         UpCommand.Create(services),
         PreviewCommand.Create(services),
@@ -51,8 +51,8 @@ internal static class App
                 foreach (var error in UsageErrors.Of(parsed))
                     terminal.Fail(error);
                 terminal.Error.WriteLine(parsed.CommandResult.Command is RootCommand
-                    ? "usage: redisinfra COMMAND; redisinfra --help says what there is"
-                    : $"usage: redisinfra {NameOf(parsed.CommandResult)} --help says what it takes");
+                    ? "usage: redisinfra COMMAND; redisinfra --help lists the commands"
+                    : $"usage: redisinfra {NameOf(parsed.CommandResult)} --help lists its arguments and options");
                 return ExitCodes.Usage;
             }
 
@@ -77,7 +77,7 @@ internal static class App
             SettingsException settings => (ExitCodes.Usage, settings.Message),
             OperationCanceledException when stop.IsCancellationRequested => (ExitCodes.Failed, "interrupted [interrupted]"),
             IOException or UnauthorizedAccessException => (ExitCodes.Failed, e.Message),
-            _ => (ExitCodes.Failed, $"unexpected: {e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")} (REDISINFRA_DEBUG=1 shows where) [internal-error]"),
+            _ => (ExitCodes.Failed, $"unexpected: {e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")} (set REDISINFRA_DEBUG=1 for a stack trace) [internal-error]"),
         };
         services.Terminal.Fail(message);
         if (string.Equals(services.Environment("REDISINFRA_DEBUG"), "1", StringComparison.Ordinal))

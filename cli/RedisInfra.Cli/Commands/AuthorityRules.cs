@@ -19,6 +19,6 @@ internal static class AuthorityRules
             .Where(name => name == first || (name.StartsWith($"{first}-", StringComparison.Ordinal) && int.TryParse(name.AsSpan(first.Length + 1), NumberStyles.None, CultureInfo.InvariantCulture, out _))).ToHashSet(StringComparer.Ordinal)
         where known.Count > 0 && !known.Contains(tls.Rotation == 0 ? first : string.Create(CultureInfo.InvariantCulture, $"{first}-{tls.Rotation}"))
         select new SettingError($"redisinfra:deployments.{deployment.Name}.tls.rotation", tls.Rotation.ToString(CultureInfo.InvariantCulture),
-            "isn't the next number: nodes that run would trust nobody any more; raise it by one, and again when that is in force")
+            "isn't the next rotation, so the running nodes would not trust the new CA. Raise the deployed value by one, and apply that before you raise it again")
         { Code = "rotation-skipped" };
 }

@@ -11,9 +11,9 @@ internal static class BackupCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var deployment = new Option<string?>("--deployment") { Description = "Only this deployment", HelpName = "NAME" };
-        var to = BackupPlace.Option("--to", "Where to keep them");
-        var command = new Command("backup", "Take a backup of each deployment, from a replica where there is one") { deployment, to };
+        var deployment = new Option<string?>("--deployment") { Description = "Back up only this deployment", HelpName = "NAME" };
+        var to = BackupPlace.Option("--to", "Where to store the backups");
+        var command = new Command("backup", "Back up each deployment, from a replica if it has one") { deployment, to };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) => await RunAsync(common.Open(parsed, services), parsed.GetValue(deployment), parsed.GetValue(to), stop));
         return command;
@@ -45,7 +45,7 @@ internal static class BackupCommand
                 var backup = await view.WhileAsync($"backing up {target.Name}", () => new BackupRun(session.Stack, store, session.Services.Time, alone: true).TakeAsync(target, keep, stop));
                 view.Say($"backed up {target.Name}: {BackupText.Of(backup)} in {Words.Of(session.Services.Time.GetElapsedTime(began))}: {store.Address}/{backup.Path}");
                 if (backup.Keys == 0)
-                    view.Say($"{target.Name} holds no keys: backups that hold some are kept besides");
+                    view.Say($"{target.Name} has no keys. An empty backup never replaces a backup that has keys");
             }
             catch (BackupException e)
             {

@@ -11,7 +11,7 @@ internal static class BackupPlace
 {
     public static Option<string?> Option(string name, string description) => new(name)
     {
-        Description = $"{description}: a directory, s3://BUCKET/path, or the https:// address of an Azure Blob container; else as the stack file says (`backup.to`)",
+        Description = $"{description}: a directory, s3://BUCKET/path, or the https:// URL of an Azure Blob container. Defaults to `backup.to` in the stack file",
         HelpName = "PLACE",
     };
 
@@ -30,5 +30,5 @@ internal static class BackupPlace
 
     public static CliException Missing(string deployment, string option) => CliException.Usage(
         "no-backup-target",
-        $"{deployment}: nothing says where its backups are: write `backup: {{ to: {{ directory: backups }} }}` for it or under redisinfra:defaults, or add {option} backups");
+        $"{deployment}: no backup location is set. Set `backup: {{ to: {{ directory: backups }} }}` for it or under redisinfra:defaults, or pass {option} backups");
 }

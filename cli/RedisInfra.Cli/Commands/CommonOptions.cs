@@ -8,14 +8,14 @@ internal sealed class CommonOptions
 {
     private readonly Option<string> _stack = new("--stack", "-s")
     {
-        Description = "The stack: Pulumi.NAME.yaml",
+        Description = "The stack to use, configured in Pulumi.NAME.yaml",
         HelpName = "NAME",
         DefaultValueFactory = _ => "local",
     };
 
     private readonly Option<string[]> _config = new("--config", "-c")
     {
-        Description = "Override one setting for this run, as in -c redisinfra:deployments.cache.memory.limit=256Mi",
+        Description = "Override one setting for this run, such as -c redisinfra:deployments.cache.memory.limit=256Mi",
         HelpName = "KEY=VALUE",
         Arity = ArgumentArity.OneOrMore,
     };

@@ -67,7 +67,7 @@ internal static class CompletionCommand
     {
         var shell = new Argument<string>("SHELL") { Description = string.Join(", ", s_shells.Keys) };
         shell.AcceptOnlyFromAmong([.. s_shells.Keys]);
-        var command = new Command("completion", "Print what a shell needs to complete commands, options, stacks, deployments and settings") { shell };
+        var command = new Command("completion", "Print a shell completion script for commands, options, stacks, deployments and settings") { shell };
         command.SetAction(parsed =>
         {
             services.Terminal.Out.WriteLine(s_shells[parsed.GetValue(shell)!](Answer(App.Create(services))));

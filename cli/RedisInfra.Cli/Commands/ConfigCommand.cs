@@ -7,20 +7,20 @@ namespace RedisInfra.Cli.Commands;
 internal static class ConfigCommand
 {
     public static Command Create(Services services) =>
-        new("config", "Read and change settings of a stack file; its comments and its order stay") { Set(services), Get(services), Remove(services) };
+        new("config", "Read and change settings in a stack file. Its comments and key order are preserved") { Set(services), Get(services), Remove(services) };
 
     private static Command Set(Services services)
     {
         var (common, key) = (new CommonOptions(), Key());
-        var value = new Argument<string?>("VALUE") { Description = "As YAML has it: 256Mi, true, [graceful, crash]", Arity = ArgumentArity.ZeroOrOne };
-        var secret = new Option<bool>("--secret") { Description = "Encrypt the value, which is asked for or read from standard input" };
-        var command = new Command("set", "Set a setting, where the stack can have it") { key, value, secret };
+        var value = new Argument<string?>("VALUE") { Description = "The value in YAML, such as 256Mi, true or [graceful, crash]", Arity = ArgumentArity.ZeroOrOne };
+        var secret = new Option<bool>("--secret") { Description = "Encrypt the value. Omit VALUE, then enter it at the prompt or pipe it to standard input" };
+        var command = new Command("set", "Validate a setting and write it to the stack file") { key, value, secret };
         command.Validators.Add(result =>
         {
             if (result.GetValue(secret) && result.GetValue(value) is not null)
-                result.AddError("--secret: others see what stands on a command line: leave VALUE out, it is asked for, or read from standard input [secret-in-arguments]");
+                result.AddError("--secret: other users can read a command line. Omit VALUE, then enter it at the prompt or pipe it to standard input [secret-in-arguments]");
             else if (!result.GetValue(secret) && result.GetValue(value) is null)
-                result.AddError("VALUE is missing, or --secret [missing-value]");
+                result.AddError("VALUE is missing: pass a value, or pass --secret to be prompted for one [missing-value]");
         });
         common.AddPlaceTo(command);
         command.SetAction(parsed =>
@@ -31,7 +31,7 @@ internal static class ConfigCommand
                 editor.SetSecret(setting, services.Terminal.ReadSecret($"{setting}: "));
             else
                 editor.Set(setting, parsed.GetValue(value)!);
-            services.Terminal.Out.WriteLine($"{editor.FileName}: {setting} is {(parsed.GetValue(secret) ? "set, encrypted" : $"{parsed.GetValue(value)} now")}");
+            services.Terminal.Out.WriteLine($"{editor.FileName}: {setting} is {(parsed.GetValue(secret) ? "set and encrypted" : $"now {parsed.GetValue(value)}")}");
             return ExitCodes.Done;
         });
         return command;
@@ -40,8 +40,8 @@ internal static class ConfigCommand
     private static Command Get(Services services)
     {
         var (common, key) = (new CommonOptions(), Key());
-        var secrets = new Option<bool>("--show-secrets") { Description = "Print what is encrypted instead of [secret]" };
-        var command = new Command("get", "Print what the file says, structured settings as JSON") { key, secrets };
+        var secrets = new Option<bool>("--show-secrets") { Description = "Print decrypted values instead of [secret]" };
+        var command = new Command("get", "Print a setting from the stack file. Structured settings are printed as JSON") { key, secrets };
         common.AddPlaceTo(command);
         command.SetAction(parsed =>
         {
@@ -55,18 +55,18 @@ internal static class ConfigCommand
     private static Command Remove(Services services)
     {
         var (common, key) = (new CommonOptions(), Key());
-        var command = new Command("rm", "Take a setting out, so that its default holds") { key };
+        var command = new Command("rm", "Remove a setting so that its default applies") { key };
         common.AddPlaceTo(command);
         command.SetAction(parsed =>
         {
             var editor = common.Open(parsed, services).Editor();
             var setting = ConfigKey.Parse(parsed.GetValue(key)!);
             editor.Remove(setting);
-            services.Terminal.Out.WriteLine($"{editor.FileName}: {setting} isn't there any more");
+            services.Terminal.Out.WriteLine($"{editor.FileName}: {setting} was removed");
             return ExitCodes.Done;
         });
         return command;
     }
 
-    private static Argument<string> Key() => new("KEY") { Description = "Where it stands, as defaults.memory.limit or deployments.cache.auth.password" };
+    private static Argument<string> Key() => new("KEY") { Description = "The setting's path, such as defaults.memory.limit or deployments.cache.auth.password" };
 }

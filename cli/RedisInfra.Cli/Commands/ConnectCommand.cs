@@ -12,9 +12,9 @@ internal static class ConnectCommand
     {
         var common = new CommonOptions();
         var choice = new NodeChoice();
-        var user = new Option<string>("--user") { Description = "As whom: `default` is an ordinary application, `operator` may do everything", HelpName = "NAME", DefaultValueFactory = _ => AclUsers.Application };
-        var words = new Argument<string[]>("COMMAND") { Description = "What to ask, after `--`; else redis-cli asks you", Arity = ArgumentArity.ZeroOrMore };
-        var command = new Command("connect", "Open redis-cli on a deployment's primary, or on a node") { words, user };
+        var user = new Option<string>("--user") { Description = "The ACL user: `default` has application rights, `operator` has all rights", HelpName = "NAME", DefaultValueFactory = _ => AclUsers.Application };
+        var words = new Argument<string[]>("COMMAND") { Description = "A Redis command to run, after `--`. Without one, redis-cli is interactive", Arity = ArgumentArity.ZeroOrMore };
+        var command = new Command("connect", "Open redis-cli on a deployment's primary, or on the node given with --node") { words, user };
         choice.AddTo(command);
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
@@ -22,9 +22,9 @@ internal static class ConnectCommand
             var session = common.Open(parsed, services);
             var chosen = await choice.ReadAsync(parsed, session, stop);
             if (chosen is not [var (deployment, nodes)])
-                throw CliException.Usage("missing-option", $"--deployment is missing: write one of {string.Join(", ", chosen.Select(c => c.Deployment.Name))}");
+                throw CliException.Usage("missing-option", $"--deployment is missing: choose one of {string.Join(", ", chosen.Select(c => c.Deployment.Name))}");
             if (!deployment.ReachableFromHere)
-                throw CliException.Usage("unsupported-on-platform", $"{deployment.Name}: its pods can't be reached from here; `kubectl exec` opens one");
+                throw CliException.Usage("unsupported-on-platform", $"{deployment.Name}: its pods can't be reached from this machine. Run redis-cli in a pod with `kubectl exec`");
             var node = nodes.Count == 1 ? nodes[0] : await PrimaryAsync(session, deployment);
             return await RunAsync(deployment, node, parsed.GetRequiredValue(user), parsed.GetValue(words) ?? [], stop);
         });
@@ -35,7 +35,7 @@ internal static class ConnectCommand
     {
         var status = await session.Services.Status(deployment);
         var primary = status.Nodes.FirstOrDefault(n => n.Role == NodeRole.Primary)?.Name;
-        return deployment.Nodes.FirstOrDefault(n => n.Name == primary) ?? throw CliException.Failed("no-primary", $"{deployment.Name}: no node leads; `redisinfra status` shows them, and --node NAME opens one");
+        return deployment.Nodes.FirstOrDefault(n => n.Name == primary) ?? throw CliException.Failed("no-primary", $"{deployment.Name}: no primary was found. List the nodes with `redisinfra status`, then pass --node NAME");
     }
 
     private static async Task<int> RunAsync(RunningDeployment deployment, RunningNode node, string user, string[] words, CancellationToken stop)
@@ -74,7 +74,7 @@ internal static class ConnectCommand
         AclUsers.Application => deployment.Password,
         AclUsers.Operator => deployment.OperatorPassword,
         _ => deployment.Users?.GetValueOrDefault(user)?.Password
-            ?? throw CliException.Usage("unknown-user", $"--user {user}: there is {string.Join(", ", new[] { AclUsers.Application, AclUsers.Operator }.Concat(deployment.Users?.Keys ?? []))}"),
+            ?? throw CliException.Usage("unknown-user", $"--user {user}: unknown user. Choose one of {string.Join(", ", new[] { AclUsers.Application, AclUsers.Operator }.Concat(deployment.Users?.Keys ?? []))}"),
     };
 
     private static string[] Trust(string directory, RunningCertificates? certificates)

@@ -6,10 +6,10 @@ namespace RedisInfra.Cli.Commands;
 internal static class DataOption
 {
     /// <summary>What a person is asked where the option isn't given.</summary>
-    public const string Question = "Delete the data that is kept, too?";
+    public const string Question = "Also delete the volumes that hold data?";
 
     public static Option<bool> Create() => new("--delete-data")
     {
-        Description = "Delete volumes that hold data, too; else they are kept for the next up",
+        Description = "Also delete volumes that hold data. By default they are kept for the next `up`",
     };
 }

@@ -11,9 +11,9 @@ internal static class DestroyCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask" };
+        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for confirmation" };
         var data = DataOption.Create();
-        var command = new Command("destroy", "Delete everything that up made; Docker volumes that hold data only with --delete-data") { yes, data };
+        var command = new Command("destroy", "Delete everything that `up` created. Docker volumes that hold data are kept unless you pass --delete-data") { yes, data };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) => await RunAsync(common.Open(parsed, services), parsed.GetValue(yes), parsed.GetValue(data), stop));
         return command;
@@ -34,7 +34,7 @@ internal static class DestroyCommand
         await engine.CheckReachableAsync(store.State);
         var plan = engine.PlanDestroy(store.State);
         PlanText.Write(session.Console, plan);
-        if (!yes && !session.Services.Terminal.Agrees(plan.LosesData ? "This deletes data. Go on?" : "Go on?"))
+        if (!yes && !session.Services.Terminal.Agrees(plan.LosesData ? "This deletes data. Continue?" : "Continue?"))
             return ExitCodes.Failed;
         if (plan.Count(OperationKind.Keep) > 0 && !yes && session.Services.Terminal.Wants(DataOption.Question))
         {
@@ -49,11 +49,11 @@ internal static class DestroyCommand
         var outcome = await view.WhileAsync("destroying", () => engine.DestroyAsync(store, view, stop));
         view.Say($"Done: {Words.Counts(outcome.Count, Words.Done, "nothing")} in {Words.Of(session.Services.Time.GetElapsedTime(began))}");
         if (outcome.Count(OperationKind.Keep) > 0)
-            view.Say($"What is kept holds data: the next up goes on with it, `redisinfra destroy --stack {session.Stack} --delete-data` deletes it");
+            view.Say($"Volumes that hold data were kept, and the next `up` reuses them. To delete them, run `redisinfra destroy --stack {session.Stack} --delete-data`");
         foreach (var failure in outcome.Failures)
             session.Error(failure.ToString());
         if (!outcome.Succeeded)
-            session.Error("something is left: run destroy again");
+            session.Error("some resources were not deleted: run destroy again");
         return outcome.Succeeded ? ExitCodes.Done : ExitCodes.Failed;
     }
 }

@@ -20,6 +20,6 @@ internal static class DirectoryRules
         let next = deployment.Written.GetValueOrDefault(Setting)?.Value
         where (string?)before[Setting] != next
         select new SettingError($"redisinfra:deployments.{deployment.Name}.{Setting}", next,
-            $"can't change while the deployment is there: its data lies in {(string?)before[Setting] ?? new LocalPlatform().Directory}. Write that again, or back up, destroy, and restore")
+            $"can't change while the deployment exists, because its data is in {(string?)before[Setting] ?? new LocalPlatform().Directory}. Set it back, or back up, destroy, deploy and restore")
         { Code = "directory-change" };
 }

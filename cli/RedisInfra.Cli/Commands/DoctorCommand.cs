@@ -13,7 +13,7 @@ internal static class DoctorCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var command = new Command("doctor", "Say what this machine lacks for which platform, and how to get it; with --stack for that stack alone, exit 1 when something lacks");
+        var command = new Command("doctor", "Check each platform's prerequisites and show how to install missing ones. With --stack, check only that stack and exit 1 if any are missing");
         common.AddPlaceTo(command);
         command.SetAction(parsed => common.IsStackGiven(parsed) ? Examine(common.Open(parsed, services)) : Examine(services));
         return command;

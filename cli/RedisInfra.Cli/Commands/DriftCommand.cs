@@ -12,7 +12,7 @@ internal static class DriftCommand
     {
         var common = new CommonOptions();
         var json = new Option<bool>("--json") { Description = "Print JSON" };
-        var command = new Command("drift", "Show what somebody changed since the last up; exit 3 when there is something") { json };
+        var command = new Command("drift", "Show resources that have changed since the last `up`. Exit 3 if there are any") { json };
         common.AddPlaceTo(command);
         command.SetAction(async (parsed, _) => await RunAsync(common.Open(parsed, services), parsed.GetValue(json)));
         return command;
@@ -39,7 +39,7 @@ internal static class DriftCommand
         }
 
         session.Console.MarkupLine(Markup.Escape(found.Changes.Any()
-            ? $"{found.Changes.Count()} of {found.Operations.Length} resources differ from the last up: `redisinfra up --stack {session.Stack}` puts them right"
-            : $"{found.Operations.Length} resources are as the last up left them"));
+            ? $"{found.Changes.Count()} of {found.Operations.Length} resources have changed since the last `up`. Run `redisinfra up --stack {session.Stack}` to restore them"
+            : $"{found.Operations.Length} resources are unchanged since the last `up`"));
     }
 }

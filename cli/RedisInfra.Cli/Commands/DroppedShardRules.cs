@@ -17,6 +17,6 @@ internal static class DroppedShardRules
         let switched = now.Tls != deployment.Settings.Tls.Enabled ? "tls" : (now.OperatorPassword is not null) != deployment.Settings.Auth.Enabled ? "auth" : null
         where switched is not null
         select new SettingError($"redisinfra:deployments.{deployment.Name}.topology.shards", shards.ToString(CultureInfo.InvariantCulture),
-            $"drops shards while `{switched}.enabled` changes, and they couldn't give their keys to the others: keep {now.Shape.Primaries} until that is in force")
+            $"can't be lowered while `{switched}.enabled` changes, because the removed shards couldn't migrate their keys. Keep {now.Shape.Primaries} until that change is applied")
         { Code = "shard-removal-with-transport-change" };
 }

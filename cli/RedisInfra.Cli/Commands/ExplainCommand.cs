@@ -11,8 +11,8 @@ internal static class ExplainCommand
 {
     public static Command Create(Services services)
     {
-        var setting = new Argument<string?>("SETTING") { Description = "Its path, as memory.policy or topology.sentinel.quorum; without it, all there are", Arity = ArgumentArity.ZeroOrOne };
-        var command = new Command("explain", "Say what a setting is, its default, its limits and why, and which platforms have it") { setting };
+        var setting = new Argument<string?>("SETTING") { Description = "The setting's path, such as memory.policy or topology.sentinel.quorum. Omit it to list all settings", Arity = ArgumentArity.ZeroOrOne };
+        var command = new Command("explain", "Describe a setting: its default, its limits and their reasons, and the platforms that support it") { setting };
         command.SetAction(parsed =>
         {
             ProjectKinds.Load(services);

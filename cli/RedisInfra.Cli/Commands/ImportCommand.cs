@@ -8,17 +8,17 @@ internal static class ImportCommand
 {
     private const int DefaultPort = 6379;
 
-    private const string Followed = "all keys are copied, and what is written follows: stop the clients there; ten seconds after the last write this ends, and they can start here";
+    private const string Followed = "all keys are copied; now copying new writes. Stop the source's clients. The import ends ten seconds after the last write; then move them here";
 
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
         var refill = new RefillOptions();
-        var from = new Option<string>("--from") { Description = "A Redis elsewhere, rediss://[USER@]HOST[:PORT] (redis:// without encryption), one node of a cluster is enough; or a snapshot file", HelpName = "URL|FILE", Required = true };
-        var password = new Option<string?>("--password-file") { Description = "Where its password is", HelpName = "FILE" };
-        var authority = new Option<string?>("--authority") { Description = "Who signed its certificate, as PEM, if not an authority that this machine trusts", HelpName = "FILE" };
-        var follow = new Option<bool>("--follow") { Description = "Go on with what is written there, until nothing is for ten seconds: then its clients have moved" };
-        var command = new Command("import", "Write to a deployment what a Redis elsewhere holds") { refill.Deployment, from, password, authority, follow, refill.Overwrite, refill.Yes };
+        var from = new Option<string>("--from") { Description = "An RDB file, or a server as rediss://[USER@]HOST[:PORT] (redis:// without TLS). For a cluster, give any one node", HelpName = "URL|FILE", Required = true };
+        var password = new Option<string?>("--password-file") { Description = "A file that contains the source's password", HelpName = "FILE" };
+        var authority = new Option<string?>("--authority") { Description = "The source's CA certificate (PEM), if this machine doesn't already trust it", HelpName = "FILE" };
+        var follow = new Option<bool>("--follow") { Description = "Keep copying new writes until the source has had none for ten seconds" };
+        var command = new Command("import", "Copy keys into a deployment from another Redis server or an RDB file") { refill.Deployment, from, password, authority, follow, refill.Overwrite, refill.Yes };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
@@ -27,7 +27,7 @@ internal static class ImportCommand
             var place = parsed.GetRequiredValue(from);
             var source = SourceOf(place) is { } server ? server with { Password = Read(password), Authority = Read(authority) } : null;
             if (source is null && parsed.GetValue(follow))
-                throw CliException.Usage("conflicting-options", "--follow: nobody writes to a file: leave it out, or name a server with --from");
+                throw CliException.Usage("conflicting-options", "--follow: can't be used with a file. Remove it, or pass a server's URL to --from");
             var target = await refill.TargetAsync(parsed, session, stop);
             var import = new ImportRun(target, services.Time);
             return await refill.RunAsync(parsed, session, $"importing to {target.Name}", $"imported to {target.Name}", all: null, (overwrite, report, view) => source is null
@@ -43,7 +43,7 @@ internal static class ImportCommand
         if (!Uri.TryCreate(place, UriKind.Absolute, out var address) || address.Scheme is not ("redis" or "rediss"))
             return null;
         return address.UserInfo.Contains(':', StringComparison.Ordinal)
-            ? throw CliException.Usage("secret-in-arguments", "--from: a password on the command line is for everybody on this machine to read: write it to a file, and add --password-file FILE")
+            ? throw CliException.Usage("secret-in-arguments", "--from: other users can read a password on the command line. Put it in a file and pass --password-file FILE")
             : new() { Address = new(address.Host, address.Port > 0 ? address.Port : DefaultPort), Tls = address.Scheme == "rediss", User = address.UserInfo is { Length: > 0 } user ? user : null };
     }
 

@@ -12,11 +12,11 @@ internal static class InitCommand
     public static Command Create(Services services)
     {
         var stack = new Option<string?>("--stack", "-s") { Description = "The new stack's name", HelpName = "NAME" };
-        var platform = new Option<string?>("--platform") { Description = "Where it runs", HelpName = string.Join('|', StackKinds.Platforms) };
-        var topology = new Option<string?>("--topology") { Description = "Which nodes there are", HelpName = string.Join('|', StackKinds.Topologies) };
-        var memory = new Option<string?>("--memory") { Description = "What a node may use of its host, as 256Mi", HelpName = "SIZE" };
+        var platform = new Option<string?>("--platform") { Description = "The platform to deploy to", HelpName = string.Join('|', StackKinds.Platforms) };
+        var topology = new Option<string?>("--topology") { Description = "The Redis topology", HelpName = string.Join('|', StackKinds.Topologies) };
+        var memory = new Option<string?>("--memory") { Description = "The memory limit of each node, such as 256Mi", HelpName = "SIZE" };
         var common = new CommonOptions();
-        var command = new Command("init", "Write a first stack file: by four questions, or by options") { stack, platform, topology, memory };
+        var command = new Command("init", "Create a stack file from the options, or by answering four questions") { stack, platform, topology, memory };
         common.AddDirectoryTo(command);
         command.SetAction(parsed =>
         {
@@ -34,7 +34,7 @@ internal static class InitCommand
         var project = ProjectFile.TryFind(directory) ?? ProjectFile.New(directory);
         var path = project.StackFile(StatePaths.Of(project.StateDirectory, stack.Name).Stack); // refuses names that can't be one
         if (File.Exists(path))
-            throw CliException.Usage("stack-exists", $"{path}: is there already: name another stack with --stack, or change it with `redisinfra config set`");
+            throw CliException.Usage("stack-exists", $"{path}: already exists. Choose another name with --stack, or edit this stack with `redisinfra config set`");
         var text = stack.Text;
         services.Definition.Read(StackFile.Of(project, path, YamlFile.Parse(text, path), [], new Passphrases(services.Environment)).Values, project.Directory, stack.Name);
 

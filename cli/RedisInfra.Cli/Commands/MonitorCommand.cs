@@ -14,7 +14,7 @@ internal static class MonitorCommand
     {
         var common = new CommonOptions();
         var output = new Option<string>("--out", "-o") { Description = "The directory to write to", HelpName = "DIR", Required = true };
-        var command = new Command("monitor", "Write alerts, scrape configuration and a dashboard for Prometheus and Grafana, and deploy nothing") { output };
+        var command = new Command("monitor", "Write Prometheus alerts, a scrape configuration and a Grafana dashboard. Nothing is deployed") { output };
         common.AddTo(command);
         command.SetAction(parsed => Run(common.Open(parsed, services), parsed.GetValue(output)!));
         return command;
@@ -30,7 +30,7 @@ internal static class MonitorCommand
                 CertificatesEnd = running.FirstOrDefault(r => r.Name == d.Name)?.Certificates is { } certificates ? RunningCertificates.EndOf(certificates.Certificate) : null,
             })).ToList();
         if (watched.Count == 0)
-            throw CliException.Usage("monitoring-disabled", $"stack '{session.Stack}' has no nodes with an exporter: write `monitoring: {{ enabled: true }}` for a deployment, or under redisinfra:defaults");
+            throw CliException.Usage("monitoring-disabled", $"stack '{session.Stack}' has no nodes with an exporter: set `monitoring: {{ enabled: true }}` for a deployment, or under redisinfra:defaults");
 
         var directory = Path.GetFullPath(output, session.Services.WorkingDirectory);
         new RenderDirectory(directory).Write(

@@ -7,7 +7,7 @@ namespace RedisInfra.Cli.Commands;
 internal sealed class NodeChoice
 {
     private readonly Option<string?> _deployment = new("--deployment") { Description = "Only this deployment", HelpName = "NAME" };
-    private readonly Option<string?> _node = new("--node") { Description = "Only this node, as `redisinfra status` names it", HelpName = "NAME" };
+    private readonly Option<string?> _node = new("--node") { Description = "Only this node. The `status` command lists the names", HelpName = "NAME" };
 
     public void AddTo(Command command)
     {
@@ -22,7 +22,7 @@ internal sealed class NodeChoice
         var deployments = await new TargetChoice(parsed.GetValue(_deployment), File: null).ReadAsync(session, stop);
         var name = parsed.GetValue(_node);
         var chosen = deployments.Select(d => (d, (IReadOnlyList<RunningNode>)[.. d.Nodes.Where(n => name is null || n.Name == name)])).Where(c => c.Item2.Count > 0).ToList();
-        return chosen.Count > 0 ? chosen : throw CliException.Usage("unknown-node", $"--node {name}: there is {string.Join(", ", deployments.SelectMany(d => d.Nodes).Select(n => n.Name))}");
+        return chosen.Count > 0 ? chosen : throw CliException.Usage("unknown-node", $"--node {name}: unknown node. Choose one of {string.Join(", ", deployments.SelectMany(d => d.Nodes).Select(n => n.Name))}");
     }
 
     /// <summary>One node: the chosen one, or the only one.</summary>
@@ -31,6 +31,6 @@ internal sealed class NodeChoice
         var chosen = await ReadAsync(parsed, session, stop);
         return chosen is [var (deployment, nodes)] && nodes is [var node]
             ? (deployment, node)
-            : throw CliException.Usage("missing-option", $"--node is missing: write one of {string.Join(", ", chosen.SelectMany(c => c.Nodes).Select(n => n.Name))}");
+            : throw CliException.Usage("missing-option", $"--node is missing: choose one of {string.Join(", ", chosen.SelectMany(c => c.Nodes).Select(n => n.Name))}");
     }
 }

@@ -12,12 +12,12 @@ internal static class OutputsCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var json = new Option<bool>("--json") { Description = "As --format json (docs/outputs.md)" };
-        var format = new Option<string?>("--format") { Description = "Print for scripts: variables of a shell or of an env file, JSON, or Kubernetes Secrets", HelpName = string.Join('|', OutputsFormat.All) };
+        var json = new Option<bool>("--json") { Description = "Same as --format json (docs/outputs.md)" };
+        var format = new Option<string?>("--format") { Description = "Print as shell variables, an env file, JSON or Kubernetes Secrets", HelpName = string.Join('|', OutputsFormat.All) };
         format.AcceptOnlyFromAmong([.. OutputsFormat.All]);
-        var deployment = new Option<string?>("--deployment") { Description = "Only of this deployment", HelpName = "NAME" };
+        var deployment = new Option<string?>("--deployment") { Description = "Show only this deployment", HelpName = "NAME" };
         var secrets = new Option<bool>("--show-secrets") { Description = "Print passwords instead of [secret]" };
-        var command = new Command("outputs", "Show how to reach what was deployed") { json, format, deployment, secrets };
+        var command = new Command("outputs", "Show each deployment's connection details") { json, format, deployment, secrets };
         common.AddTo(command);
         command.SetAction(parsed => Run(
             common.Open(parsed, services), parsed.GetValue(json) ? OutputsFormat.Json : parsed.GetValue(format), parsed.GetValue(deployment), parsed.GetValue(secrets)));
@@ -34,7 +34,7 @@ internal static class OutputsCommand
         else if (format == OutputsFormat.Json)
             output.WriteLine(RunJson.Text(OutputsText.Json(session.Stack, shown, outputs.Failures)));
         else if (!secrets && OutputsFormat.Write(format, masked) != OutputsFormat.Write(format, Only(outputs.Plain, deployment)))
-            throw CliException.Usage("needs-show-secrets", $"--format {format}: holds passwords: add --show-secrets, and see who can read where they go");
+            throw CliException.Usage("needs-show-secrets", $"--format {format}: the output contains passwords. Add --show-secrets, and check who can read the destination");
         else
             output.Write(OutputsFormat.Write(format, shown));
         return ExitCodes.Done;

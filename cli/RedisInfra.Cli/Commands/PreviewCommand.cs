@@ -13,10 +13,10 @@ internal static class PreviewCommand
         var common = new CommonOptions();
         var json = new Option<bool>("--json") { Description = "Print the plan as JSON" };
         var markdown = new Option<string?>("--markdown") { Description = "Write the plan as Markdown, for a pull request", HelpName = "FILE" };
-        var plan = new Option<string?>("--plan") { Description = "Write down what up would do, for `up --plan`", HelpName = "FILE" };
-        var detailed = new Option<bool>("--detailed-exitcode") { Description = "Exit 3 where up would change something, 0 where nothing" };
+        var plan = new Option<string?>("--plan") { Description = "Save the plan for `up --plan`", HelpName = "FILE" };
+        var detailed = new Option<bool>("--detailed-exitcode") { Description = "Exit 3 if there are changes, and 0 if there are none" };
         var data = DataOption.Create();
-        var command = new Command("preview", "Show what up would change and what that means for nodes and clients, and change nothing") { json, markdown, plan, detailed, data };
+        var command = new Command("preview", "Show what `up` would change and how that affects nodes and clients. Nothing is changed") { json, markdown, plan, detailed, data };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {

@@ -18,17 +18,17 @@ internal static class PromoteCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var from = new Option<string>("--from") { Description = "The stack that proved itself", HelpName = "NAME", Required = true };
-        var to = new Option<string>("--to") { Description = "The stack to be deployed", HelpName = "NAME", Required = true };
-        var proof = new Option<string>("--proof") { Description = "What `up --proof` or `verify --proof` wrote", HelpName = "FILE", Required = true };
-        var age = new Option<double>("--max-age") { Description = "How old the proof may be, in hours", HelpName = "HOURS", DefaultValueFactory = _ => Hours };
+        var from = new Option<string>("--from") { Description = "The stack that was verified", HelpName = "NAME", Required = true };
+        var to = new Option<string>("--to") { Description = "The stack to deploy next", HelpName = "NAME", Required = true };
+        var proof = new Option<string>("--proof") { Description = "The file written by `up --proof` or `verify --proof`", HelpName = "FILE", Required = true };
+        var age = new Option<double>("--max-age") { Description = "The proof's maximum age, in hours", HelpName = "HOURS", DefaultValueFactory = _ => Hours };
         age.Validators.Add(result =>
         {
             if (result.Tokens is [var token] && double.TryParse(token.Value, NumberStyles.Float, CultureInfo.InvariantCulture, out var hours) && !(hours is > 0 and <= MostHours))
                 result.AddError($"--max-age {token.Value}: must be a number of hours, more than 0 and up to {MostHours}");
         });
         var json = new Option<bool>("--json") { Description = "Print JSON" };
-        var command = new Command("promote", "Say whether what one stack proved holds for another, which is then deployed with `up`; exit 2 where not") { from, to, proof, age, json };
+        var command = new Command("promote", "Check that one stack's proof is valid for another before you deploy it with `up`. Exit 2 if it is not") { from, to, proof, age, json };
         common.AddDirectoryTo(command);
         command.SetAction(async (parsed, _) =>
         {
@@ -67,9 +67,9 @@ internal static class PromoteCommand
             session.Error(refusal);
         var proof = promotion.Proof;
         if (promotion.Refusals.IsEmpty)
-            session.Services.Terminal.Out.WriteLine(string.Create(CultureInfo.InvariantCulture, $"What '{proof.Stack}' proved on {proof.At:u} of commit {proof.Commit[..Math.Min(proof.Commit.Length, 12)]} holds for '{session.Stack}': redisinfra up --stack {session.Stack}"));
+            session.Services.Terminal.Out.WriteLine(string.Create(CultureInfo.InvariantCulture, $"The proof from '{proof.Stack}' ({proof.At:u}, commit {proof.Commit[..Math.Min(proof.Commit.Length, 12)]}) is valid for '{session.Stack}'. Next: redisinfra up --stack {session.Stack}"));
         else
-            session.Error($"'{session.Stack}' isn't to be deployed with this proof");
+            session.Error($"this proof isn't valid for stack '{session.Stack}'");
     }
 
     private static JsonObject Json(string stack, Promotion promotion) => new()

@@ -12,7 +12,7 @@ internal sealed class ProofOption
 {
     private readonly Option<string?> _file = new("--proof")
     {
-        Description = $"Write the report with the commit and the settings that it is of, signed with {ProofKey.Variable}, for `promote`",
+        Description = $"Write a proof for `promote`: the report, commit and settings, signed with {ProofKey.Variable}",
         HelpName = "FILE",
     };
 
@@ -52,6 +52,6 @@ internal sealed class ProofOption
         var written = new JsonObject(config.Deployments.Select(d => KeyValuePair.Create(
             d.Name, (JsonNode?)new JsonObject(d.Written.Select(s => KeyValuePair.Create(s.Key, (JsonNode?)JsonValue.Create(s.Value.Value)))))));
         if (!JsonNode.DeepEquals(deployed, written))
-            throw CliException.Usage("changes-not-applied", $"--proof: what runs isn't what the stack file says, so nothing is proven of that: run `redisinfra up --stack {session.Stack} --proof FILE`");
+            throw CliException.Usage("changes-not-applied", $"--proof: the deployed settings differ from the stack file, so no proof can be written. Run `redisinfra up --stack {session.Stack} --proof FILE`");
     }
 }

@@ -29,7 +29,7 @@ internal static class PublishedPortRules
         {
             var (first, last) = (nodes.Min(n => n.Address.Port), nodes.Max(n => n.Address.Port));
             yield return new($"redisinfra:deployments.{deployment.Name}.{setting}", first.ToString(CultureInfo.InvariantCulture),
-                $"{node.Name} would take port {node.Address.Port}, which {later.Name} has until it is replaced, too: move the ports by {last - first + 1} or more")
+                $"{node.Name} would need port {node.Address.Port} while {later.Name} still uses it, because containers are replaced one at a time. Move the ports by {last - first + 1} or more")
             { Code = "port-of-other-node" };
         }
     }

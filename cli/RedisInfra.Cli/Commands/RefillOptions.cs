@@ -10,11 +10,11 @@ namespace RedisInfra.Cli.Commands;
 /// <summary>What <c>restore</c> and <c>import</c> share: keys from elsewhere are written to a deployment.</summary>
 internal sealed class RefillOptions
 {
-    public Option<string> Deployment { get; } = new("--deployment") { Description = "The deployment to write to, of whatever topology", HelpName = "NAME", Required = true };
+    public Option<string> Deployment { get; } = new("--deployment") { Description = "The deployment to write to. It can have any topology", HelpName = "NAME", Required = true };
 
-    public Option<bool> Overwrite { get; } = new("--overwrite") { Description = "Delete what the deployment holds first" };
+    public Option<bool> Overwrite { get; } = new("--overwrite") { Description = "Delete the deployment's existing keys first" };
 
-    public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask before data is deleted" };
+    public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for confirmation before deleting data" };
 
     /// <exception cref="CliException">There is none of that name.</exception>
     public async Task<RunningDeployment> TargetAsync(ParseResult parsed, Session session, CancellationToken stop) =>
@@ -28,7 +28,7 @@ internal sealed class RefillOptions
     public async Task<int> RunAsync(ParseResult parsed, Session session, string doing, string done, long? all, Func<bool, Action<long>, IRunView, Task<KeyTally>> write)
     {
         var overwrite = parsed.GetValue(Overwrite);
-        if (overwrite && !parsed.GetValue(Yes) && !session.Services.Terminal.Agrees($"This deletes what {parsed.GetValue(Deployment)} holds. Go on?"))
+        if (overwrite && !parsed.GetValue(Yes) && !session.Services.Terminal.Agrees($"This deletes all keys in {parsed.GetValue(Deployment)}. Continue?"))
             return ExitCodes.Failed;
 
         using var held = StackLock.Take(session.Paths);
@@ -36,7 +36,7 @@ internal sealed class RefillOptions
         var began = session.Services.Time.GetTimestamp();
         var tally = await view.WhileAsync(doing, () => write(
             overwrite, written => view.Progress(string.Create(CultureInfo.InvariantCulture, $"{written:#,0}{(all is null ? "" : $" of {all:#,0}")} keys")), view));
-        view.Say(string.Create(CultureInfo.InvariantCulture, $"{done}: {tally.Written:#,0} keys{(tally.Expired > 0 ? $"; {tally.Expired:#,0} more had expired" : "")}{(tally.Followed > 0 ? $"; {tally.Followed:#,0} copied again, since they were written there meanwhile" : "")}")
+        view.Say(string.Create(CultureInfo.InvariantCulture, $"{done}: {tally.Written:#,0} keys{(tally.Expired > 0 ? $"; {tally.Expired:#,0} more had expired" : "")}{(tally.Followed > 0 ? $"; {tally.Followed:#,0} copied again because they changed on the source" : "")}")
             + $", in {Words.Of(session.Services.Time.GetElapsedTime(began))}");
         return ExitCodes.Done;
     }

@@ -17,8 +17,8 @@ internal static class RenderCommand
     {
         var common = new CommonOptions();
         var output = new Option<string>("--out", "-o") { Description = "The directory to write to", HelpName = "DIR", Required = true };
-        var secrets = new Option<bool>("--with-secrets") { Description = "Write secrets too, in files that only you can read" };
-        var command = new Command("render", "Write what the stack is, for kubectl and others, and deploy nothing") { output, secrets };
+        var secrets = new Option<bool>("--with-secrets") { Description = "Also write secrets, to files that only you can read" };
+        var command = new Command("render", "Write the stack as Kubernetes manifests or ARM templates. Nothing is deployed") { output, secrets };
         common.AddTo(command);
         command.SetAction(async (parsed, _) => await RunAsync(
             common.Open(parsed, services), parsed.GetValue(output)!, parsed.GetValue(secrets)));
@@ -42,7 +42,7 @@ internal static class RenderCommand
         var rendered = s_writers.Select(w => w.Write([.. resources.Where(r => PackageOf(r) == w.Package)], withSecrets)).ToList();
         var files = rendered.SelectMany(r => r.Files).ToList();
         if (files.Count == 0)
-            throw CliException.Usage("nothing-to-render", $"stack '{session.Stack}' has nothing to render: {string.Join(", ", s_writers.Select(w => w.Package))} is rendered, the rest is deployed");
+            throw CliException.Usage("nothing-to-render", $"stack '{session.Stack}' has nothing to render: only resources of {string.Join(", ", s_writers.Select(w => w.Package))} can be rendered. Use `up` for the others");
 
         var refusals = s_writers.SelectMany(w => w.Refusals([.. resources.Where(r => PackageOf(r) == w.Package)], directory)).ToList();
         if (refusals.Count > 0)
@@ -60,8 +60,8 @@ internal static class RenderCommand
 
     private static string Told(KeyValuePair<string, int> deployment) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{deployment.Key}: {deployment.Value} of its shards give their slots up first. Apply this; once its form Job has completed, render again, apply, ")
-        + "and delete the StatefulSets and Services that are written no more";
+        $"{deployment.Key}: {deployment.Value} of its shards must be drained of slots first. Apply these files and wait for the form Job to complete. Then render and apply again, ")
+        + "and delete the StatefulSets and Services that are no longer rendered";
 
     private static IEnumerable<string> NotRendered(IEnumerable<RecordedResource> resources) =>
         from type in resources.GroupBy(r => r.Key.Type, StringComparer.Ordinal)

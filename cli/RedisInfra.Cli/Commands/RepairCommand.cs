@@ -15,8 +15,8 @@ internal static class RepairCommand
     {
         var common = new CommonOptions();
         var choice = new NodeChoice();
-        var accept = new Option<bool>("--accept-loss") { Description = "Go on with what can still be read; the damaged files are kept beside" };
-        var command = new Command("repair", "Show nodes whose data are damaged and that no other node can heal, and what would be lost") { accept };
+        var accept = new Option<bool>("--accept-loss") { Description = "Start the nodes with the data that is still readable. The damaged files are quarantined" };
+        var command = new Command("repair", "Show nodes with damaged data files that no other node can repair, and what would be lost") { accept };
         choice.AddTo(command);
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
@@ -48,7 +48,7 @@ internal static class RepairCommand
             if (accept && found.Count > 0 && await new Verifier(session.Services.Time).CountAsync(deployment, settles: true, stop) is { } now)
             {
                 recorded = recorded.With(KeyRecords.None.SetItem(deployment.Name, now));
-                output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: goes on with {now.Keys:#,0} keys"));
+                output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: continues with {now.Keys:#,0} keys"));
             }
         }
 
@@ -57,7 +57,7 @@ internal static class RepairCommand
         if (damaged == 0)
             output.WriteLine("Nothing is damaged [nothing-damaged]");
         else if (!accept)
-            output.WriteLine("Where another node has the data, or a backup (`redisinfra backups`), nothing need be lost. To go on with what can still be read: redisinfra repair --accept-loss");
+            output.WriteLine("Another node or a backup (`redisinfra backups`) may still have the data. To continue with only the readable data, run: redisinfra repair --accept-loss");
         return damaged == 0 || accept ? ExitCodes.Done : ExitCodes.Failed;
     }
 

@@ -11,7 +11,7 @@ internal sealed class ReportOptions
 {
     private readonly Option<string?> _html = new("--html")
     {
-        Description = "Write the report as one page with the drills drawn, for a browser",
+        Description = "Write the report as a single HTML page with drill timelines",
         HelpName = "FILE",
     };
 
@@ -43,7 +43,7 @@ internal sealed class ReportOptions
         foreach (var (option, render) in new (Option<string?>, Func<VerificationReport, string>)[] { (_html, HtmlReport.Write), (_markdown, MarkdownReport.Write), (_junit, JUnitReport.Write) })
         {
             if (parsed.GetValue(option) is "-")
-                throw CliException.Usage("needs-file", $"{option.Name} -: name a file; only JSON goes to standard output");
+                throw CliException.Usage("needs-file", $"{option.Name} -: pass a file name. Only JSON can be written to standard output");
             if (parsed.GetValue(option) is { } file)
                 files.Add(new(option.Name, Path.GetFullPath(file, services.WorkingDirectory), render));
         }

@@ -11,9 +11,9 @@ internal static class RestoreCommand
     {
         var common = new CommonOptions();
         var refill = new RefillOptions();
-        var backup = new Option<string?>("--backup") { Description = "Which one, as `redisinfra backups` lists them; of another deployment or stack: STACK/DEPLOYMENT/BACKUP. Else the deployment's newest that holds keys", HelpName = "BACKUP" };
-        var from = BackupPlace.Option("--from", "Where it is kept");
-        var command = new Command("restore", "Write a backup's keys to a deployment, and count them") { refill.Deployment, backup, from, refill.Overwrite, refill.Yes };
+        var backup = new Option<string?>("--backup") { Description = "A name listed by `backups`, or STACK/DEPLOYMENT/BACKUP for another deployment or stack. Defaults to the newest backup that has keys", HelpName = "BACKUP" };
+        var from = BackupPlace.Option("--from", "Where the backup is stored");
+        var command = new Command("restore", "Restore a backup's keys to a deployment and check the key count") { refill.Deployment, backup, from, refill.Overwrite, refill.Yes };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
@@ -22,7 +22,7 @@ internal static class RestoreCommand
             var store = BackupStores.Open(BackupPlace.Of(session, parsed.GetValue(from))
                 ?? BackupPlace.Of(session, session.ReadConfiguration().Config, target.Name) ?? throw BackupPlace.Missing(target.Name, "--from"));
             var chosen = await new BackupCatalog(store, session.Warn).FindAsync(session.Stack, target.Name, parsed.GetValue(backup), stop);
-            session.View(json: false).Say($"{chosen.Path}: {BackupText.Of(chosen)}, of {chosen.At:u}");
+            session.View(json: false).Say($"{chosen.Path}: {BackupText.Of(chosen)}, taken {chosen.At:u}");
             return await refill.RunAsync(parsed, session, $"restoring {target.Name}", $"restored {target.Name}", chosen.Keys, (overwrite, report, _) =>
                 new RestoreRun(store, services.Time).RestoreAsync(chosen, target, overwrite, report, stop));
         });

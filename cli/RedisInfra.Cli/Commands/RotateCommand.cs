@@ -11,15 +11,15 @@ internal static class RotateCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var deployment = new Option<string?>("--deployment") { Description = "Only of this deployment", HelpName = "NAME" };
-        var user = new Option<string?>("--user") { Description = "Only the password of this application, one of auth.users", HelpName = "NAME" };
-        var certificates = new Option<bool>("--certificates") { Description = "The authority and all certificates, instead of passwords" };
-        var grace = DurationOption.Create("--grace", "Wait so long for applications to take the new passwords, then refuse the former; else they work until the next rotation", "10m");
-        var command = new Command("rotate", "Change generated passwords or certificates, while servers and clients go on") { deployment, user, certificates, grace };
+        var deployment = new Option<string?>("--deployment") { Description = "Rotate only this deployment's secrets", HelpName = "NAME" };
+        var user = new Option<string?>("--user") { Description = "Rotate only the password of this user from auth.users", HelpName = "NAME" };
+        var certificates = new Option<bool>("--certificates") { Description = "Rotate the CA and all certificates instead of passwords" };
+        var grace = DurationOption.Create("--grace", "Wait this long, then revoke the previous passwords. By default they work until the next rotation", "10m");
+        var command = new Command("rotate", "Rotate generated passwords or certificates while servers and clients keep working") { deployment, user, certificates, grace };
         command.Validators.Add(result =>
         {
             if (result.GetValue(certificates) && (result.GetValue(user) is not null || result.GetValue(grace) is not null))
-                result.AddError("--certificates: they are everybody's, and the former authority is trusted until the next rotation: leave out --user and --grace");
+                result.AddError("--certificates: all users share the certificates, and the previous CA is trusted until the next rotation. Remove --user and --grace");
         });
         common.AddTo(command);
         command.SetAction(async (parsed, stop) => await RunAsync(
@@ -35,32 +35,32 @@ internal static class RotateCommand
         var edits = rotation.Edits(session.ReadConfiguration().Config);
         session.ReadDeployed();
         // Nodes know the next passwords, and none after those: whoever missed one rotation would be left behind by another.
-        await session.RefuseHalfDoneAsync(", perhaps an earlier rotation");
+        await session.RefuseHalfDoneAsync(", possibly from an earlier rotation");
         var code = await PutInForceAsync(session, edits, stop);
         if (code != ExitCodes.Done || rotation.Certificates)
             return code;
 
         var output = session.Services.Terminal.Out;
-        output.WriteLine($"Applications find their new passwords with `redisinfra outputs --stack {session.Stack} --show-secrets`");
+        output.WriteLine($"Get the new passwords for your applications with `redisinfra outputs --stack {session.Stack} --show-secrets`");
         if (grace is not { } time)
         {
-            output.WriteLine("The former ones work until the next rotation");
+            output.WriteLine("The previous passwords work until the next rotation");
             return code;
         }
 
-        output.WriteLine($"The former ones work for {Duration.Format(time)} more");
+        output.WriteLine($"The previous passwords work for another {Duration.Format(time)}");
         var (_, config) = session.ReadConfiguration();
         var (rotated, ends) = (rotation.Counted(config), Text(rotation.Ends(config)));
         try
         {
             await Task.Delay(time, session.Services.Time, stop);
             if (rotation.Counted(session.ReadConfiguration().Config) != rotated)
-                throw CliException.Failed("concurrent-rotation", "somebody rotated them again meanwhile");
-            await session.RefuseHalfDoneAsync(", since somebody edited it");
+                throw CliException.Failed("concurrent-rotation", "the passwords were rotated again during the grace period");
+            await session.RefuseHalfDoneAsync(" because it was edited during the grace period");
         }
         catch (Exception)
         {
-            session.Error($"the former passwords still work: to end that, write {ends} into Pulumi.{session.Stack}.yaml, and run up");
+            session.Error($"the previous passwords still work. To revoke them, set {ends} in Pulumi.{session.Stack}.yaml and run `up`");
             throw;
         }
 
@@ -74,7 +74,7 @@ internal static class RotateCommand
     {
         StackFile.Edit(session.Project, session.Stack, edits.Select(e => (e.Path.Insert(0, "deployments"), e.Value)));
         foreach (var (path, value) in edits)
-            session.Services.Terminal.Out.WriteLine($"Pulumi.{session.Stack}.yaml: {string.Join('.', path)} is {value} now");
+            session.Services.Terminal.Out.WriteLine($"Pulumi.{session.Stack}.yaml: {string.Join('.', path)} is now {value}");
         return UpCommand.RunAsync(session, new() { Yes = true, SkipDrills = true }, stop);
     }
 }

@@ -38,10 +38,10 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
 
     private string? ObstacleOf(DeploymentConfig deployment) => deployment switch
     {
-        { Platform: not NodePlatform } => "the service makes its keys itself: regenerate one after the other there [unsupported-on-platform]",
+        { Platform: not NodePlatform } => "the managed service generates its own access keys: regenerate them there, one at a time [unsupported-on-platform]",
         { Settings.Tls.Enabled: false } when Certificates => "has no certificates: `tls.enabled` is false [tls-disabled]",
         { Settings.Tls: { Issuer: not TlsIssuer.SelfSigned } tls } when Certificates =>
-            $"its certificates come from elsewhere (`issuer: {WireName.Of(tls.Issuer)}`): renew them there [external-certificates]",
+            $"its certificates are issued externally (`issuer: {WireName.Of(tls.Issuer)}`): renew them with that issuer [external-certificates]",
         _ when Certificates => null,
         { Settings.Auth.Enabled: false } => "has no passwords: `auth.enabled` is false [needs-auth]",
         { Settings.Auth: var auth } when User is not null => ObstacleOf(auth, User),
@@ -50,10 +50,10 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
 
     private static string? ObstacleOf(AuthConfig auth, string name) => auth.Users.GetValueOrDefault(name) switch
     {
-        null => $"--user {name}: {(auth.Users.IsEmpty ? "no application has a user of its own" : Nearest.Message("user", name, auth.Users.Keys))}; "
-            + "leave it out to change all passwords [unknown-user]",
+        null => $"--user {name}: {(auth.Users.IsEmpty ? "`auth.users` is empty" : Nearest.Message("user", name, auth.Users.Keys))}; "
+            + "omit --user to rotate all passwords [unknown-user]",
         _ when auth.ExistingSecret is { } secret => $"--user {name}: its password is in the Secret {secret}: change it there [external-password]",
-        { Password: not null } => $"--user {name}: its password is written in the stack file: change it there [external-password]",
+        { Password: not null } => $"--user {name}: its password is set in the stack file: change it there [external-password]",
         _ => null,
     };
 

@@ -13,7 +13,7 @@ internal static class SchemaCommand
 
     public static Command Create(Services services)
     {
-        var command = new Command("schema", "Print the JSON Schema of a stack file, by which editors complete and mark settings");
+        var command = new Command("schema", "Print the JSON Schema for stack files. Editors use it to complete and validate settings");
         command.SetAction(_ =>
         {
             ProjectKinds.Load(services);

@@ -103,7 +103,7 @@ internal sealed class Session
             Warn($"the last up failed: {failure}");
         return loaded.State.Outputs.Plain["deployments"] is not null
             ? loaded
-            : throw CliException.Failed("not-deployed", $"stack '{Stack}' isn't deployed: run `redisinfra up --stack {Stack}`");
+            : throw CliException.Failed("not-deployed", $"stack '{Stack}' isn't deployed, or was deployed by Pulumi. This command needs a stack deployed by `redisinfra up --stack {Stack}`");
     }
 
     public StateStore Open(string? salt) => StateStore.Open(
@@ -121,9 +121,9 @@ internal sealed class Session
         {
             var deployment = Targets(state).FirstOrDefault(d => d.Name == name);
             var healing = deployment is null
-                ? new(Succeeded: true, "it is there no more")
+                ? new(Succeeded: true, "the deployment no longer exists")
                 : await view.WhileAsync("healing", () => Services.Verification.HealAsync(deployment, nodes, stop));
-            view.Say($"healed what an interrupted drill left of {name}: {healing.Detail} [drill-healed]");
+            view.Say($"cleanup of {name} after an interrupted drill: {healing.Detail} [drill-healed]");
             if (healing.Succeeded)
                 await journal.EndAsync(name);
         }
@@ -188,6 +188,6 @@ internal sealed class Session
         using var engine = Engine();
         var plan = await View(json: false).WhileAsync("planning", () => engine.PlanAsync(Run, store.State));
         if (plan.Changes.Any())
-            throw CliException.Failed("changes-not-applied", $"not everything in the stack file is in force{why}: run `redisinfra up --stack {Stack}` first");
+            throw CliException.Failed("changes-not-applied", $"the stack file has unapplied changes{why}: run `redisinfra up --stack {Stack}` first");
     }
 }

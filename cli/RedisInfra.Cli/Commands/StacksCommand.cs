@@ -14,7 +14,7 @@ internal static class StacksCommand
     {
         var common = new CommonOptions();
         var json = new Option<bool>("--json") { Description = "Print JSON" };
-        var command = new Command("stacks", "List the project's stacks: what is deployed, since when, and what failed last") { json };
+        var command = new Command("stacks", "List the project's stacks with their state, last change, deployments and last failure") { json };
         common.AddDirectoryTo(command);
         command.SetAction(parsed =>
         {
@@ -25,7 +25,7 @@ internal static class StacksCommand
             if (parsed.GetValue(json))
                 services.Terminal.Out.WriteLine(RunJson.Text(new JsonObject { ["schema"] = 1, ["stacks"] = new JsonArray([.. stacks.Select(s => s.ToJson())]) }));
             else if (stacks.Count == 0)
-                services.Terminal.Out.WriteLine("No stack yet: `redisinfra init` writes the first");
+                services.Terminal.Out.WriteLine("No stacks yet. Create one with `redisinfra init`");
             else
                 Write(services.Terminal.Ansi(), stacks, services.Time.GetUtcNow());
             return ExitCodes.Done;

@@ -22,13 +22,13 @@ internal static class StatusCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var watch = new Option<bool>("--watch", "-w") { Description = "Look again every two seconds, until Ctrl-C" };
+        var watch = new Option<bool>("--watch", "-w") { Description = "Refresh every two seconds until Ctrl-C" };
         var json = new Option<bool>("--json") { Description = "Print JSON (docs/monitoring.md)" };
-        var command = new Command("status", "Show how each node is just now; exit 1 when something isn't as planned") { watch, json };
+        var command = new Command("status", "Show each node's current status. Exit 1 if a deployment has a problem") { watch, json };
         command.Validators.Add(result =>
         {
             if (result.GetValue(watch) && (result.GetValue(json) || !services.Terminal.Interactive))
-                result.AddError("--watch: redraws a terminal: leave it out where the output is for a script");
+                result.AddError("--watch: needs a terminal. Remove it when you use --json or redirect input or output");
         });
         common.AddTo(command);
         command.SetAction(async (parsed, stop) => await RunAsync(common.Open(parsed, services), parsed.GetValue(watch), parsed.GetValue(json), stop));

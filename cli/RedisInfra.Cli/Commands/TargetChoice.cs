@@ -33,7 +33,7 @@ internal sealed record TargetChoice(string? Deployment, string? File)
             throw CliException.Usage(
                 "file-unreadable",
                 $"--targets {file}: can't be read ({e.Message}); "
-                + "write what `pulumi stack output targets --show-secrets` prints");
+                + "pass the output of `pulumi stack output targets --show-secrets`");
         }
     }
 }

@@ -17,15 +17,15 @@ internal static class UpCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask before a deployment loses its data; needed for that where nobody can be asked" };
-        var skipDrills = new Option<bool>("--skip-drills") { Description = "Run the checks, but neither drills nor workloads" };
-        var json = new Option<bool>("--json") { Description = "Print what was done and verified as JSON; progress goes to stderr" };
+        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask before a deployment loses its data. Required for such a change when there is no terminal" };
+        var skipDrills = new Option<bool>("--skip-drills") { Description = "Run the checks, but skip drills and workloads" };
+        var json = new Option<bool>("--json") { Description = "Print the changes and verification results as JSON. Progress goes to stderr" };
         var data = DataOption.Create();
-        var loss = new Option<bool>("--accept-loss") { Description = "Go on from the keys that are there, where an earlier run said that some are lost" };
-        var canary = new Option<bool>("--canary") { Description = "Stop when one node that holds data is changed, a replica where there is one, and check" };
-        var agreed = new Option<string?>("--plan") { Description = "Do what `preview --plan` wrote down and nothing else: refuse where something has changed since", HelpName = "FILE" };
+        var loss = new Option<bool>("--accept-loss") { Description = "Accept the current key count after an earlier run reported lost keys" };
+        var canary = new Option<bool>("--canary") { Description = "Change one data node (a replica if there is one), then stop and run the checks" };
+        var agreed = new Option<string?>("--plan") { Description = "Apply exactly the plan saved by `preview --plan`. Fail if anything has changed since", HelpName = "FILE" };
         var reports = new ReportOptions();
-        var command = new Command("up", "Deploy the stack: show what changes, change it, verify it") { yes, skipDrills, json, data, loss, canary, agreed };
+        var command = new Command("up", "Deploy the stack: show the changes, apply them and verify the result") { yes, skipDrills, json, data, loss, canary, agreed };
         var proof = new ProofOption();
         reports.AddTo(command);
         proof.AddTo(command);
@@ -33,7 +33,7 @@ internal static class UpCommand
         command.Validators.Add(result =>
         {
             if (result.GetValue(canary) && proof.IsGiven(result))
-                result.AddError("--canary: changes one node, which proves nothing of the others: leave out --proof");
+                result.AddError("--canary: changes only one node, so it can't prove the whole stack. Remove --proof");
         });
         command.SetAction(async (parsed, stop) =>
         {
@@ -123,7 +123,7 @@ internal static class UpCommand
         foreach (var each in options.Reports)
             await each.WriteAsync(report, stop);
         if (stopped)
-            view.Say($"{string.Join(" and ", canary.Nodes)} {(canary.Nodes.Count == 1 ? "is" : "are")} changed, and no other node: `up` goes on, and takes it back where the settings are the former ones again");
+            view.Say($"{string.Join(" and ", canary.Nodes)} {(canary.Nodes.Count == 1 ? "is" : "are")} changed; the other nodes are not. Run `up` to continue, or revert the settings and run `up` to roll back");
         return report.Passed ? ExitCodes.Done : ExitCodes.Failed;
     }
 
@@ -133,11 +133,11 @@ internal static class UpCommand
         var names = string.Join(" and ", emptied);
         if (!emptied.IsEmpty && !session.Services.Terminal.Interactive)
         {
-            session.Error($"{names} would lose all data, and nobody is there to be asked: nothing was changed. Where that is meant, run up with --yes [confirmation-required]");
+            session.Error($"{names} would lose all data, and there is no terminal to ask for confirmation. Nothing was changed. To confirm, run up with --yes [confirmation-required]");
             return false;
         }
 
-        var question = plan.LosesData ? "This deletes data. Go on?" : !emptied.IsEmpty ? $"What {names} holds stays where it is kept, and nobody serves it. Go on?" : null;
+        var question = plan.LosesData ? "This deletes data. Continue?" : !emptied.IsEmpty ? $"The data of {names} is kept, but the new nodes start empty. Continue?" : null;
         return question is null || session.Services.Terminal.Agrees(question);
     }
 
@@ -148,7 +148,7 @@ internal static class UpCommand
         foreach (var failure in outcome.Failures.DistinctBy(f => f.Message, StringComparer.Ordinal))
             session.Error(failure.ToString());
         if (outcome.Interrupted)
-            session.Error("interrupted: what was begun is done, the rest isn't: run up again to go on [interrupted]");
+            session.Error("interrupted: operations in progress finished, and the rest were not started. Run up again to continue [interrupted]");
         return ExitCodes.Failed;
     }
 

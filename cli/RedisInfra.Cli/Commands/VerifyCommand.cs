@@ -16,27 +16,27 @@ internal static class VerifyCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var drill = new Option<DrillKind[]>("--drill") { Description = "Also run this drill, while an application writes and reads", HelpName = string.Join('|', Enum.GetValues<DrillKind>().Select(WireName.Of)) };
-        var repeat = new Option<int>("--repeat") { Description = "Run each drill so many times", HelpName = "N", DefaultValueFactory = _ => 1 };
+        var drill = new Option<DrillKind[]>("--drill") { Description = "Also run this drill while a test client writes and reads", HelpName = string.Join('|', Enum.GetValues<DrillKind>().Select(WireName.Of)) };
+        var repeat = new Option<int>("--repeat") { Description = "How many times to run each drill", HelpName = "N", DefaultValueFactory = _ => 1 };
         repeat.Validators.Add(result =>
         {
             if (result.Tokens is [var token] && int.TryParse(token.Value, NumberStyles.Integer, CultureInfo.InvariantCulture, out var times) && times < 1)
-                result.AddError("--repeat: at least 1 is needed");
+                result.AddError("--repeat: must be at least 1");
         });
-        var workload = new Option<WorkloadKind[]>("--workload") { Description = "Also use the deployments so, while the drills run if there are any, and judge what comes of it", HelpName = string.Join('|', Enum.GetValues<WorkloadKind>().Select(WireName.Of)) };
-        var usage = DurationOption.Create("--for", "Use them for so long at least (default 10s)", "1m");
-        var json = new Option<string?>("--json") { Description = "Write the report as JSON (docs/verification.md); - for stdout", HelpName = "FILE" };
-        var schema = new Option<int>("--json-schema") { Description = "The report's form in JSON: 2 has every number, timelines and summaries", HelpName = "1|2", DefaultValueFactory = _ => 1 };
+        var workload = new Option<WorkloadKind[]>("--workload") { Description = "Also run this workload, during any drills, and check its results", HelpName = string.Join('|', Enum.GetValues<WorkloadKind>().Select(WireName.Of)) };
+        var usage = DurationOption.Create("--for", "The minimum time to run workloads (default 10s)", "1m");
+        var json = new Option<string?>("--json") { Description = "Write the report as JSON (docs/verification.md). Use - for standard output", HelpName = "FILE" };
+        var schema = new Option<int>("--json-schema") { Description = "The JSON report's schema version. Version 2 adds all measurements, timelines and summaries", HelpName = "1|2", DefaultValueFactory = _ => 1 };
         schema.AcceptOnlyFromAmong([.. ReportJson.Schemas.Select(s => s.ToString(CultureInfo.InvariantCulture))]);
         var reports = new ReportOptions();
         var deployment = new Option<string?>("--deployment") { Description = "Verify only this deployment", HelpName = "NAME" };
         var targets = new Option<string?>("--targets")
         {
-            Description = "Verify what the Pulumi CLI deployed: its stack output `targets`; - for standard input",
+            Description = "Verify a stack deployed by the Pulumi CLI. FILE holds its `targets` output; use - for standard input",
             HelpName = "FILE",
         };
-        var disturb = new Option<bool>("--disturb-production") { Description = "Run drills that may lose writes on a production stack, too" };
-        var command = new Command("verify", "Check what was deployed, and drill its failover") { drill, repeat, workload, usage, json, schema, deployment, targets, disturb };
+        var disturb = new Option<bool>("--disturb-production") { Description = "Allow drills that may lose writes on a production stack" };
+        var command = new Command("verify", "Check the deployments, and optionally run failover drills and workloads") { drill, repeat, workload, usage, json, schema, deployment, targets, disturb };
         var proof = new ProofOption();
         reports.AddTo(command);
         proof.AddTo(command);
@@ -48,7 +48,7 @@ internal static class VerifyCommand
             var session = common.Open(parsed, services);
             // What runs may be of an earlier commit, or half of it. What the Pulumi CLI deployed, no state tells.
             if (proof.IsGiven(parsed.CommandResult) && parsed.GetValue(targets) is null && session.Read().State.Outputs.Plain["settings"] is not null)
-                await session.RefuseHalfDoneAsync(", so nothing is proven of that");
+                await session.RefuseHalfDoneAsync(", so no proof can be written");
             var files = reports.Open(parsed, services,
             [
                 .. parsed.GetValue(json) is { } file && !toOutput
@@ -119,7 +119,7 @@ internal static class VerifyCommand
             ? config.Verification
             : throw CliException.Usage(
                 "production-rule",
-                $"--drill {string.Join(", ", refused)}: may lose writes, which stack '{session.Stack}' can't afford: it is production. "
-                + "Write --drill graceful, or add --disturb-production to run it all the same");
+                $"--drill {string.Join(", ", refused)}: may lose writes, and '{session.Stack}' is a production stack. "
+                + "Use --drill graceful, or add --disturb-production to run it anyway");
     }
 }
