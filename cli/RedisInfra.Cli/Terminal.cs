@@ -59,7 +59,7 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error, Func<string?> 
     {
         var console = AnsiConsole.Create(new AnsiConsoleSettings
         {
-            Out = new AnsiConsoleOutput(Out),
+            Out = new AnsiConsoleOutput(Interactive ? Out : new TrailingSpaceTrimmer(Out)),
             Ansi = Interactive ? AnsiSupport.Yes : AnsiSupport.No,
             ColorSystem = Interactive && Colour ? ColorSystemSupport.Detect : ColorSystemSupport.NoColors,
             Interactive = Interactive ? InteractionSupport.Yes : InteractionSupport.No,
