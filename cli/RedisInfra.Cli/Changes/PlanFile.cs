@@ -44,11 +44,11 @@ internal sealed record PlanFile
         {
             return JsonSerializer.Deserialize<PlanFile>(File.ReadAllText(path), s_json) is { Schema: CurrentSchema } file
                 ? file
-                : throw CliException.Usage("plan-version", $"--plan {path}: was written by another version: run `redisinfra preview --plan {path}` again");
+                : throw CliException.Usage("plan-version", $"--plan {path}: the plan was written by a different version of redisinfra: run `redisinfra preview --plan {path}` again");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw CliException.Usage("plan-unreadable", $"--plan {path}: isn't a plan that `redisinfra preview --plan` wrote ({e.Message.ReplaceLineEndings(" ")})");
+            throw CliException.Usage("plan-unreadable", $"--plan {path}: not a plan file written by `redisinfra preview --plan` ({e.Message.ReplaceLineEndings(" ")})");
         }
     }
 
@@ -58,18 +58,18 @@ internal sealed record PlanFile
     public void Check(string stack, Plan now, StackFile file)
     {
         if (!string.Equals(stack, Stack, StringComparison.Ordinal))
-            throw CliException.Usage("plan-of-other-stack", $"--plan: is a plan for stack '{Stack}', not for '{stack}'");
+            throw CliException.Usage("plan-of-other-stack", $"--plan: the plan is for stack '{Stack}', not for '{stack}'");
         if (CryptographicOperations.FixedTimeEquals(DigestOf(now, file, Salt), Digest))
             return;
         var operations = OperationsOf(now);
         ImmutableArray<string> differences =
         [
-            .. Operations.Except(operations, StringComparer.Ordinal).Select(line => $"  no longer to do: {line} [no-longer-needed]"),
+            .. Operations.Except(operations, StringComparer.Ordinal).Select(line => $"  no longer needed: {line} [no-longer-needed]"),
             .. operations.Except(Operations, StringComparer.Ordinal).Select(line => $"  not in the plan: {line} [not-planned]"),
         ];
         throw CliException.Usage("plan-outdated", string.Join(
             Environment.NewLine,
-            ["--plan: something has changed since, so nothing was started: look at `redisinfra preview` again", .. differences.IsEmpty ? ["  a value is another [value-changed]"] : differences]));
+            ["--plan: the stack has changed since the plan was saved, so nothing was applied: run `redisinfra preview` again", .. differences.IsEmpty ? ["  a value has changed [value-changed]"] : differences]));
     }
 
     private static ImmutableArray<string> OperationsOf(Plan plan) => [.. plan.Changes.Select(o => $"{o.Kind.ToString().ToLowerInvariant()} {o.Resource}")];

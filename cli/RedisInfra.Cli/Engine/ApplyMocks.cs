@@ -20,7 +20,7 @@ internal sealed class ApplyMocks(Decider decider, Worker worker, RunLog log) : I
             var registration = Registration.From(args);
             var key = registration.Key;
             if (!_registered.TryAdd(key, 0))
-                throw new OperationException("another resource is registered by that name: give one another name");
+                throw new OperationException("another resource is already registered with this name: rename one of them");
             await worker.FinishInterruptedAsync(key);
             var decision = await decider.DecideAsync(registration, worker.Current(key));
             operation = decision.Operation;
@@ -34,5 +34,5 @@ internal sealed class ApplyMocks(Decider decider, Worker worker, RunLog log) : I
     }
 
     public Task<object> CallAsync(MockCallArgs args) => throw new RunException(
-        $"{args.Token}: redisinfra calls no provider functions: deploy this stack with `pulumi up`");
+        $"{args.Token}: redisinfra cannot call provider functions: deploy this stack with `pulumi up`");
 }

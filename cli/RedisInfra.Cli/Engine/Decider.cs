@@ -57,7 +57,7 @@ internal sealed class Decider(ImmutableArray<ResourceHandler> handlers, Semaphor
             changed = changed.Add("provider");
         var (kind, difference) = await KindAsync(handler, current, changed);
         if (kind == OperationKind.Replace && !DeletesData && handler.IsKept(current!))
-            throw new OperationException($"{key}: a change of {string.Join(", ", changed)} would replace it and lose the data it holds: take it back, or say --delete-data [replacement-loses-data]");
+            throw new OperationException($"{key}: changing {string.Join(", ", changed)} would replace this resource and delete its data: revert the change, or pass --delete-data [replacement-loses-data]");
         var operation = new Operation(kind, key)
         {
             Changed = changed,
@@ -80,7 +80,7 @@ internal sealed class Decider(ImmutableArray<ResourceHandler> handlers, Semaphor
     public async Task<Operation> CompareAsync(ResourceState current)
     {
         var (kind, difference) = Find(current.Key.Type) is { } handler ? await KindAsync(handler, current, []) : (OperationKind.Same, null);
-        return new(kind, current.Key) { Difference = kind == OperationKind.Same ? null : difference ?? "was left half made by a run that was interrupted [interrupted]" };
+        return new(kind, current.Key) { Difference = kind == OperationKind.Same ? null : difference ?? "was left incomplete by an interrupted run [interrupted]" };
     }
 
     private async Task<(OperationKind Kind, string? Difference)> KindAsync(ResourceHandler handler, ResourceState? current, ImmutableArray<string> changed)
@@ -123,7 +123,7 @@ internal sealed class Decider(ImmutableArray<ResourceHandler> handlers, Semaphor
     {
         var package = type.Split(':')[0];
         return package is "kubernetes" or "azure-native" or "azure"
-            ? $"{package}:* resources are planned and rendered, not applied by redisinfra: deploy this stack with `pulumi up` [render-only]"
-            : $"{type}: redisinfra deploys no such resource: deploy this stack with `pulumi up` [unsupported-resource]";
+            ? $"{package}:* resources can be previewed and rendered by redisinfra, but not applied: deploy this stack with `pulumi up` [render-only]"
+            : $"{type}: redisinfra cannot deploy this resource type: deploy this stack with `pulumi up` [unsupported-resource]";
     }
 }

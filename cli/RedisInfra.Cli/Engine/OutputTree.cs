@@ -44,7 +44,7 @@ internal static class OutputTree
 
         return new(plain, masked)
         {
-            Failures = [.. outcome.Failures.Select(f => f.ToString()), .. outcome.Interrupted ? ["stopped before all was done"] : Array.Empty<string>()],
+            Failures = [.. outcome.Failures.Select(f => f.ToString()), .. outcome.Interrupted ? ["interrupted before all operations finished"] : Array.Empty<string>()],
         };
     }
 

@@ -32,7 +32,7 @@ internal sealed class PlanMocks(Decider decider, StackState state, Waves waves) 
             var decision = await decider.DecideAsync(registration, state.Current(key));
             await decider.CheckAsync(decision);
             if (!_planned.TryAdd(key, new(await arrival, decision.Operation, inputs)))
-                throw new OperationException($"two resources are registered as {key}: give one another name");
+                throw new OperationException($"two resources are registered as {key}: rename one of them");
             var handler = decision.Handler;
             return decision.Operation.Kind switch
             {
@@ -58,7 +58,7 @@ internal sealed class PlanMocks(Decider decider, StackState state, Waves waves) 
 
     public Task<object> CallAsync(MockCallArgs args)
     {
-        var message = $"{args.Token}: redisinfra calls no provider functions: deploy this stack with `pulumi up`";
+        var message = $"{args.Token}: redisinfra cannot call provider functions: deploy this stack with `pulumi up`";
         _refusals.TryAdd(message, 0);
         throw new RunException(message);
     }

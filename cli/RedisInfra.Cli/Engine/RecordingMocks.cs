@@ -29,7 +29,7 @@ internal sealed class RecordingMocks(
             var (key, inputs) = (registration.Key, registration.Inputs);
             var resource = new RecordedResource(key, inputs);
             if (!_recorded.TryAdd(key, resource))
-                throw new OperationException($"two resources are registered as {key}: give one another name");
+                throw new OperationException($"two resources are registered as {key}: rename one of them");
             var made = PackageOf(key.Type)?.Foresee(resource) ?? await generated(registration);
             return made is null
                 ? (null, Wire.ToProgram(inputs, []))
@@ -44,7 +44,7 @@ internal sealed class RecordingMocks(
     public Task<object> CallAsync(MockCallArgs args) =>
         PackageOf(args.Token ?? "")?.Answer(args) is { } answer
             ? Task.FromResult<object>(Wire.ToProgram(answer, []))
-            : throw new RunException($"{args.Token}: what it gives can't be rendered: deploy this stack with `pulumi up`");
+            : throw new RunException($"{args.Token}: the result of this provider function cannot be rendered: deploy this stack with `pulumi up`");
 
     private ForeignPackage? PackageOf(string token) => packages.FirstOrDefault(
         p => string.Equals(p.Package, token.Split(':')[0], StringComparison.Ordinal));

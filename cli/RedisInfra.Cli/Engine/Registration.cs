@@ -16,7 +16,7 @@ internal sealed record Registration(ResourceKey Key, JsonObject Inputs, string? 
     public static Registration From(MockResourceArgs args)
     {
         if (!string.IsNullOrEmpty(args.Id))
-            throw new OperationException("reading or importing a resource that exists already isn't done by redisinfra: use pulumi up");
+            throw new OperationException("redisinfra cannot read or import an existing resource: use pulumi up");
         try
         {
             return new(new(args.Type!, args.Name!), Wire.ToJson(args.Inputs!), NameOf(args.Provider));

@@ -42,7 +42,7 @@ internal static class Wire
         int number => JsonValue.Create((long)number),
         IEnumerable<KeyValuePair<string, object?>> map => ToJson(map),
         IEnumerable list => new JsonArray([.. list.Cast<object?>().Select(ToJson)]),
-        _ => throw new NotSupportedException($"a {value.GetType().Name} can't be deployed by this engine: use pulumi up"),
+        _ => throw new NotSupportedException($"a {value.GetType().Name} is not supported by the embedded engine: use pulumi up"),
     };
 
     private static object? ToProgram(JsonNode? node) => node switch

@@ -171,7 +171,7 @@ internal sealed class Worker(StateStore store, Decider decider, RunLog log, Func
         while (process.IsAlive())
         {
             if (time.GetElapsedTime(began) > s_patience)
-                throw new OperationException($"pid {process.Pid} of an interrupted run still works on it: wait for it, or end it");
+                throw new OperationException($"pid {process.Pid} from an interrupted run is still working on this resource: wait for the process to exit, or stop it");
             await Task.Delay(s_look, time, log.Stopping);
         }
     }

@@ -22,7 +22,7 @@ internal sealed class CommandHandler(Shell shell) : ResourceHandler
         changed.Contains("triggers", StringComparer.Ordinal) ? OperationKind.Replace : OperationKind.Update;
 
     public override string? Refuse(JsonObject inputs) =>
-        inputs["assetPaths"] is null && inputs["archivePaths"] is null ? null : "assetPaths, archivePaths: not supported by this engine: use pulumi up";
+        inputs["assetPaths"] is null && inputs["archivePaths"] is null ? null : "assetPaths, archivePaths: not supported by the embedded engine: use pulumi up";
 
     public override async Task<Made> CreateAsync(OperationContext context)
     {
@@ -41,7 +41,7 @@ internal sealed class CommandHandler(Shell shell) : ResourceHandler
         if (Hint(resource, EngineHints.Probe) is not { } probe)
             return null;
         var result = await shell.RunAsync(Request(resource, probe) with { Interpreter = ["/bin/sh", "-c"] });
-        return result.ExitCode == 0 ? null : (result.Error + result.Output).Trim() is { Length: > 0 } told ? told : "isn't as it was made";
+        return result.ExitCode == 0 ? null : (result.Error + result.Output).Trim() is { Length: > 0 } told ? told : "has changed since it was created";
     }
 
     public override bool HoldsData(ResourceState resource) =>
@@ -63,7 +63,7 @@ internal sealed class CommandHandler(Shell shell) : ResourceHandler
             request = request with { Environment = request.Environment.SetItem(EngineHints.DeletesData, "true") };
         var result = await shell.RunAsync(request, context.Running);
         if (result.ExitCode != 0)
-            throw new OperationException($"its {script} command ended with exit code {result.ExitCode}{Told(result)}");
+            throw new OperationException($"its {script} command exited with code {result.ExitCode}{Told(result)}");
         outputs["stdout"] = Trim(result.Output);
         outputs["stderr"] = Trim(result.Error);
         return new(id, outputs, result.Error);
@@ -101,7 +101,7 @@ internal sealed class CommandHandler(Shell shell) : ResourceHandler
         var text = (result.Error.Length > 0 ? result.Error : result.Output).Trim();
         return text.Length switch
         {
-            0 => " and said nothing",
+            0 => " and printed nothing",
             > ToldCharacters => $": …{text[^ToldCharacters..]}",
             _ => $": {text}",
         };

@@ -28,7 +28,7 @@ internal sealed class RandomPasswordHandler(RandomNumberGenerator random) : Reso
             return null;
         var (length, least) = (Number(inputs, "length"), Classes(inputs).Sum(c => c.Least));
         if (length < Math.Max(1, least))
-            return $"length: {length}: at least {Math.Max(1, least)} is needed for the minimums asked for";
+            return $"length: {length}: must be at least {Math.Max(1, least)} to fit the minimum character counts";
         return Classes(inputs).Any(c => c.Enabled) ? null : "lower, upper, numeric and special are all false: allow at least one";
     }
 

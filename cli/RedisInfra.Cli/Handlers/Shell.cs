@@ -72,7 +72,7 @@ internal sealed class Shell(TimeProvider time)
         }
         catch (TimeoutException)
         {
-            throw new OperationException("the command ended but something that it started keeps its output open: redirect that");
+            throw new OperationException("the command exited, but a process that it started still has its output open: redirect that process's stdout and stderr");
         }
 
         // What isn't there, setsid tells.

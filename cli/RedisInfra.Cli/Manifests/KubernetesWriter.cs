@@ -41,7 +41,7 @@ internal sealed class KubernetesWriter : PackageWriter
             [.. manifests.Except(left).Select(m => new RenderedFile(
                 FileName(m.Kind, m.Namespace, m.Name), Header + YamlText.Of(m.Manifest), IsSecret(m.Kind)))],
             [.. left.Select(m => $"left out: Secret {m.Name} in namespace {m.Namespace} with the keys {string.Join(", ", Keys(m.Manifest))}: "
-                + "it must exist before the rest is applied; --with-secrets writes it")]);
+                + "create it before you apply the manifests, or pass --with-secrets to render it")]);
     }
 
     private static ImmutableArray<JsonObject> StatefulSets(IEnumerable<RecordedResource> resources) =>

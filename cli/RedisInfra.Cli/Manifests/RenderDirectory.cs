@@ -15,7 +15,7 @@ internal sealed class RenderDirectory(string path)
         var before = File.Exists(At(List)) ? File.ReadAllLines(At(List)) : [];
         var strangers = files.Select(f => f.Name).Where(n => File.Exists(At(n))).Except(before, StringComparer.Ordinal).ToList();
         if (strangers.Count > 0)
-            throw CliException.Usage("foreign-file", $"--out {path}: {strangers[0]} is there already and wasn't rendered: name another directory");
+            throw CliException.Usage("foreign-file", $"--out {path}: {strangers[0]} already exists and was not rendered by redisinfra: choose another directory");
 
         // The list first: a crash then leaves names too many, not files that nobody owns.
         var names = files.Select(f => f.Name).Order(StringComparer.Ordinal).ToList();

@@ -9,16 +9,16 @@ namespace RedisInfra.Cli.Manifests;
 /// </summary>
 internal static class StatefulSetChanges
 {
-    private const string CopyIt = "deploy that under another name, and copy the data (`redisinfra import`)";
+    private const string CopyIt = "create a new deployment under another name, and copy the data (`redisinfra import`)";
 
     /// <summary>What a StatefulSet can't change, in the words of the settings that change it.</summary>
     private static readonly (string Field, string Settings)[] s_fixed =
     [
-        ("volumeClaimTemplates", "`platform.storage`: volumes aren't resized by a deployment: expand the claims (kubectl edit pvc), delete "
-            + "the StatefulSet with `kubectl delete --cascade=orphan`, and render into an empty directory; to change the class, deploy anew under another name"),
-        ("serviceName", "the headless Service: deploy anew under another name"),
-        ("podManagementPolicy", "the order of its pods: deploy anew under another name"),
-        ("selector", "the labels of its pods: deploy anew under another name"),
+        ("volumeClaimTemplates", "`platform.storage`: an update does not resize volumes. To resize them, expand the claims (kubectl edit pvc), delete "
+            + "the StatefulSet with `kubectl delete --cascade=orphan`, and render into an empty directory. To change the class, deploy under another name"),
+        ("serviceName", "the headless Service: create a new deployment under another name"),
+        ("podManagementPolicy", "its pod management policy: create a new deployment under another name"),
+        ("selector", "the labels of its pods: create a new deployment under another name"),
     ];
 
     public static IEnumerable<string> Refusals(string directory, IReadOnlyCollection<JsonObject> now) =>
@@ -37,17 +37,17 @@ internal static class StatefulSetChanges
     /// <summary>A cluster has other StatefulSets than other topologies: they begin empty, beside those with the data.</summary>
     private static IEnumerable<string> Emptied(JsonObject old, IEnumerable<JsonObject> now) =>
         IsData(old) && now.Any(n => IsData(n) && Instance(n) == Instance(old) && IsShard(n) != IsShard(old))
-            ? [$"StatefulSet {Name(old)}: holds the data, and another kind of topology begins empty: {CopyIt}"]
+            ? [$"StatefulSet {Name(old)}: holds the data, and the new topology would start empty: {CopyIt}"]
             : [];
 
     /// <summary>All pods would stop at once: the one that stays, if it doesn't lead, without what the leader took last.</summary>
     private static IEnumerable<string> Deserted(JsonObject old, JsonObject now) =>
         IsData(now) && !IsShard(now) && $"{now["spec"]?["replicas"]}" == "1" && $"{old["spec"]?["replicas"]}" != "1"
-            ? [$"StatefulSet {Name(old)}: would stop all its pods at once, and the one that stays may lack the last writes: {CopyIt}"]
+            ? [$"StatefulSet {Name(old)}: scaling to one pod would stop all pods at once, and the remaining pod may lack the latest writes: {CopyIt}"]
             : [];
 
     private static IEnumerable<string> Renamed(JsonObject old, JsonObject now) => Domain(old) != Domain(now)
-        ? [$"StatefulSet {Name(old)}: can't change `platform.clusterDomain`, for its nodes remember each other's names: {CopyIt}; if it never ran, render into an empty directory"]
+        ? [$"StatefulSet {Name(old)}: can't change `platform.clusterDomain`, because the nodes store each other's DNS names: {CopyIt}. If it was never deployed, render into an empty directory"]
         : [];
 
     private static string? Domain(JsonObject set) =>

@@ -17,7 +17,7 @@ internal sealed record ConfigKey(ImmutableArray<string> Path, Setting? Setting)
         {
             var segments = ConfigPath.Parse(text).Path.Segments;
             if (segments.Any(segment => segment is int))
-                throw new FormatException("an item can't be set alone: write the whole list, as in `[graceful, crash]`");
+                throw new FormatException("a single list item cannot be set: write the whole list, as in `[graceful, crash]`");
             var path = segments.Cast<string>().ToImmutableArray();
             if (path[0].Contains(':', StringComparison.Ordinal) && !path[0].StartsWith(Namespace, StringComparison.Ordinal))
                 return new(path, null);
@@ -25,7 +25,7 @@ internal sealed record ConfigKey(ImmutableArray<string> Path, Setting? Setting)
             path = path.SetItem(0, path[0].Replace(Namespace, "", StringComparison.Ordinal));
             var place = StackSettings.Find(path)[0];
             return place.OfDeployment
-                ? throw new FormatException($"is what deployments say: write `defaults.{place.Path}` for all, or `deployments.NAME.{place.Path}`")
+                ? throw new FormatException($"is a deployment setting: use `defaults.{place.Path}` for all deployments, or `deployments.NAME.{place.Path}` for one")
                 : new(path.SetItem(0, Namespace + path[0]), place.Setting);
         }
         catch (FormatException e)

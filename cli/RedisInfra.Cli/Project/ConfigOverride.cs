@@ -46,15 +46,15 @@ internal sealed record ConfigOverride(ConfigPath Path, string Value)
         {
             (int index, null or JsonArray) => With((JsonArray?)node ?? [], index, depth),
             (string name, null or JsonObject) => With((JsonObject?)node ?? [], name, depth),
-            (int index, _) => throw Mismatch(depth, $"there is no list to take [{index}] of"),
-            var (name, _) => throw Mismatch(depth, $"there is no mapping to take '{name}' of"),
+            (int index, _) => throw Mismatch(depth, $"is not a list, so it has no item [{index}]"),
+            var (name, _) => throw Mismatch(depth, $"is not a mapping, so it has no key '{name}'"),
         };
     }
 
     private JsonArray With(JsonArray list, int index, int depth)
     {
         if (index > list.Count)
-            throw Mismatch(depth, $"the list has {list.Count} items: the next is [{list.Count}]");
+            throw Mismatch(depth, $"the list has {list.Count} items, so the next index is [{list.Count}]");
         var value = With(index < list.Count ? list[index]?.DeepClone() : null, depth + 1);
         if (index < list.Count)
             list[index] = value;

@@ -33,13 +33,13 @@ internal sealed record ConfigPath(ImmutableArray<object> Segments)
             if (text[at] == '.' && segments.Count > 0)
                 at++;
             else if (segments.Count > 0)
-                throw new FormatException($"a '.' or '[' is expected at {at + 1}");
+                throw new FormatException($"a '.' or '[' is expected at position {at + 1}");
             segments.Add(Name(text, end, ref at));
         }
 
         return segments is [string { Length: > 0 }, ..]
             ? (new(segments.ToImmutable()), at)
-            : throw new FormatException("the path starts with no name");
+            : throw new FormatException("the path must start with a name");
     }
 
     public override string ToString()
@@ -65,7 +65,7 @@ internal sealed record ConfigPath(ImmutableArray<object> Segments)
         var start = at;
         while (at < text.Length && text[at] != end && text[at] is not ('.' or '['))
             at++;
-        return at > start ? text[start..at] : throw new FormatException($"a name is expected at {start + 1}");
+        return at > start ? text[start..at] : throw new FormatException($"a name is expected at position {start + 1}");
     }
 
     private static object Bracket(string text, ref int at)
@@ -82,11 +82,11 @@ internal sealed record ConfigPath(ImmutableArray<object> Segments)
                 at++;
             segment = int.TryParse(text.AsSpan(start, at - start), NumberStyles.None, CultureInfo.InvariantCulture, out var index)
                 ? index
-                : throw new FormatException($"an index or a \"quoted\" name is expected at {start + 1}");
+                : throw new FormatException($"an index or a \"quoted\" name is expected at position {start + 1}");
         }
 
         if (at >= text.Length || text[at] != ']')
-            throw new FormatException($"a ']' is expected at {at + 1}");
+            throw new FormatException($"a ']' is expected at position {at + 1}");
         at++;
         return segment;
     }

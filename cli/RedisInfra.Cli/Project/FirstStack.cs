@@ -15,7 +15,7 @@ internal sealed record FirstStack(string Name, string Platform, string Topology,
     /// <summary>What to do with it.</summary>
     public string Next => Platform is "local" or "docker"
         ? $"Next: redisinfra up --stack {Name}"
-        : $"Next: write your own values where the file says so; then pulumi up --stack {Name}, or redisinfra render --stack {Name} --out manifests";
+        : $"Next: replace the placeholder values in the stack file, then run pulumi up --stack {Name}, or redisinfra render --stack {Name} --out manifests";
 
     public string Text => string.Join('\n', Lines().Append(""));
 
@@ -29,24 +29,24 @@ internal sealed record FirstStack(string Name, string Platform, string Topology,
     private IEnumerable<string> Lines()
     {
         yield return "# yaml-language-server: $schema=redisinfra.schema.json";
-        yield return "# What can be set, and what it means: redisinfra explain";
+        yield return "# To list and describe all settings, run: redisinfra explain";
         yield return "config:";
         if (Platform == "kubernetes")
         {
-            yield return "  # Write your own: `kubectl config get-contexts` lists them.";
+            yield return "  # Replace with your context. `kubectl config get-contexts` lists them.";
             yield return "  redisinfra:cluster: { context: my-cluster }";
         }
 
-        yield return "  redisinfra:defaults: # for each deployment that says nothing else";
-        yield return IsManaged ? "    # Write your own region and subnet." : "    # Where nodes run.";
+        yield return "  redisinfra:defaults: # apply to every deployment that does not override them";
+        yield return IsManaged ? "    # Replace with your region and subnet." : "    # Where nodes run.";
         yield return IsManaged ? $"    platform: {{ kind: {Platform}, location: westeurope, network: {{ subnet: {AnySubnet} }} }}" : $"    platform: {{ kind: {Platform} }}";
-        yield return "    # What a node may use of its host. When it is full writes fail; a cache writes `policy: allkeys-lru`, and evicts.";
+        yield return "    # Memory limit per node. Writes fail when memory is full. For a cache, set `policy: allkeys-lru` to evict keys instead.";
         yield return $"    memory: {{ limit: {Memory}, policy: noeviction }}";
         yield return "    # What survives a restart: an append-only file (aof), snapshots (rdb), both or none.";
         yield return "    persistence: { mode: aof }";
         if (!IsManaged && EnvironmentRules.Of(Name) == StackEnvironment.Production)
         {
-            yield return "    # Production asks for these.";
+            yield return "    # The production rules check for these settings.";
             yield return "    tls: { enabled: true }";
             yield return "    monitoring: { enabled: true }";
         }

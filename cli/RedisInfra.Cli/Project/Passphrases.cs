@@ -42,7 +42,7 @@ internal sealed class Passphrases(Func<string, string?> environment)
         var cipher = Cipher.FromPassphrase(Passphrase(file), salt);
         return string.Equals(cipher.Decrypt(check), Check, StringComparison.Ordinal)
             ? cipher
-            : throw CliException.Usage("wrong-passphrase", $"{file}: wrong passphrase: {Variable} doesn't open this stack");
+            : throw CliException.Usage("wrong-passphrase", $"{file}: wrong passphrase: {Variable} does not decrypt this stack's secrets");
     }
 
     private string Passphrase(string file)
@@ -62,5 +62,5 @@ internal sealed class Passphrases(Func<string, string?> environment)
     }
 
     private static CliException Malformed(string file) =>
-        CliException.Usage("invalid-salt", $"{file}: encryptionsalt: not of the form v1:salt:v1:nonce:ciphertext that Pulumi writes");
+        CliException.Usage("invalid-salt", $"{file}: encryptionsalt: must have Pulumi's format, v1:salt:v1:nonce:ciphertext");
 }

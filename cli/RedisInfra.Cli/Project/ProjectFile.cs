@@ -19,7 +19,7 @@ internal sealed record ProjectFile(string Directory, string Name, JsonObject Yam
     /// <exception cref="CliException">There is none.</exception>
     public static ProjectFile Find(string workingDirectory) => TryFind(workingDirectory) ?? throw CliException.Usage(
         "no-project",
-        $"no {FileName} in {workingDirectory} or above it: run redisinfra inside the project, name it with --cwd, or begin one with `redisinfra init`");
+        $"no {FileName} in {workingDirectory} or above it: run redisinfra inside the project, pass its directory with --cwd, or create a project with `redisinfra init`");
 
     /// <summary>As <see cref="Find"/>; null where there is none.</summary>
     public static ProjectFile? TryFind(string workingDirectory)

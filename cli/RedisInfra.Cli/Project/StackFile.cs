@@ -35,7 +35,7 @@ internal sealed record StackFile
         ProjectFile project, string path, JsonObject yaml, IEnumerable<ConfigOverride> overrides, Passphrases passphrases, string? anySecret = null)
     {
         if (yaml["environment"] is not null)
-            throw CliException.Usage("unsupported-esc", $"{path}: environment: Pulumi ESC environments can't be read here: use pulumi up");
+            throw CliException.Usage("unsupported-esc", $"{path}: environment: redisinfra cannot read Pulumi ESC environments: use pulumi up");
 
         var salt = YamlFile.Text(yaml, "encryptionsalt", path);
         var secrets = new SecureValues(path, salt, YamlFile.Text(yaml, "secretsprovider", path), passphrases, anySecret);
@@ -66,7 +66,7 @@ internal sealed record StackFile
     {
         var names = NamesIn(project).ToList();
         return CliException.Usage("unknown-stack", $"{project.StackFile(stack)}: there is no such stack file{(names.Count == 0
-            ? ": `redisinfra init` writes a first one"
+            ? ": `redisinfra init` creates one"
             : $": {Nearest.Message("stack", stack, names)}")}");
     }
 
@@ -82,12 +82,12 @@ internal sealed record StackFile
             try
             {
                 var key = keys.Find(k => ConfigOverride.Namespaced(k, project.Name) == $"redisinfra:{names[0]}")
-                    ?? throw new FormatException($"{names[0]} stands in another file");
+                    ?? throw new FormatException($"{names[0]} is set in another file");
                 text = YamlEdit.Set(text, ["config", key, .. names[1..]], value);
             }
             catch (FormatException e)
             {
-                throw CliException.Usage("edit-by-hand", $"{path}: {string.Join('.', names)}: can't be written here, for {e.Message}: write `{names[^1]}: {value}` by hand, and run up");
+                throw CliException.Usage("edit-by-hand", $"{path}: {string.Join('.', names)}: cannot be edited automatically, because {e.Message}: write `{names[^1]}: {value}` by hand, then run up");
             }
         }
 

@@ -69,7 +69,7 @@ internal static class YamlEdit
     private static (YamlNode? Key, YamlNode? Value) Find(YamlMappingNode map, string key)
     {
         var (name, value) = map.Children.FirstOrDefault(c => c.Key is YamlScalarNode scalar && scalar.Value == key);
-        return name is null || value.Start.Index >= name.End.Index ? (name, value) : throw new FormatException($"{key} is an alias of what stands elsewhere [yaml-alias]");
+        return name is null || value.Start.Index >= name.End.Index ? (name, value) : throw new FormatException($"{key} is a YAML alias [yaml-alias]");
     }
 
     private static bool IsSecure(YamlNode node) => node is YamlMappingNode { Children: [{ Key: YamlScalarNode { Value: "secure" } }] };
@@ -101,7 +101,7 @@ internal static class YamlEdit
     }
 
     private static int EndOfLast(string text, YamlNode last, long after) =>
-        last.Start.Index >= after ? EndOf(text, last) : throw new FormatException("it ends in an alias of what stands elsewhere [yaml-alias]");
+        last.Start.Index >= after ? EndOf(text, last) : throw new FormatException("the value ends in a YAML alias [yaml-alias]");
 
     // A node knows where its first bracket is, and its last event where that begins.
     private static int EndOfFlow(string text, long start)
@@ -123,7 +123,7 @@ internal static class YamlEdit
     private static string Insert(string text, YamlMappingNode map, string snippet)
     {
         if (map.Children.Any(c => c.Key is YamlScalarNode { Value: "<<" }))
-            throw new FormatException("it would hide what `<<` merges in [yaml-merge]");
+            throw new FormatException("the new key could override values merged in with `<<` [yaml-merge]");
         if (map.Children.Count == 0)
             return text.Insert((int)map.Start.Index + 1, $" {snippet} ");
         var first = map.Children[0].Key.Start;

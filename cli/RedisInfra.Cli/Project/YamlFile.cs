@@ -51,6 +51,6 @@ internal static class YamlFile
     {
         null => null,
         JsonValue value when value.TryGetValue<string>(out var text) => text,
-        _ => throw CliException.Usage("wrong-type", $"{path}: {key}: must be a text"),
+        _ => throw CliException.Usage("wrong-type", $"{path}: {key}: must be a string"),
     };
 }

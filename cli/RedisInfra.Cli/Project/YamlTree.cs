@@ -31,9 +31,9 @@ internal sealed class YamlTree
             else if (at is MappingEnd or SequenceEnd)
                 open.Pop();
             if (open.Count > MostNested)
-                throw new YamlException(at.Start, at.End, "it is nested too deep [yaml-too-deep]");
+                throw new YamlException(at.Start, at.End, "the document is nested too deeply [yaml-too-deep]");
             if (at is AnchorAlias alias && open.Contains(alias.Value))
-                throw new YamlException(at.Start, at.End, $"the alias {alias.Value} stands within what it names [yaml-alias-cycle]");
+                throw new YamlException(at.Start, at.End, $"the alias {alias.Value} refers to a node that contains it [yaml-alias-cycle]");
         }
     }
 
@@ -41,7 +41,7 @@ internal sealed class YamlTree
     public JsonNode? Convert(YamlNode node)
     {
         if (++_nodes > MostNodes || _depth > MostNested)
-            throw new YamlException(node.Start, node.End, "aliases make too much of it [yaml-too-large]");
+            throw new YamlException(node.Start, node.End, "the document is too large when its aliases are expanded [yaml-too-large]");
         _depth++;
         try
         {
@@ -56,12 +56,12 @@ internal sealed class YamlTree
     private JsonNode? Typed(YamlNode node) => node switch
     {
         { Tag: { IsEmpty: false, IsNonSpecific: false } tag } when node is not YamlScalarNode || tag.Value != TextTag =>
-            throw new YamlException(node.Start, node.End, $"the tag {tag.Value} isn't known here: write the value without it [yaml-tag]"),
+            throw new YamlException(node.Start, node.End, $"the tag {tag.Value} is not supported: write the value without it [yaml-tag]"),
         YamlMappingNode map => Mapping(map),
         YamlSequenceNode list => new JsonArray([.. list.Children.Select(Convert)]),
         YamlScalarNode { Style: ScalarStyle.Plain, Tag.IsEmpty: true } plain => Scalar(plain.Value ?? ""),
         YamlScalarNode quoted => JsonValue.Create(quoted.Value),
-        _ => throw new YamlException(node.Start, node.End, "an alias that points nowhere"),
+        _ => throw new YamlException(node.Start, node.End, "an alias refers to an undefined anchor"),
     };
 
     private JsonObject Mapping(YamlMappingNode map)

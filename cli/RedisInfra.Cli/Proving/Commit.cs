@@ -16,14 +16,14 @@ internal static class Commit
         await GitAsync("ls-files", "--error-unmatch", "--", file);
         return changed.Length == 0
             ? commit
-            : throw CliException.Usage("uncommitted-changes", $"a proof is of a commit, and these files aren't as the last one has them: commit or restore them:{Environment.NewLine}{changed}");
+            : throw CliException.Usage("uncommitted-changes", $"a proof is tied to a commit, but these files have uncommitted changes. Commit or restore them:{Environment.NewLine}{changed}");
 
         async Task<string> GitAsync(params string[] words)
         {
             var result = await new Shell(time).RunAsync(new(words[^1]) { Interpreter = ["git", .. words[..^1]], Directory = directory });
             return result.ExitCode == 0
                 ? result.Output.TrimEnd()
-                : throw CliException.Usage("git-failed", $"a proof is of a commit: `git {string.Join(' ', words)}` in {directory} says: {result.Error.Trim()}");
+                : throw CliException.Usage("git-failed", $"a proof is tied to a commit, but `git {string.Join(' ', words)}` failed in {directory}: {result.Error.Trim()}");
         }
     }
 }

@@ -28,31 +28,31 @@ internal sealed record Promotion(Proof Proof, ImmutableSortedDictionary<string, 
             [
                 .. OfProof(proof, from, commit, version, now, maxAge),
                 .. next.Deployments.SelectMany(d => OfDeployment(proof, d)),
-                .. differences.SelectMany(d => d.Value.Where(x => x.Refusal is not null).Select(x => $"{d.Key}.{x.Path}: {x.From ?? "nothing"} was proven, {x.To ?? "nothing"} is to be deployed: {x.Refusal}")),
+                .. differences.SelectMany(d => d.Value.Where(x => x.Refusal is not null).Select(x => $"{d.Key}.{x.Path}: verified with {x.From ?? "nothing"}, but deploying {x.To ?? "nothing"}: {x.Refusal}")),
             ]);
     }
 
     private static IEnumerable<string> OfProof(Proof proof, string from, string commit, string version, DateTimeOffset now, TimeSpan maxAge)
     {
         if (!string.Equals(proof.Stack, from, StringComparison.Ordinal))
-            yield return $"the proof is of stack '{proof.Stack}', not of '{from}' [proof-of-other-stack]";
+            yield return $"the proof is for stack '{proof.Stack}', not for '{from}' [proof-of-other-stack]";
         if (!proof.Passed)
             yield return $"stack '{proof.Stack}' failed its verification [proof-failed]";
         if (now - proof.At > maxAge)
-            yield return string.Create(CultureInfo.InvariantCulture, $"the proof is {(now - proof.At).TotalHours:0.#} h old, allowed are {maxAge.TotalHours:0.#} h (--max-age): have '{proof.Stack}' prove itself again [proof-too-old]");
+            yield return string.Create(CultureInfo.InvariantCulture, $"the proof is {(now - proof.At).TotalHours:0.#} h old, and the limit is {maxAge.TotalHours:0.#} h (--max-age): verify '{proof.Stack}' again for a new proof [proof-too-old]");
         if (proof.At - now > s_skew)
-            yield return string.Create(CultureInfo.InvariantCulture, $"the proof is of {proof.At:u}, which is yet to come [proof-in-future]");
+            yield return string.Create(CultureInfo.InvariantCulture, $"the proof is dated {proof.At:u}, which is in the future [proof-in-future]");
         if (!string.Equals(proof.Commit, commit, StringComparison.Ordinal))
-            yield return $"the proof is of commit {proof.Commit}, to be deployed is {commit} [proof-of-other-commit]";
+            yield return $"the proof is for commit {proof.Commit}, but the commit to deploy is {commit} [proof-of-other-commit]";
         if (!string.Equals(proof.Version, version, StringComparison.Ordinal))
-            yield return $"redisinfra {proof.Version} proved it, and {version} is to deploy it [proof-of-other-version]";
+            yield return $"the proof was written by redisinfra {proof.Version}, but this is version {version} [proof-of-other-version]";
     }
 
     private static IEnumerable<string> OfDeployment(Proof proof, DeploymentConfig deployment)
     {
         if (!proof.Settings.ContainsKey(deployment.Name) || !proof.HasVerified(deployment.Name))
-            yield return $"{deployment.Name}: the proof of stack '{proof.Stack}' has no such deployment, so nothing is proven of it [deployment-not-proven]";
+            yield return $"{deployment.Name}: the proof of stack '{proof.Stack}' does not cover this deployment [deployment-not-proven]";
         else if (deployment.Plan().Shape is { ReplicasPerPrimary: > 0 } shape && !proof.HasFailedOver(deployment.Name, shape.Failover == FailoverMode.Service))
-            yield return $"{deployment.Name}: no drill proved that it fails over: have '{proof.Stack}' run one (redisinfra:verification.drills, or verify --drill) [failover-not-proven]";
+            yield return $"{deployment.Name}: the proof has no passed failover drill: run one on '{proof.Stack}' (redisinfra:verification.drills, or verify --drill) [failover-not-proven]";
     }
 }

@@ -14,26 +14,26 @@ internal static class PromotionRules
     /// <summary>By path, or by that of the group.</summary>
     private static readonly ImmutableArray<(string Path, Func<string?, string?, bool> Holds, string Refusal)> s_rules =
     [
-        ("topology.kind", Same, "another topology fails over in another way"),
-        ("platform.kind", (from, to) => Same(from, to) || (RunsNodes(from) && RunsNodes(to)), "what a service does only that service proves"),
-        ("platform.image", (from, to) => Same(ShortImage(from), ShortImage(to)), "other servers were proven"),
-        ("platform.redisVersion", Same, "other servers were proven"),
-        ("platform.modules", Same, "other modules were proven"),
-        ("modules", (from, to) => Items(from).Select(FileName).SequenceEqual(Items(to).Select(FileName), StringComparer.Ordinal), "other modules were proven"),
-        ("platform.clusteringPolicy", Same, "clients see the shards in another way"),
-        ("platform.access.keys", (from, to) => IsAtLeast(from, to, "true", "false"), "lets in who has a key, where it was proven without"),
-        ("platform.network.publicAccess", (from, to) => IsAtLeast(from, to, "true", "false"), "answers from the internet, which was proven without"),
-        ("memory.policy", Same, "what is evicted, and when writes are refused, was proven otherwise"),
-        ("persistence.mode", (from, to) => IsAtLeast(from, to, "none", "rdb", "aof", "both"), "keeps less than what was proven"),
-        ("persistence.fsync", (from, to) => IsAtLeast(from, to, "no", "everysec", "always"), "may lose more than what was proven"),
-        ("auth.enabled", (from, to) => IsAtLeast(from, to, "false", "true"), "asks for no password, which was proven with one"),
-        ("auth.disabledCommands", (from, to) => !Items(from).Except(Items(to), StringComparer.Ordinal).Any(), "allows commands that nobody had where it was proven"),
-        (Users, (_, _) => false, "nobody tried what this user may do"),
-        ("tls.enabled", (from, to) => IsAtLeast(from, to, "false", "true"), "isn't encrypted, which was proven with encryption"),
-        ("tls.minimumVersion", (from, to) => IsAtLeast(from, to, "1.2", "1.3"), "allows versions that were refused where it was proven"),
-        ("tls.clientCertificates", (from, to) => IsAtLeast(from, to, "none", "optional", "required"), "asks less of clients than what was proven"),
-        ("tls.ciphers", Same, "other ciphers were proven"),
-        ("tls.cipherSuites", Same, "other ciphers were proven"),
+        ("topology.kind", Same, "a different topology fails over differently"),
+        ("platform.kind", (from, to) => Same(from, to) || (RunsNodes(from) && RunsNodes(to)), "a managed service can only be verified on the same service"),
+        ("platform.image", (from, to) => Same(ShortImage(from), ShortImage(to)), "a different server build was verified"),
+        ("platform.redisVersion", Same, "a different server build was verified"),
+        ("platform.modules", Same, "different modules were verified"),
+        ("modules", (from, to) => Items(from).Select(FileName).SequenceEqual(Items(to).Select(FileName), StringComparer.Ordinal), "different modules were verified"),
+        ("platform.clusteringPolicy", Same, "clients would connect to the shards differently"),
+        ("platform.access.keys", (from, to) => IsAtLeast(from, to, "true", "false"), "allows access keys, which the verified stack did not"),
+        ("platform.network.publicAccess", (from, to) => IsAtLeast(from, to, "true", "false"), "allows public access, which the verified stack did not"),
+        ("memory.policy", Same, "evicts keys and refuses writes differently from the verified stack"),
+        ("persistence.mode", (from, to) => IsAtLeast(from, to, "none", "rdb", "aof", "both"), "persists less than the verified stack"),
+        ("persistence.fsync", (from, to) => IsAtLeast(from, to, "no", "everysec", "always"), "may lose more writes than the verified stack"),
+        ("auth.enabled", (from, to) => IsAtLeast(from, to, "false", "true"), "requires no password, but the verified stack did"),
+        ("auth.disabledCommands", (from, to) => !Items(from).Except(Items(to), StringComparer.Ordinal).Any(), "allows commands that the verified stack disabled"),
+        (Users, (_, _) => false, "this user's permissions were not verified"),
+        ("tls.enabled", (from, to) => IsAtLeast(from, to, "false", "true"), "disables TLS, which the verified stack used"),
+        ("tls.minimumVersion", (from, to) => IsAtLeast(from, to, "1.2", "1.3"), "allows TLS versions that the verified stack refused"),
+        ("tls.clientCertificates", (from, to) => IsAtLeast(from, to, "none", "optional", "required"), "is less strict about client certificates than the verified stack"),
+        ("tls.ciphers", Same, "different ciphers were verified"),
+        ("tls.cipherSuites", Same, "different ciphers were verified"),
     ];
 
     /// <summary>What of a user may be another one in each stack.</summary>
@@ -60,7 +60,7 @@ internal static class PromotionRules
         if (rule.Holds is null)
             return null;
         if (SealedSettings.IsSealed(from) || SealedSettings.IsSealed(to))
-            return "is encrypted and another one: nobody can tell whether it is weaker [encrypted-setting-differs]";
+            return "the value differs and is encrypted, so redisinfra cannot check whether it is weaker [encrypted-setting-differs]";
         return rule.Holds(from, to) ? null : rule.Refusal;
     }
 

@@ -19,7 +19,7 @@ internal sealed class ProofKey
         ? new(Encoding.UTF8.GetBytes(key))
         : throw CliException.Usage(
             "invalid-proof-key",
-            $"{Variable}: must hold the key that proofs are signed with, at least {LeastCharacters} characters: make one with `openssl rand -hex 32`, and keep it as a secret of the pipeline");
+            $"{Variable}: must be set to the proof signing key, at least {LeastCharacters} characters: generate one with `openssl rand -hex 32` and store it as a pipeline secret");
 
     public byte[] Sign(string text) => HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(text));
 }

@@ -42,25 +42,25 @@ internal static class ChangeText
     private static string Of(NodeFate fate, bool one) => fate switch
     {
         NodeFate.Starts => one ? "is new" : "are new",
-        NodeFate.Adapts => one ? "changes while it runs" : "change while they run",
+        NodeFate.Adapts => one ? "is updated without a restart" : "are updated without a restart",
         NodeFate.Returns => one ? "is down, and starts again" : "are down, and start again",
-        NodeFate.Restarts => one ? "restarts" : "restart, one after the other",
-        _ => one ? "goes" : "go",
+        NodeFate.Restarts => one ? "restarts" : "restart one at a time",
+        _ => one ? "is removed" : "are removed",
     };
 
     private static string Of(DataFate data) => data switch
     {
-        DataFate.OnOthers => "stays, on the other nodes",
-        DataFate.Kept => "stays where it is kept, and nobody serves it",
+        DataFate.OnOthers => "is kept on the remaining nodes",
+        DataFate.Kept => "is kept in storage, but no node serves it",
         _ => "is deleted",
     };
 
     private static string Clients(DeploymentChange change) => change switch
     {
-        { Data: DataFate.Kept or DataFate.Deleted } => change.Of(NodeFate.Starts).Any() ? "find other nodes, which are empty" : "find nobody",
-        { Interrupts: true } => "wait while nodes restart: nobody can take over",
-        { Handovers: 0 } => "notice nothing",
-        _ => $"follow {Words.Count(change.Handovers, "handover")}"
-            + (change.HandoverMs is { } cost ? $"; writes waited {Words.Of(TimeSpan.FromMilliseconds(cost))} in the last that was drilled" : ""),
+        { Data: DataFate.Kept or DataFate.Deleted } => change.Of(NodeFate.Starts).Any() ? "connect to new, empty nodes" : "can no longer connect",
+        { Interrupts: true } => "wait while nodes restart, because no replica can take over",
+        { Handovers: 0 } => "are not affected",
+        _ => $"see {Words.Count(change.Handovers, "switchover")}"
+            + (change.HandoverMs is { } cost ? $"; writes paused for {Words.Of(TimeSpan.FromMilliseconds(cost))} in the last switchover drill" : ""),
     };
 }

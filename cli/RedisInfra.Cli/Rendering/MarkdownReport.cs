@@ -51,7 +51,7 @@ internal static class MarkdownReport
         foreach (var drill in drills)
             MarkdownText.Row(text, [MarkdownText.Escaped(drill.Name), Outcome(drill), .. numbers.Select(n => Cell(drill, n))]);
         if (drills.Any(d => d.IsRepeated))
-            text.AppendLine().AppendLine("Of repeated drills: the median, in brackets the maximum.");
+            text.AppendLine().AppendLine("Repeated drills show the median, with the maximum in parentheses.");
     }
 
     private static void Workloads(StringBuilder text, ImmutableArray<WorkloadResult> workloads)
@@ -60,7 +60,7 @@ internal static class MarkdownReport
         if (workloads.IsEmpty)
             return;
         text.AppendLine();
-        MarkdownText.Row(text, ["Used for", "Status", .. numbers.Select(n => n.Title)]);
+        MarkdownText.Row(text, ["Workload", "Status", .. numbers.Select(n => n.Title)]);
         MarkdownText.Row(text, ["---", "---", .. numbers.Select(_ => "---:")]);
         foreach (var workload in workloads)
             MarkdownText.Row(text, [MarkdownText.Escaped(workload.Name), Words.Of(workload.Status), .. numbers.Select(n => Words.Of(n, workload))]);

@@ -48,7 +48,7 @@ internal static class ReportText
     private static Table Workloads(VerificationReport report)
     {
         var numbers = WorkloadNumber.All.Where(n => report.Deployments.Values.SelectMany(d => d.Workloads).Any(w => n.Of(w) is not null)).ToList();
-        var table = new Table().Border(TableBorder.None).AddColumns("Deployment", "Used for", "Status");
+        var table = new Table().Border(TableBorder.None).AddColumns("Deployment", "Workload", "Status");
         foreach (var number in numbers)
             table.AddColumn(new TableColumn(number.Title).RightAligned());
         foreach (var (name, workload) in report.Deployments.SelectMany(d => d.Value.Workloads.Select(w => (d.Key, w))))

@@ -48,11 +48,11 @@ internal static partial class SettingText
                 WriteBelow(console, setting, 1);
         }
 
-        WriteLine(console, 0, "What a deployment says, and the defaults:", "");
+        WriteLine(console, 0, "Settings of a deployment, also valid under defaults:", "");
         foreach (var setting in StackSettings.Deployment)
             WriteWith(console, setting, 1);
         console.WriteLine();
-        console.WriteLine("redisinfra explain SETTING says more, as in `redisinfra explain memory.policy`");
+        console.WriteLine("For details, run redisinfra explain SETTING, as in `redisinfra explain memory.policy`");
     }
 
     private static void WriteWith(IAnsiConsole console, Setting setting, int depth)
@@ -85,7 +85,7 @@ internal static partial class SettingText
             yield break;
         }
 
-        yield return ("Is", Words(setting));
+        yield return ("Type", Words(setting));
         foreach (var (word, meaning) in setting.Choices.Where(c => c.Meaning.Length > 0))
             yield return ("", $"{word}: {meaning}");
         if (setting.Default is { } value)
@@ -125,10 +125,10 @@ internal static partial class SettingText
         SettingType.Flag => "true or false",
         SettingType.Size => "a size: a whole number with Ki, Mi, Gi, Ti, k, M, G or T",
         SettingType.Duration => "a duration: a whole number with ms, s or m",
-        SettingType.List => $"a list{(setting.OrOne ? ", or its only item" : "")}; each item is {Words(setting.Below[0])}",
-        SettingType.Map => $"names, each with {Words(setting.Below[0])}",
+        SettingType.List => $"a list{(setting.OrOne ? ", or a single item" : "")}; each item is {Words(setting.Below[0])}",
+        SettingType.Map => $"a map of names, each with {Words(setting.Below[0])}",
         SettingType.Group => $"{{ {string.Join(", ", setting.Below.Select(s => s.Name))} }}",
-        _ => "a text",
+        _ => "a string",
     };
 
     private static string Bound(object value) => value is TimeSpan time ? Duration.Format(time) : value.ToString()!;

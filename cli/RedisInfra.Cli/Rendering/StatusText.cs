@@ -23,7 +23,7 @@ internal static class StatusText
             table,
             .. deployments.SelectMany(d => d.Problems.Select(problem => new Markup($"[red]{Markup.Escape($"{d.Name}: {problem}")}[/]"))),
             .. deployments.Where(d => d.Problems.IsEmpty).Select(d => new Markup(
-                $"[green]{d.Name}[/]: as planned{(d.Failovers is { } moved ? string.Create(CultureInfo.InvariantCulture, $", the lead moved {moved} times so far") : "")}")),
+                $"[green]{d.Name}[/]: as planned{(d.Failovers is { } moved ? string.Create(CultureInfo.InvariantCulture, $", failovers so far: {moved}") : "")}")),
         ]);
     }
 
@@ -32,7 +32,7 @@ internal static class StatusText
     private static Markup Role(NodeStatus node) => (node.Role, node.Linked) switch
     {
         (null, _) => new("[red]no answer[/]"),
-        (NodeRole.Replica, false) => new("[red]alone[/]"),
+        (NodeRole.Replica, false) => new("[red]link down[/]"),
         (NodeRole.Primary, _) => new("[bold]primary[/]"),
         var (role, _) => new(WireName.Of(role.Value)),
     };

@@ -38,8 +38,8 @@ internal sealed class DrillJournal : IDrillJournal
         catch (JsonException e)
         {
             File.Move(paths.Drill, paths.DamagedDrill, overwrite: true);
-            warn($"{paths.Drill}: damaged: {e.Message.ReplaceLineEndings(" ")}: set aside as {paths.DamagedDrill}. An interrupted drill may have left "
-                + "a node down or frozen: the checks tell which, and its controls `thaw` and `restart` are in `redisinfra outputs --json`");
+            warn($"{paths.Drill}: damaged: {e.Message.ReplaceLineEndings(" ")}: moved to {paths.DamagedDrill}. An interrupted drill may have left "
+                + "a node down or frozen: the checks show which one, and its `thaw` and `restart` commands are in `redisinfra outputs --json`");
             return new(paths, None);
         }
     }
@@ -65,8 +65,8 @@ internal sealed class DrillJournal : IDrillJournal
     private static ImmutableSortedSet<string> Names { get; } = ImmutableSortedSet.Create<string>(StringComparer.Ordinal);
 
     private static ImmutableSortedDictionary<string, ImmutableSortedSet<string>> Read(string text) =>
-        None.AddRange(from entry in JsonSerializer.Deserialize<Dictionary<string, string[]>>(text) ?? throw new JsonException("no object")
-                      select KeyValuePair.Create(entry.Key, Names.Union(entry.Value ?? throw new JsonException($"{entry.Key}: no list"))));
+        None.AddRange(from entry in JsonSerializer.Deserialize<Dictionary<string, string[]>>(text) ?? throw new JsonException("not a JSON object")
+                      select KeyValuePair.Create(entry.Key, Names.Union(entry.Value ?? throw new JsonException($"{entry.Key}: not a list"))));
 
     // A drill's clients go on meanwhile: the disk is waited for elsewhere.
     private Task ChangeAsync(

@@ -32,7 +32,7 @@ internal sealed class JournalReader(string path, StateFormat format)
             catch (Exception e) when (e is JsonException or InvalidOperationException or FormatException)
             {
                 if (i < lines.Length - 1)
-                    throw CliException.Failed("state-damaged", $"{path}:{i + 1}: damaged: {e.Message.ReplaceLineEndings(" ")}: nothing was changed; put the file back from a backup");
+                    throw CliException.Failed("state-damaged", $"{path}:{i + 1}: damaged: {e.Message.ReplaceLineEndings(" ")}: nothing was changed; restore the file from a backup");
             }
         }
 
@@ -43,7 +43,7 @@ internal sealed class JournalReader(string path, StateFormat format)
     {
         var found = StateFormat.Required<long>(header, "generation");
         if (found != generation)
-            throw CliException.Failed("state-outdated", $"{path}: goes on from generation {found} of the state, but the snapshot is generation {generation}: nothing was changed; put the newer snapshot back");
+            throw CliException.Failed("state-outdated", $"{path}: continues from generation {found} of the state, but the snapshot is generation {generation}: nothing was changed; restore the newer snapshot");
     }
 
     private void Apply(StackState state, JsonNode line)

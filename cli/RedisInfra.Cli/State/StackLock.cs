@@ -28,8 +28,8 @@ internal sealed class StackLock : IDisposable
         {
             file?.Dispose();
             throw file is null && s_held.Contains(e.HResult)
-                ? CliException.Failed("stack-locked", $"stack '{paths.Stack}' is in use by another run{Holder(paths)}: wait for it to end")
-                : CliException.Failed("state-unwritable", $"{paths.Directory}: the state can't be written ({e.Message}): nothing was changed; see that the directory can be written and its disk isn't full");
+                ? CliException.Failed("stack-locked", $"stack '{paths.Stack}' is in use by another run{Holder(paths)}: wait for it to finish")
+                : CliException.Failed("state-unwritable", $"{paths.Directory}: the state can't be written ({e.Message}): nothing was changed; check that the directory is writable and its disk is not full");
         }
     }
 

@@ -79,7 +79,7 @@ internal sealed class StateFormat(Cipher cipher)
     public static T Required<T>(JsonNode node, string name) =>
         node[name] is JsonValue value && value.TryGetValue<T>(out var result)
             ? result
-            : throw new JsonException($"'{name}' is missing or of another type");
+            : throw new JsonException($"'{name}' is missing or has the wrong type");
 
     private static JsonObject BodyOf(ResourceState resource)
     {

@@ -13,11 +13,11 @@ internal sealed class StateKeys(StatePaths paths, Passphrases passphrases)
         if (salt is not null)
             return passphrases.Open(salt, paths.Snapshot);
         if (!File.Exists(paths.Key))
-            throw CliException.Failed("state-key-missing", $"{paths.Key}: missing: the state of '{paths.Stack}' is encrypted with it: put the file back");
+            throw CliException.Failed("state-key-missing", $"{paths.Key}: missing: the state of '{paths.Stack}' is encrypted with this key: restore the key file");
         var key = File.ReadAllBytes(paths.Key);
         return key.Length == Cipher.KeyBytes
             ? new(key)
-            : throw CliException.Failed("state-key-damaged", $"{paths.Key}: damaged: {key.Length} bytes instead of {Cipher.KeyBytes}: put the right file back");
+            : throw CliException.Failed("state-key-damaged", $"{paths.Key}: damaged: {key.Length} bytes instead of {Cipher.KeyBytes}: restore the correct key file");
     }
 
     /// <summary>The key for a state to be written; made where there is none.</summary>

@@ -34,7 +34,7 @@ internal sealed partial record StatePaths(string Directory, string Stack)
     /// <exception cref="CliException">The stack's name can't be one.</exception>
     public static StatePaths Of(string directory, string stack) => StackName().IsMatch(stack)
         ? new(directory, stack)
-        : throw CliException.Usage("invalid-name", $"--stack {stack}: a stack's name has letters, digits, '-', '_' and '.', as in `local`");
+        : throw CliException.Usage("invalid-name", $"--stack {stack}: a stack name may only contain letters, digits, '-', '_' and '.', as in `local`");
 
     /// <summary>The stacks of which something is known.</summary>
     public static IEnumerable<string> StacksIn(string directory) => System.IO.Directory.Exists(directory)

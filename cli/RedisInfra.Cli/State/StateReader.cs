@@ -36,18 +36,18 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
         if (files.Snapshot is null)
         {
             return journal is not null
-                ? throw CliException.Failed("state-missing", $"{paths.Snapshot}: missing, but {paths.Journal} goes on from it: {Advice()}")
+                ? throw CliException.Failed("state-missing", $"{paths.Snapshot}: missing, but {paths.Journal} depends on it: {Advice()}")
                 : new(state, null, 0, false);
         }
 
         try
         {
-            var snapshot = JsonNode.Parse(new MemoryStream(files.Snapshot)) as JsonObject ?? throw new JsonException("no object");
+            var snapshot = JsonNode.Parse(new MemoryStream(files.Snapshot)) as JsonObject ?? throw new JsonException("not a JSON object");
             CheckHeader(snapshot, paths.Snapshot);
             var salt = (string?)snapshot["salt"];
             var format = new StateFormat(new StateKeys(paths, passphrases).Open(salt));
             if (!format.Opens(snapshot["check"]))
-                throw CliException.Failed("state-key-mismatch", $"{paths.Snapshot}: {paths.Key} is not the key that it was encrypted with: put the right file back");
+                throw CliException.Failed("state-key-mismatch", $"{paths.Snapshot}: {paths.Key} is not the key that it was encrypted with: restore the correct key file");
             var generation = StateFormat.Required<long>(snapshot, "generation");
             foreach (var node in snapshot["resources"] as JsonArray ?? throw new JsonException("'resources' is missing"))
                 state.Put(format.ReadResource(node!));
@@ -67,13 +67,13 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
     {
         var schema = StateFormat.Required<int>(snapshot, "schema");
         if (schema != StateFormat.Schema)
-            throw CliException.Failed("state-version", $"{path}: schema {schema}: this redisinfra knows schema {StateFormat.Schema}: use the version that wrote it");
+            throw CliException.Failed("state-version", $"{path}: schema {schema}: this version of redisinfra reads schema {StateFormat.Schema}: use the version that wrote it");
         var owner = StateFormat.Required<string>(snapshot, "project");
         if (!string.Equals(owner, project, StringComparison.Ordinal))
             throw CliException.Failed("state-of-other-project", $"{path}: belongs to project '{owner}', not '{project}'");
     }
 
     private string Advice() => File.Exists(paths.Backup)
-        ? $"nothing was changed; a copy is in {paths.Backup}: `cp {paths.Backup} {paths.Snapshot}`"
-        : "nothing was changed; put the file back from a backup";
+        ? $"nothing was changed; restore the copy in {paths.Backup} with `cp {paths.Backup} {paths.Snapshot}`"
+        : "nothing was changed; restore the file from a backup";
 }

@@ -21,7 +21,7 @@ internal static class KeyRecords
         }
         catch (JsonException e)
         {
-            throw CliException.Failed("state-damaged", $"the state's counts of keys are damaged: {e.Message}");
+            throw CliException.Failed("state-damaged", $"the key counts in the state are damaged: {e.Message}");
         }
     }
 

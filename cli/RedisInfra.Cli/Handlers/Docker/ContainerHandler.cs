@@ -28,7 +28,7 @@ internal sealed class ContainerHandler(DockerCli docker) : DockerHandler(docker)
         foreach (var port in planned.Inputs["ports"] as JsonArray ?? [])
         {
             if (IsTaken(port!))
-                throw new ObstacleException($"port {port!["external"]} for container {planned.Inputs["name"]} is in use by another process: end that one, or write another port");
+                throw new ObstacleException($"port {port!["external"]} for container {planned.Inputs["name"]} is in use by another process: stop that process, or configure a different port");
         }
     }
 
@@ -88,13 +88,13 @@ internal sealed class ContainerHandler(DockerCli docker) : DockerHandler(docker)
         return difference is null ? null : $"container {resource.Inputs["name"]} {difference}";
     }
 
-    private static string? Absence(ResourceState resource, JsonObject? found) => found is null ? "isn't there"
-        : !string.Equals((string?)found["Id"], resource.Id, StringComparison.Ordinal) ? "is another, which somebody made anew"
+    private static string? Absence(ResourceState resource, JsonObject? found) => found is null ? "does not exist"
+        : !string.Equals((string?)found["Id"], resource.Id, StringComparison.Ordinal) ? "was recreated outside this stack"
         : Ended(resource.Inputs, found["State"]!);
 
     private static string? Ended(JsonObject inputs, JsonNode state) => (bool?)inputs["mustRun"] ?? true
-        ? !(bool)state["Running"]! ? $"has ended with exit code {state["ExitCode"]}" : (bool)state["Paused"]! ? "is paused" : null
-        : (long)state["ExitCode"]! == 0 ? null : $"ended with exit code {state["ExitCode"]}";
+        ? !(bool)state["Running"]! ? $"has exited with code {state["ExitCode"]}" : (bool)state["Paused"]! ? "is paused" : null
+        : (long)state["ExitCode"]! == 0 ? null : $"exited with code {state["ExitCode"]}";
 
     protected override JsonObject? LabelsOf(JsonObject found) => found["Config"]?["Labels"] as JsonObject;
 
@@ -117,7 +117,7 @@ internal sealed class ContainerHandler(DockerCli docker) : DockerHandler(docker)
         else
             outputs["exitCode"] = await ExitCodeAsync(context, id);
         if ((long?)outputs["exitCode"] is > 0 and var code)
-            throw new OperationException($"container {inputs["name"]} ended with exit code {code}: {await LastWordsAsync(context, id)}");
+            throw new OperationException($"container {inputs["name"]} exited with code {code}: {await LastWordsAsync(context, id)}");
         if ((bool?)inputs["logs"] ?? false)
             outputs["containerLogs"] = (await Docker.RunAsync(Call(context, "logs", id))).Output;
         return new(id, outputs);

@@ -20,7 +20,7 @@ internal static class ContainerLimits
             .ToList();
         var restart = (string?)found["RestartPolicy"]?["Name"];
         if ((string?)inputs["restart"] is { } planned && !string.Equals(planned, restart, StringComparison.Ordinal))
-            differences.Add($"is restarted {restart}, not {planned}");
+            differences.Add($"has restart policy {restart}, not {planned}");
         return differences.Count == 0 ? null : string.Join(", ", differences);
     }
 }

@@ -65,13 +65,13 @@ internal sealed class DockerCli(Shell shell)
     private static OperationException Told(ShellResult result)
     {
         var line = result.Error.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).LastOrDefault(
-            l => l != "exit status 1" && !l.StartsWith("See 'docker", StringComparison.Ordinal) && !l.StartsWith("Run 'docker", StringComparison.Ordinal)) ?? $"docker ended with exit code {result.ExitCode}";
+            l => l != "exit status 1" && !l.StartsWith("See 'docker", StringComparison.Ordinal) && !l.StartsWith("Run 'docker", StringComparison.Ordinal)) ?? $"docker exited with code {result.ExitCode}";
         var at = line.IndexOf(Daemon, StringComparison.Ordinal);
         var words = at < 0 ? line : line[(at + Daemon.Length)..];
         if (s_unreachable.Any(said => line.Contains(said, StringComparison.OrdinalIgnoreCase)))
-            return new ObstacleException($"{words.TrimEnd()} (start Docker, or say where it is with DOCKER_HOST or platform.host)");
+            return new ObstacleException($"{words.TrimEnd()} (start Docker, or set its address with DOCKER_HOST or platform.host)");
         return line.Contains("no space left on device", StringComparison.OrdinalIgnoreCase)
-            ? new ObstacleException($"{words}: make room, for instance with `docker system prune`")
+            ? new ObstacleException($"{words}: free some disk space, for example with `docker system prune`")
             : new OperationException(words);
     }
 }

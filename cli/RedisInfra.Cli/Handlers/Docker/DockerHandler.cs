@@ -31,7 +31,7 @@ internal abstract class DockerHandler(DockerCli docker) : ResourceHandler
     public override OperationKind KindOf(ImmutableArray<string> changed) => OperationKind.Replace;
 
     public override string? Refuse(JsonObject inputs) => inputs.Select(i => i.Key).Except(Supported, StringComparer.Ordinal).ToList() is [_, ..] others
-        ? $"{string.Join(", ", others)}: not supported by this engine for a {What}: use pulumi up"
+        ? $"{string.Join(", ", others)}: not supported by the embedded engine for a {What}: use pulumi up"
         : null;
 
     /// <summary>What exists under the resource's name.</summary>
@@ -41,10 +41,10 @@ internal abstract class DockerHandler(DockerCli docker) : ResourceHandler
         var name = (string)inputs["name"]!;
         var found = await docker.InspectAsync(provider, What, name);
         if (found is not null && (string?)LabelsOf(found)?[EngineHints.ProjectLabel] is { } project && !Labels(inputs).Contains((EngineHints.ProjectLabel, project)))
-            throw new ObstacleException($"{What} {name} is of project '{project}', which has a stack and a deployment of these names on this engine: rename the deployment, or take another stack [owned-by-other-project]");
+            throw new ObstacleException($"{What} {name} belongs to project '{project}', which uses the same stack and deployment names on this Docker daemon: rename the deployment, or use another stack [owned-by-other-project]");
         return found is null || IsOwn(LabelsOf(found), inputs)
             ? found
-            : throw new ObstacleException($"{What} {name} exists already and isn't this stack's: remove it (docker {What} rm {name}), or rename the deployment [name-taken]");
+            : throw new ObstacleException($"{What} {name} already exists and does not belong to this stack: remove it (docker {What} rm {name}), or rename the deployment [name-taken]");
     }
 
     public override async Task CheckAsync(ResourceState planned) => await FindOwnAsync(planned.Provider, planned.Inputs);

@@ -20,7 +20,7 @@ internal sealed class ImageHandler(DockerCli docker) : ResourceHandler
         changed is ["keepLocally"] ? OperationKind.Update : OperationKind.Replace;
 
     public override string? Refuse(JsonObject inputs) => inputs.Select(i => i.Key).Except(s_supported, StringComparer.Ordinal).ToList() is [_, ..] others
-        ? $"{string.Join(", ", others)}: not supported by this engine for an image: use pulumi up"
+        ? $"{string.Join(", ", others)}: not supported by the embedded engine for an image: use pulumi up"
         : null;
 
     public override async Task<Made> CreateAsync(OperationContext context)
@@ -30,7 +30,7 @@ internal sealed class ImageHandler(DockerCli docker) : ResourceHandler
         if (await IdAsync(provider, name) is not { } id)
         {
             await PullAsync(context, name);
-            id = await IdAsync(provider, name) ?? throw new OperationException($"image {name}: pulled, but not there");
+            id = await IdAsync(provider, name) ?? throw new OperationException($"image {name}: the pull succeeded, but the Docker daemon does not have the image");
         }
 
         var outputs = (JsonObject)inputs.DeepClone();
@@ -51,7 +51,7 @@ internal sealed class ImageHandler(DockerCli docker) : ResourceHandler
         var id = await IdAsync(resource.Provider, name);
         return string.Equals(id, (string?)resource.Outputs["imageId"], StringComparison.Ordinal)
             ? null
-            : id is null ? $"image {name} isn't there" : $"{name} names another image by now, {id}";
+            : id is null ? $"image {name} does not exist" : $"{name} now refers to a different image, {id}";
     }
 
     private async Task<string?> IdAsync(JsonObject provider, string name) => (string?)(await docker.InspectAsync(provider, "image", name))?["Id"];
@@ -65,7 +65,7 @@ internal sealed class ImageHandler(DockerCli docker) : ResourceHandler
         }
         catch (OperationException e) when (e is not ObstacleException)
         {
-            throw new OperationException($"image {name} isn't on this engine and can't be pulled ({e.Message}): load or build it, or set platform.image to one that is there");
+            throw new OperationException($"image {name} is not on this Docker daemon and cannot be pulled ({e.Message}): load or build it, or set platform.image to an available image");
         }
     }
 }

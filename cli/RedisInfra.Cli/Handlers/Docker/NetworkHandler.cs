@@ -35,7 +35,7 @@ internal sealed class NetworkHandler(DockerCli docker) : DockerHandler(docker)
         var stack = Labels(inputs).FirstOrDefault(l => l.Name == "redisinfra.stack").Value;
         var users = await UsersAsync(provider, name);
         if (users.Where(u => u.Stack != stack).Select(u => u.Container).ToList() is [var other, ..] others)
-            throw new OperationException($"network {name} is in use by {string.Join(" and ", others)}, too: stop what isn't this stack's, or take it out (docker network disconnect {name} {other})");
+            throw new OperationException($"network {name} is still in use by {string.Join(" and ", others)}: stop or disconnect the containers that are not part of this stack (docker network disconnect {name} {other})");
         // Sentinels before data nodes, and replicas before the planned primary.
         foreach (var container in users.Select(u => u.Container).OrderDescending(StringComparer.Ordinal))
         {
@@ -47,9 +47,9 @@ internal sealed class NetworkHandler(DockerCli docker) : DockerHandler(docker)
     }
 
     public override async Task<string?> ProbeAsync(ResourceState resource) =>
-        await FindOwnAsync(resource.Provider, resource.Inputs) is not { } found ? $"network {resource.Inputs["name"]} isn't there"
+        await FindOwnAsync(resource.Provider, resource.Inputs) is not { } found ? $"network {resource.Inputs["name"]} does not exist"
         : HasSubnets(found, resource.Inputs) ? null
-        : $"network {resource.Inputs["name"]} has another subnet";
+        : $"network {resource.Inputs["name"]} has a different subnet";
 
     /// <summary>The containers that run in it, and whose they are.</summary>
     private async Task<IReadOnlyCollection<(string Stack, string Container)>> UsersAsync(JsonObject provider, string network)

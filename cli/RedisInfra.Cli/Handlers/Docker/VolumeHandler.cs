@@ -30,7 +30,7 @@ internal sealed class VolumeHandler(DockerCli docker) : DockerHandler(docker)
         new(context.Resource.Provider, ["volume", "rm", (string)context.Resource.Inputs["name"]!], context.Running));
 
     public override async Task<string?> ProbeAsync(ResourceState resource) =>
-        await FindOwnAsync(resource.Provider, resource.Inputs) is null ? $"volume {resource.Inputs["name"]} isn't there" : null;
+        await FindOwnAsync(resource.Provider, resource.Inputs) is null ? $"volume {resource.Inputs["name"]} does not exist" : null;
 
     private static IEnumerable<string> Arguments(JsonObject inputs) =>
     [

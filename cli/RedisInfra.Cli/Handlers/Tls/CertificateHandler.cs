@@ -26,7 +26,7 @@ internal sealed class CertificateHandler(TimeProvider time, RandomNumberGenerato
         var end = DateTimeOffset.Parse((string)resource.Outputs["validityEndTime"]!, CultureInfo.InvariantCulture);
         return Task.FromResult(time.GetUtcNow() < end - TimeSpan.FromHours((long?)resource.Inputs["earlyRenewalHours"] ?? 0)
             ? null
-            : string.Create(CultureInfo.InvariantCulture, $"is to be renewed: it ends on {end:yyyy-MM-dd}"));
+            : string.Create(CultureInfo.InvariantCulture, $"is due for renewal: it expires on {end:yyyy-MM-dd}"));
     }
 
     public override Task<Made> CreateAsync(OperationContext context)

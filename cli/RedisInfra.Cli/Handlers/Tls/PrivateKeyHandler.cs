@@ -18,7 +18,7 @@ internal sealed class PrivateKeyHandler : ResourceHandler
 
     public override string? Refuse(JsonObject inputs) => (string?)inputs["algorithm"] is "ECDSA" && (string?)inputs["ecdsaCurve"] is "P256"
         ? null
-        : "algorithm, ecdsaCurve: this engine makes ECDSA keys on P256 alone: use pulumi up";
+        : "algorithm, ecdsaCurve: the embedded engine only generates ECDSA keys on P256: use pulumi up";
 
     public override Task<Made> CreateAsync(OperationContext context)
     {

@@ -45,7 +45,7 @@ internal static class Signing
                 case "key_agreement": usages |= X509KeyUsageFlags.KeyAgreement; break;
                 case "server_auth": purposes.Add(s_server); break;
                 case "client_auth": purposes.Add(s_client); break;
-                default: throw new OperationException($"allowedUses: {use}: not known to this engine: use pulumi up");
+                default: throw new OperationException($"allowedUses: {use}: not supported by the embedded engine: use pulumi up");
             }
         }
 

@@ -36,7 +36,7 @@ internal sealed class ArmWriter : PackageWriter
             ["kubeconfigs"] = new JsonArray(new JsonObject { ["name"] = "clusterUser", ["value"] = "" }),
         },
         var function when function.StartsWith("get", StringComparison.Ordinal) =>
-            throw new InvalidOperationException($"Code=\"ResourceNotFound\": {function} is asked of nobody while rendering"),
+            throw new InvalidOperationException($"Code=\"ResourceNotFound\": {function} is not called while rendering"),
         _ => null,
     };
 
@@ -62,8 +62,8 @@ internal sealed class ArmWriter : PackageWriter
                     : [],
             ],
             [
-                $"{File}: try it with `az deployment sub what-if --location REGION --template-file {File}`, then `create`; it can't refuse "
-                + "changes that drop data, as `pulumi up` does",
+                $"{File}: preview it with `az deployment sub what-if --location REGION --template-file {File}`, then deploy it with `create`. "
+                + "Unlike `pulumi up`, a template cannot refuse changes that delete data",
                 .. secret && !withSecrets
                     ? new[] { $"left out: the parameters {string.Join(", ", template.Secrets.Keys)}; --with-secrets writes them to {ParametersFile}" }
                     : [],

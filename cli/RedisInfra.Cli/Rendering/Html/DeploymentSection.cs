@@ -61,7 +61,7 @@ internal static class DeploymentSection
 
     private static XElement Configuration(IEnumerable<KeyValuePair<string, string>> directives) => Element.Of("section", "",
         Element.Of("h3", "", "Configuration"),
-        Element.Of("p", "note", "As planned for all data nodes; the check “configuration” says whether it is in force."),
+        Element.Of("p", "note", "The planned configuration of all data nodes. The “configuration” check shows whether it is applied."),
         Element.Of("dl", "configuration", directives.Select(d => Element.Of("div", "",
             Element.Of("dt", "", d.Key), Element.Of("dd", "", d.Value.Length == 0 ? "“”" : d.Value)))));
 }

@@ -18,11 +18,11 @@ internal sealed record Mark(TimelineEvent Event, double X, int Row, string? Labe
 
     public static string Word(TimelineEventKind kind) => kind switch
     {
-        TimelineEventKind.FaultBegan => "fault begun",
+        TimelineEventKind.FaultBegan => "fault began",
         TimelineEventKind.Detected => "detected",
         TimelineEventKind.Promoted => "promoted",
         TimelineEventKind.FaultEnded => "fault ended",
-        _ => "whole",
+        _ => "healthy",
     };
 
     /// <summary>A label goes to the first row if nothing before reaches so far, else to the row below: no line crosses it then.</summary>

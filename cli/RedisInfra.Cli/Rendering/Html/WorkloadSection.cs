@@ -11,7 +11,7 @@ internal static class WorkloadSection
     {
         var numbers = WorkloadNumber.All.Where(n => workloads.Any(w => n.Of(w) is not null)).ToList();
         return workloads.IsEmpty ? null : Element.Of("section", "",
-            Element.Of("h3", "", "Used for"),
+            Element.Of("h3", "", "Workloads"),
             Element.Of("div", "wide", Element.Of("table", "numbers",
                 Element.Of("thead", "", Element.Of("tr", "",
                     Element.Of("td", ""), Element.Of("td", ""), numbers.Select(n => Element.Of("th", "", Element.Attribute("scope", "col"), n.Title)))),
