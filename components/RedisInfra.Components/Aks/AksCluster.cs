@@ -13,8 +13,8 @@ using UserAssignedIdentityArgs = Pulumi.AzureNative.ManagedIdentity.UserAssigned
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A Kubernetes cluster on Azure that is made for Redis: system and user nodes over three zones, a managed identity, workload
-/// identity, network policies, upgrades in a window. Or one that exists.
+/// Creates an AKS cluster for Redis, with system and user node pools across three zones, a managed identity, workload
+/// identity, network policies and a maintenance window for upgrades. It can also use an existing cluster.
 /// </summary>
 public sealed class AksCluster : ComponentResource
 {
@@ -25,7 +25,7 @@ public sealed class AksCluster : ComponentResource
     private readonly AksSettings _settings;
 
     /// <summary>Registers the cluster's resources.</summary>
-    /// <exception cref="RunException">Settings that can't be accepted, all of them, each with its path.</exception>
+    /// <exception cref="RunException">The settings are invalid. The message lists every error with its path.</exception>
     public AksCluster(string name, AksClusterArgs args, ComponentResourceOptions? options = null)
         : base("redisinfra:index:AksCluster", name, Sound(name, args), options)
     {
@@ -37,7 +37,7 @@ public sealed class AksCluster : ComponentResource
         RegisterOutputs();
     }
 
-    /// <summary>A kubeconfig of the cluster, for the Kubernetes provider. Secret.</summary>
+    /// <summary>The cluster's kubeconfig, for the Kubernetes provider. It is a secret.</summary>
     [Output("kubeconfig")]
     public Output<string> Kubeconfig { get; private set; }
 

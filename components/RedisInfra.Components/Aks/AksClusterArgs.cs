@@ -4,15 +4,15 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>What an <see cref="AksCluster"/> is.</summary>
+/// <summary>The arguments of an <see cref="AksCluster"/>.</summary>
 public sealed class AksClusterArgs : ResourceArgs
 {
-    /// <summary>Everything about it; safe defaults, but for name and region.</summary>
+    /// <summary>The cluster's settings. Set the name and region; the rest have safe defaults.</summary>
     public AksSettings Settings { get; init; } = new();
 
-    /// <summary>What can't be accepted; paths begin at the settings.</summary>
+    /// <summary>Returns the validation errors, with paths relative to the settings.</summary>
     public static IEnumerable<SettingError> Errors(AksSettings settings) => AzureRules.Errors(AksRules.All, settings);
 
-    /// <summary>What is accepted and worth telling.</summary>
+    /// <summary>Returns warnings about settings that are valid but risky.</summary>
     public static IEnumerable<SettingAdvice> Advice(AksSettings settings) => AzureRules.Warnings(AksRules.All, settings);
 }

@@ -1,17 +1,17 @@
 namespace RedisInfra.Components;
 
-/// <summary>Which versions of Kubernetes an AKS cluster upgrades to by itself.</summary>
+/// <summary>The channel for an AKS cluster's automatic Kubernetes upgrades.</summary>
 public enum AksUpgrades
 {
-    /// <summary>Patches of its minor version.</summary>
+    /// <summary>Patches of the current minor version.</summary>
     Patch,
 
     /// <summary>The minor version before the latest.</summary>
     Stable,
 
-    /// <summary>The latest.</summary>
+    /// <summary>The latest minor version.</summary>
     Rapid,
 
-    /// <summary>None.</summary>
+    /// <summary>No automatic Kubernetes upgrades.</summary>
     None,
 }

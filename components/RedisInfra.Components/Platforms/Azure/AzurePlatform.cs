@@ -4,50 +4,50 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>A service of Azure that runs Redis itself: the shape that was planned is lowered to a SKU and its options.</summary>
+/// <summary>A managed Redis service on Azure. The planned topology is translated into a SKU and its options.</summary>
 public abstract record AzurePlatform : ServicePlatform
 {
     /// <summary>The region, such as <c>westeurope</c>.</summary>
     /// <example>westeurope</example>
     public string Location { get; init; } = "";
 
-    /// <summary>An existing resource group. Default: one for the deployment.</summary>
+    /// <summary>An existing resource group. Default: a new group for the deployment.</summary>
     /// <example>shop</example>
     public string? ResourceGroup { get; init; }
 
-    /// <summary>The service's name, unique within the whole cloud. Default: the deployment's with a suffix of the stack's.</summary>
+    /// <summary>The service's globally unique name. Default: the deployment's name, followed by a hash that differs per stack.</summary>
     /// <example>shop-redis</example>
     public string? Name { get; init; }
 
-    /// <summary>An explicit SKU. Default: the smallest that holds what is asked for.</summary>
+    /// <summary>An explicit SKU. Default: the smallest that fits the deployment.</summary>
     /// <example>Balanced_B10</example>
     public string? Sku { get; init; }
 
-    /// <summary>Tags of all resources, besides those that name deployment, topology and stack.</summary>
+    /// <summary>Extra tags for all resources. Tags for the deployment, topology and stack are always set.</summary>
     /// <example>{ "team": "shop" }</example>
     public ImmutableSortedDictionary<string, string> Tags { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>Who can reach the service; not the internet by default.</summary>
+    /// <summary>Network access to the service. Public access is off by default.</summary>
     public AzureNetwork Network { get; init; } = new();
 
     /// <summary>Access keys and Entra identities.</summary>
     public AzureAccess Access { get; init; } = new();
 
-    /// <summary>Resource ids of user-assigned identities that the service gets.</summary>
+    /// <summary>Resource ids of user-assigned identities to attach to the service.</summary>
     public ImmutableArray<string> Identities { get; init; } = [];
 
-    /// <summary>Where logs and metrics go. Default: nowhere.</summary>
+    /// <summary>Where logs and metrics are sent. Default: nowhere.</summary>
     public AzureDiagnostics Diagnostics { get; init; } = new();
 
-    /// <summary>Resource ids of action groups that the alerts of <c>monitoring.enabled</c> call.</summary>
+    /// <summary>Resource ids of action groups that the alerts of <c>monitoring.enabled</c> notify.</summary>
     public ImmutableArray<string> ActionGroups { get; init; } = [];
 
-    /// <summary>Whether a management lock keeps anybody from deleting the service. Default: off.</summary>
+    /// <summary>Whether a management lock prevents deletion of the service. Default: off.</summary>
     public bool Lock { get; init; }
 
     /// <summary>
-    /// Whether Pulumi refuses to delete or replace what holds data (its option <c>protect</c>). On by default; turn it off,
-    /// and update, before a destroy.
+    /// Whether Pulumi refuses to delete or replace resources that hold data (Pulumi's <c>protect</c> option). On by default.
+    /// Before you destroy the stack, turn it off and run an update.
     /// </summary>
     public bool Protect { get; init; } = true;
 
@@ -63,8 +63,8 @@ public abstract record AzurePlatform : ServicePlatform
     public override bool GivesPassword(RedisSettings settings) => settings.Auth.Enabled && Access.Keys;
 
     /// <summary>
-    /// A name, and a private DNS zone in a network: of one name only one zone can be linked with it, so deployments there share
-    /// one. Nor does a group hold two zones of one name.
+    /// Returns the service name and the private DNS zone that the deployment needs for itself. A virtual network or resource group
+    /// can have only one zone of a given name, so deployments in the same network or group must share a zone.
     /// </summary>
     public override IEnumerable<Claim> Claims(RedisPlan plan)
     {

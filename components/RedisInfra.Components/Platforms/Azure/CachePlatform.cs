@@ -4,41 +4,41 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>Azure Cache for Redis, for those who still have it: the service is being retired.</summary>
+/// <summary>Azure Cache for Redis. Microsoft is retiring this service, so use it only for existing caches.</summary>
 public sealed record CachePlatform : AzurePlatform
 {
-    /// <summary>Which cloud; decides retirement dates and DNS names. Default: public.</summary>
+    /// <summary>The Azure cloud, which determines retirement dates and DNS names. Default: public.</summary>
     public AzureCloud Cloud { get; init; }
 
-    /// <summary>Says that you know that the service ends, and want it all the same.</summary>
+    /// <summary>Whether to try to create a cache although the service is being retired.</summary>
     public bool AcknowledgeRetirement { get; init; }
 
-    /// <summary>Resource id of a cache that exists and is taken over by the stack. Default: a new one.</summary>
+    /// <summary>Resource id of an existing cache that the stack takes over. Default: a new cache.</summary>
     public string? Existing { get; init; }
 
-    /// <summary>Redis' major version: <c>6</c>.</summary>
+    /// <summary>The major version of Redis. Only <c>6</c> is supported.</summary>
     public string RedisVersion { get; init; } = "6";
 
-    /// <summary>Availability zones, such as <c>[1, 2, 3]</c>. Default: the service's choice.</summary>
+    /// <summary>Availability zones, such as <c>[1, 2, 3]</c>. Default: chosen by Azure.</summary>
     /// <example>[1, 2]</example>
     public ImmutableArray<int> Zones { get; init; } = [];
 
-    /// <summary>Where data persists to; needed unless <c>persistence.mode</c> is <c>none</c>.</summary>
+    /// <summary>The storage account for persistence. Required unless <c>persistence.mode</c> is <c>none</c>.</summary>
     public CacheStorage Storage { get; init; } = new();
 
-    /// <summary>A subnet instead of a private endpoint.</summary>
+    /// <summary>Places the cache in a dedicated subnet instead of using a private endpoint.</summary>
     public CacheInjection Injection { get; init; } = new();
 
-    /// <summary>Memory kept from the data.</summary>
+    /// <summary>Memory per shard that is reserved and not available for data.</summary>
     public CacheReserve Reserve { get; init; } = new();
 
-    /// <summary>Addresses that may come in with public access. Default: all.</summary>
+    /// <summary>IP address ranges that may connect when public access is on. Default: all.</summary>
     public ImmutableArray<CacheFirewallRule> Firewall { get; init; } = [];
 
-    /// <summary>When the service may patch. Default: any time.</summary>
+    /// <summary>Weekly windows in which Azure may patch the cache. Default: any time.</summary>
     public ImmutableArray<MaintenanceWindow> Maintenance { get; init; } = [];
 
-    /// <summary>A secondary cache in another region. Default: none.</summary>
+    /// <summary>Passive geo-replication to a secondary cache in another region. Default: none.</summary>
     public CacheGeo? Geo { get; init; }
 
     public override string Kind => "azure-cache";

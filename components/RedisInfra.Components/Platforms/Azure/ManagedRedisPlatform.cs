@@ -4,28 +4,28 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>Azure Managed Redis: the service for everything new.</summary>
+/// <summary>Azure Managed Redis, the service to use for new deployments on Azure.</summary>
 public sealed record ManagedRedisPlatform : AzurePlatform
 {
     /// <summary>The family of SKUs to choose from. Default: balanced.</summary>
     public PerformanceFamily Performance { get; init; }
 
-    /// <summary>How clients see the shards. Default: <c>OSSCluster</c> with shards, <c>NoCluster</c> without.</summary>
+    /// <summary>How the shards are exposed to clients. Default: <c>OSSCluster</c> with shards, <c>NoCluster</c> without.</summary>
     public ManagedClustering? ClusteringPolicy { get; init; }
 
-    /// <summary>Modules; they can't change without new data.</summary>
+    /// <summary>The Redis modules to enable. They cannot be changed later, because that would delete the data.</summary>
     public ImmutableArray<ManagedModule> Modules { get; init; } = [];
 
     /// <summary>How often snapshots are written with <c>persistence.mode: rdb</c>. Default: hourly.</summary>
     public ManagedSnapshots Snapshots { get; init; }
 
-    /// <summary>A geo-replication group. Default: none.</summary>
+    /// <summary>The active geo-replication group to join. Default: none.</summary>
     public ManagedGeo? Geo { get; init; }
 
-    /// <summary>A key of yours that encrypts the service's disks. Default: keys of the service.</summary>
+    /// <summary>Your own key for encrypting the service's disks. Default: keys managed by Azure.</summary>
     public CustomerManagedKey? CustomerManagedKey { get; init; }
 
-    /// <summary>Maintenance windows: refused until the provider's API version has them (M17).</summary>
+    /// <summary>Maintenance windows. They are refused because the provider's API version does not support them (M17).</summary>
     public ImmutableArray<MaintenanceWindow> Maintenance { get; init; } = [];
 
     public override string Kind => "azure-managed-redis";

@@ -75,7 +75,7 @@ internal static partial class AzureChanges
         : NotFoundPattern().IsMatch(message);
 
     private static RunException CantBeAsked(string service, Exception e) =>
-        new($"whether {service} exists, and how, can't be asked ({e.Message.Split('\n')[0].Trim()}); nothing was changed [azure-query-failed]", e);
+        new($"cannot read {service} from Azure ({e.Message.Split('\n')[0].Trim()}); nothing was changed. Check your Azure sign-in and permissions [azure-query-failed]", e);
 
     // Code="ResourceNotFound", "code": "ResourceNotFound" and ERROR CODE: ResourceNotFound, as one version or another writes it.
     [GeneratedRegex("\\bcode\"?\\s*[:=]\\s*\"?(?<code>[A-Za-z]+)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]

@@ -23,7 +23,7 @@ internal sealed class CacheReader(CachePlan plan, Resource parent)
 
     /// <summary>Waits until nothing moves any more: for a while after it answered, a cache links or takes its identities in.</summary>
     public Task<CacheState> SettledAsync() => AzureChanges.SettledAsync(
-        async () => await FindAsync() ?? throw new RunException($"{plan.ServiceName} was there and is gone; run the update again"),
+        async () => await FindAsync() ?? throw new RunException($"{plan.ServiceName} disappeared from Azure during the update; run the update again"),
         CacheChanges.IsSettling,
         _preview,
         plan.Service.Clock);

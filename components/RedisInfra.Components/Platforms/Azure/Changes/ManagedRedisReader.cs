@@ -26,7 +26,7 @@ internal sealed class ManagedRedisReader(ManagedRedisPlan plan, Resource parent)
     public async Task<ManagedRedisState> RunningAsync()
     {
         var state = await AzureChanges.SettledAsync(
-            async () => await FindAsync(withTargets: false) ?? throw new RunException($"{plan.ServiceName} was there and is gone; run the update again"),
+            async () => await FindAsync(withTargets: false) ?? throw new RunException($"{plan.ServiceName} disappeared from Azure during the update; run the update again"),
             ManagedRedisChanges.IsSettling,
             _preview,
             plan.Service.Clock);

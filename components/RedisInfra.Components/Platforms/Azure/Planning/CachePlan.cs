@@ -48,7 +48,7 @@ internal sealed record CachePlan(string Deployment, RedisTopology Topology, Redi
 
     public override string SkuReason => Size is not { } size ? "" : string.Create(
         CultureInfo.InvariantCulture,
-        $"{size.Gigabytes:0.##} GB for each shard, {UsableOf(size) / 1e9:0.##} GB of them for data; {Why()}");
+        $"{size.Gigabytes:0.##} GB per shard, {UsableOf(size) / 1e9:0.##} GB usable for data; {Why()}");
 
     /// <summary>Bytes that a shard's data may use of a size, less what is reserved.</summary>
     public double UsableOf(CacheSku size) => size.UsableBytes(Service.Reserve);
@@ -88,11 +88,11 @@ internal sealed record CachePlan(string Deployment, RedisTopology Topology, Redi
     {
         if (Service.Sku is not null)
         {
-            return "as `platform.sku` says";
+            return "set by `platform.sku`";
         }
 
         var needs = string.Join(", ", PremiumNeeds.Where(n => n.Value).Select(n => $"`{n.Key}`"));
-        return needs.Length > 0 ? $"the smallest Premium one that holds `memory.limit`; Premium for {needs}"
-            : $"the smallest {NeededTier} one that holds `memory.limit`";
+        return needs.Length > 0 ? $"the smallest Premium SKU that fits `memory.limit`; Premium is needed for {needs}"
+            : $"the smallest {NeededTier} SKU that fits `memory.limit`";
     }
 }

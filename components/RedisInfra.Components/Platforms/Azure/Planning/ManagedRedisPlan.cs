@@ -38,7 +38,7 @@ internal sealed record ManagedRedisPlan(
 
     public override string SkuReason => Size is not { } size ? "" : string.Create(
         CultureInfo.InvariantCulture,
-        $"{size.Gigabytes:0.#} GB, {size.UsableBytes / 1e9:0.#} GB of them for data; {Why(size)}");
+        $"{size.Gigabytes:0.#} GB, {size.UsableBytes / 1e9:0.#} GB usable for data; {Why(size)}");
 
     /// <summary>How clients see the shards.</summary>
     public ManagedClustering Policy =>
@@ -73,8 +73,8 @@ internal sealed record ManagedRedisPlan(
     private bool GeoTakes(ManagedRedisSku size) => Service.Geo is null || size.Gigabytes > 1;
 
     private string Why(ManagedRedisSku size) => Service.Sku is not null
-        ? "as `platform.sku` says"
-        : string.Create(CultureInfo.InvariantCulture, $"the smallest {WireName.Of(size.Family)} one with {NeededBytes / 1e9:0.##} GB for data")
+        ? "set by `platform.sku`"
+        : string.Create(CultureInfo.InvariantCulture, $"the smallest {WireName.Of(size.Family)} SKU with {NeededBytes / 1e9:0.##} GB for data")
             + (Sharded ? string.Create(CultureInfo.InvariantCulture, $" and {Asked.Primaries} shards (it has {size.Shards})") : "")
-            + (Service.Geo is null ? "" : " that takes part in geo-replication");
+            + (Service.Geo is null ? "" : " that supports geo-replication");
 }

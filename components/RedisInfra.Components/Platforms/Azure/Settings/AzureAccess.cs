@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Components;
 
-/// <summary>How applications prove who they are.</summary>
+/// <summary>How applications authenticate.</summary>
 public sealed record AzureAccess
 {
-    /// <summary>Whether the service's access keys are valid. On by default: they are the contract's password.</summary>
+    /// <summary>Whether clients can authenticate with access keys. On by default. The password in the outputs is an access key.</summary>
     public bool Keys { get; init; } = true;
 
     /// <summary>Entra identities that may connect. Default: none.</summary>

@@ -1,6 +1,6 @@
 namespace RedisInfra.Components;
 
-/// <summary>Which of Azure's clouds a cache lives in: they retire it at different dates, under different DNS names.</summary>
+/// <summary>The Azure cloud that hosts a cache. Retirement dates and DNS names differ between clouds.</summary>
 public enum AzureCloud
 {
     Public,

@@ -1,17 +1,17 @@
 namespace RedisInfra.Components;
 
-/// <summary>Passive geo-replication of a cache: the other cache becomes its read-only copy, and its data is dropped.</summary>
+/// <summary>Passive geo-replication of a cache. The secondary cache loses its own data and becomes a read-only copy.</summary>
 public sealed record CacheGeo
 {
     /// <summary>Resource id of the secondary cache.</summary>
     public string Secondary { get; init; } = "";
 
-    /// <summary>Where it lies.</summary>
+    /// <summary>The secondary cache's region.</summary>
     public string Location { get; init; } = "";
 
-    /// <summary>Its SKU, such as <c>Premium_P1</c>.</summary>
+    /// <summary>The secondary cache's SKU, such as <c>Premium_P1</c>.</summary>
     public string Sku { get; init; } = "";
 
-    /// <summary>Its shards; 0 without a cluster.</summary>
+    /// <summary>The secondary cache's number of shards, or 0 if it is not a cluster.</summary>
     public int Shards { get; init; }
 }

@@ -1,11 +1,11 @@
 namespace RedisInfra.Components;
 
-/// <summary>A cache inside a subnet of its own, instead of a private endpoint.</summary>
+/// <summary>Subnet injection, which places a cache in a dedicated subnet instead of using a private endpoint.</summary>
 public sealed record CacheInjection
 {
-    /// <summary>Resource id of a subnet that holds nothing but caches.</summary>
+    /// <summary>Resource id of a subnet that contains only caches.</summary>
     public string? Subnet { get; init; }
 
-    /// <summary>The cache's address in it. Default: any.</summary>
+    /// <summary>The cache's IP address in the subnet. Default: chosen by Azure.</summary>
     public string? StaticIp { get; init; }
 }

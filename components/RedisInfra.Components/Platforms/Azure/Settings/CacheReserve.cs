@@ -1,11 +1,11 @@
 namespace RedisInfra.Components;
 
-/// <summary>Memory that a cache keeps from its data, in MB for each shard. Default: the service's, 10 % each.</summary>
+/// <summary>Reserved memory that is not available for data, in MB per shard. Default: Azure reserves 10% for each of the two purposes.</summary>
 public sealed record CacheReserve
 {
-    /// <summary>What is kept for replication, failover and other than data (<c>maxmemory-reserved</c>).</summary>
+    /// <summary>MB per shard reserved for replication, failover and other overhead (<c>maxmemory-reserved</c>).</summary>
     public int? MaxMemory { get; init; }
 
-    /// <summary>What is kept for fragmentation (<c>maxfragmentationmemory-reserved</c>).</summary>
+    /// <summary>MB per shard reserved for fragmentation (<c>maxfragmentationmemory-reserved</c>).</summary>
     public int? Fragmentation { get; init; }
 }

@@ -5,11 +5,11 @@ namespace RedisInfra.Components;
 /// <summary>The storage account that a cache persists to.</summary>
 public sealed record CacheStorage
 {
-    /// <summary>Its connection string, best as a <c>secure:</c> value. The account must lie in the cache's subscription, which the string doesn't tell.</summary>
+    /// <summary>The account's connection string, preferably as a <c>secure:</c> value. The account must be in the cache's subscription; this is not checked.</summary>
     [Secret]
     public string? ConnectionString { get; init; }
 
-    /// <summary>Its region, which must be the cache's.</summary>
+    /// <summary>The account's region, which must be the same as the cache's.</summary>
     public string Location { get; init; } = "";
 
     /// <summary>Minutes between snapshots: 15, 30, 60, 360, 720 or 1440. Default 60.</summary>

@@ -1,6 +1,6 @@
 namespace RedisInfra.Components;
 
-/// <summary>A key of yours that encrypts the service's disks.</summary>
+/// <summary>Your own key for encrypting the service's disks.</summary>
 public sealed record CustomerManagedKey
 {
     /// <summary>The key's URL in Key Vault or a Managed HSM, with its version.</summary>

@@ -3,15 +3,15 @@ namespace RedisInfra.Components;
 /// <summary>An Entra identity that may connect.</summary>
 public sealed record EntraAssignment
 {
-    /// <summary>A word for it: letters and digits; hyphens only for the Cache.</summary>
+    /// <summary>A name for the assignment, made of letters and digits. Azure Cache for Redis also allows hyphens.</summary>
     public string Name { get; init; } = "";
 
     /// <summary>The object id of the user, service principal or managed identity.</summary>
     public string ObjectId { get; init; } = "";
 
     /// <summary>
-    /// What it may do. Cache: <c>Data Owner</c>, <c>Data Contributor</c> (default), <c>Data Reader</c> or a policy of your
-    /// own. Managed Redis has one, <c>default</c>.
+    /// The access policy. On Azure Cache for Redis: <c>Data Owner</c>, <c>Data Contributor</c> (default), <c>Data Reader</c> or a policy of your
+    /// own. Managed Redis has only <c>default</c>.
     /// </summary>
     public string? Policy { get; init; }
 }

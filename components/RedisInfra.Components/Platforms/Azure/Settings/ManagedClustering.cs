@@ -2,14 +2,14 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Components;
 
-/// <summary>How clients see the shards of Managed Redis, in the service's words.</summary>
+/// <summary>How Managed Redis exposes its shards to clients. The values use Azure's names.</summary>
 public enum ManagedClustering
 {
-    /// <summary>Clients follow the cluster protocol.</summary>
+    /// <summary>Clients use the Redis Cluster protocol.</summary>
     [JsonStringEnumMemberName("OSSCluster")]
     OssCluster,
 
-    /// <summary>One endpoint before the shards; commands over several slots are refused.</summary>
+    /// <summary>A single endpoint in front of the shards. Cross-slot commands are refused.</summary>
     [JsonStringEnumMemberName("EnterpriseCluster")]
     EnterpriseCluster,
 

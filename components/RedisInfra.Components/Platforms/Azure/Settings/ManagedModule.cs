@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Components;
 
-/// <summary>A module that Managed Redis offers, in the service's words.</summary>
+/// <summary>A module that Managed Redis offers. The values use Azure's names.</summary>
 public enum ManagedModule
 {
     [JsonStringEnumMemberName("RedisBloom")]

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Components;
 
-/// <summary>What Managed Redis is to be best at; decides the family of SKUs.</summary>
+/// <summary>The family of Managed Redis SKUs, which determines the ratio of memory to vCPUs.</summary>
 public enum PerformanceFamily
 {
     /// <summary>4 GB of memory for each vCPU.</summary>
@@ -16,7 +16,7 @@ public enum PerformanceFamily
     [JsonStringEnumMemberName("compute-optimized")]
     ComputeOptimized,
 
-    /// <summary>Values that are read seldom lie on NVMe; keys stay in memory.</summary>
+    /// <summary>Rarely read values are stored on NVMe. Keys stay in memory.</summary>
     [JsonStringEnumMemberName("flash-optimized")]
     FlashOptimized,
 }
