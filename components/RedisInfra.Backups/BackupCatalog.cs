@@ -3,15 +3,15 @@ using System.Text.Json;
 
 namespace RedisInfra.Backups;
 
-/// <summary>The backups that a store has.</summary>
-/// <param name="warn">Is told of each whose manifest is damaged: the others are there all the same.</param>
+/// <summary>Lists and finds the backups in a store.</summary>
+/// <param name="warn">Called for each backup with a damaged manifest. The other backups are still listed.</param>
 public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = null)
 {
     /// <summary>Within it somebody misses what got lost.</summary>
     private static readonly TimeSpan s_regret = TimeSpan.FromDays(30);
 
-    /// <param name="path">All under it: <c>STACK/</c>, <c>STACK/DEPLOYMENT/</c>, or one backup.</param>
-    /// <returns>The newest first.</returns>
+    /// <param name="path">The prefix to list: <c>STACK/</c>, <c>STACK/DEPLOYMENT/</c>, or the path of one backup.</param>
+    /// <returns>The backups, newest first.</returns>
     public async Task<ImmutableArray<BackupManifest>> ListAsync(string path, CancellationToken stop)
     {
         var names = (await store.ListAsync(path, stop)).Where(IsManifest);
@@ -19,13 +19,13 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
         return [.. found.OfType<BackupManifest>().OrderByDescending(b => b.At).ThenBy(b => b.Deployment, StringComparer.Ordinal)];
     }
 
-    /// <param name="name">Its id, or <c>STACK/DEPLOYMENT/ID</c> for another deployment's; null for the newest that holds keys, if any does.</param>
-    /// <exception cref="BackupException">There is none.</exception>
+    /// <param name="name">The backup's ID, or <c>STACK/DEPLOYMENT/ID</c> for another deployment's. Null selects the newest, preferring backups that have keys.</param>
+    /// <exception cref="BackupException">No such backup exists.</exception>
     public async Task<BackupManifest> FindAsync(string stack, string deployment, string? name, CancellationToken stop)
     {
         var path = name?.Contains('/', StringComparison.Ordinal) == true ? name : BackupManifest.PathOf(stack, deployment) + name;
         return (await ListAsync(path, stop)).Where(b => name is null || b.Path == path).OrderBy(b => b.Keys == 0).FirstOrDefault()
-            ?? throw new BackupException($"{store.Address} has no backup {path}; `redisinfra backups` lists those that there are");
+            ?? throw new BackupException($"{store.Address} has no backup {path}; run `redisinfra backups` to list the available backups");
     }
 
     /// <summary>Deletes what interrupted runs left: what lacks its manifest is no backup.</summary>

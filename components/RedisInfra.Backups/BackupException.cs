@@ -1,4 +1,4 @@
 namespace RedisInfra.Backups;
 
-/// <summary>A backup can't be taken, kept, read or restored; the message is for the user.</summary>
+/// <summary>A backup could not be taken, stored, read or restored. The message is meant for the user.</summary>
 public sealed class BackupException(string message, Exception? inner = null) : Exception(message, inner);

@@ -7,23 +7,23 @@ public sealed record BackupFile
 {
     public required string Name { get; init; }
 
-    /// <summary>The node that it comes from.</summary>
+    /// <summary>The node that the snapshot was taken from.</summary>
     public required string Node { get; init; }
 
-    /// <summary>The slots of a cluster's shard; null elsewhere.</summary>
+    /// <summary>The shard's hash slots; null outside a cluster.</summary>
     public string? Slots { get; init; }
 
     public required long Bytes { get; init; }
 
-    /// <summary>Of the file, in hexadecimal digits.</summary>
+    /// <summary>The file's SHA-256 checksum, in hexadecimal.</summary>
     public required string Sha256 { get; init; }
 
-    /// <summary>The number of the snapshot's format: a server reads those up to its own.</summary>
+    /// <summary>The RDB format version. A server can read versions up to its own.</summary>
     public required int Format { get; init; }
 
-    /// <summary>How many keys each database has; null where the server is newer than this program, which can't count them then.</summary>
+    /// <summary>The key count of each database; null if the RDB format is too new for this release to parse.</summary>
     public ImmutableSortedDictionary<int, long>? Databases { get; init; }
 
-    /// <summary>How many of them have a time to live.</summary>
+    /// <summary>The number of keys with a TTL.</summary>
     public long Expiring { get; init; }
 }

@@ -5,21 +5,21 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Backups;
 
-/// <summary>What a backup is: written last, so that what has none isn't one.</summary>
+/// <summary>Describes a backup. The manifest is written last, so a backup without one is incomplete.</summary>
 public sealed record BackupManifest
 {
     internal const string FileName = "manifest.json";
 
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web) { WriteIndented = true, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
-    /// <summary>The form of this file.</summary>
+    /// <summary>The manifest's schema version.</summary>
     public int Schema { get; init; } = 1;
 
     public required string Stack { get; init; }
 
     public required string Deployment { get; init; }
 
-    /// <summary>When it was begun, as in <c>20260131-030000-123</c>; with stack and deployment it names the backup.</summary>
+    /// <summary>The start time, such as <c>20260131-030000-123</c>. With the stack and the deployment, it identifies the backup.</summary>
     public required string Id { get; init; }
 
     public required DateTimeOffset At { get; init; }
@@ -30,19 +30,19 @@ public sealed record BackupManifest
     /// <summary>The servers' version.</summary>
     public required string Server { get; init; }
 
-    /// <summary>What the data took in memory, in bytes.</summary>
+    /// <summary>The memory that the data used, in bytes.</summary>
     public required long Memory { get; init; }
 
     public required ImmutableArray<BackupFile> Shards { get; init; }
 
-    /// <summary>Null where they couldn't be counted.</summary>
+    /// <summary>The total number of keys; null if they could not be counted.</summary>
     [JsonIgnore]
     public long? Keys => Shards.All(s => s.Databases is not null) ? Shards.Sum(s => s.Databases!.Values.Sum()) : null;
 
     [JsonIgnore]
     public long Bytes => Shards.Sum(s => s.Bytes);
 
-    /// <summary>Under which its files are.</summary>
+    /// <summary>The path of the backup's files in the store.</summary>
     [JsonIgnore]
     public string Path => PathOf(Stack, Deployment) + Id;
 

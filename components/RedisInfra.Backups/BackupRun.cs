@@ -7,8 +7,10 @@ using RedisInfra.Verification;
 namespace RedisInfra.Backups;
 
 /// <summary>Takes backups: a snapshot of each shard, streamed from a replica where there is one.</summary>
-/// <param name="stack">The stack's name, under which the store keeps them.</param>
-/// <param name="alone">Whether nobody else can be taking one of this stack: then what interrupted runs left goes at once, else after six hours.</param>
+/// <param name="stack">The stack's name, which is the first part of each backup's path.</param>
+/// <param name="alone">
+/// True if no other backup of this stack can be running. Files left by interrupted runs are then deleted at once instead of after six hours.
+/// </param>
 public sealed class BackupRun(string stack, IBackupStore store, TimeProvider time, bool alone = false)
 {
     /// <summary>None takes longer.</summary>
@@ -17,14 +19,14 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
     /// <summary>Each takes a fork of a server's memory.</summary>
     private const int AtOnce = 4;
 
-    /// <param name="keep">How many backups of the deployment are kept, this one included; null for all.</param>
-    /// <exception cref="BackupException">None was taken, and those that were there still are.</exception>
+    /// <param name="keep">How many backups of the deployment to keep, including this one; null keeps all.</param>
+    /// <exception cref="BackupException">The backup failed. Existing backups are unchanged.</exception>
     public async Task<BackupManifest> TakeAsync(RunningDeployment deployment, int? keep, CancellationToken stop)
     {
         if (deployment.Service is not null)
-            throw new BackupException($"{deployment.Name}: the service keeps its data itself; export it there");
+            throw new BackupException($"{deployment.Name}: a managed service cannot be backed up from here; use the service's own export");
         if (!deployment.ReachableFromHere)
-            throw new BackupException($"{deployment.Name}: its pods can't be reached from here: set `backup.schedule`, and a CronJob takes them inside");
+            throw new BackupException($"{deployment.Name}: its pods can't be reached from here; set `backup.schedule` to take backups with a CronJob inside the cluster");
         var catalog = new BackupCatalog(store);
         await catalog.ClearAsync(stack, deployment.Name, time.GetUtcNow() - (alone ? TimeSpan.Zero : s_longest), stop);
         using var nodes = new RedisNodes(deployment, time);
@@ -33,7 +35,7 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
             var backup = await CopyAsync(deployment, nodes, stop);
             var there = await store.ListAsync($"{backup.Path}/", stop);
             if (backup.Shards.Select(s => $"{backup.Path}/{s.Name}").Except(there, StringComparer.Ordinal).Any())
-                throw new BackupException($"{deployment.Name}: somebody deleted what was just written to {store.Address}/{backup.Path}: does another run keep its backups there?");
+                throw new BackupException($"{deployment.Name}: files just written to {store.Address}/{backup.Path} were deleted; check whether another run uses the same location");
             await store.WriteAsync($"{backup.Path}/{BackupManifest.FileName}", new MemoryStream(Encoding.UTF8.GetBytes(backup.ToJson())), stop);
             if (keep is { } kept)
                 await catalog.PruneAsync(backup, kept, stop);
@@ -69,7 +71,7 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
         // A slot that moved from a shard not yet copied to one that was is in neither.
         return (await FindAsync(deployment, nodes)).Select(s => string.Join(' ', s.Slots)).SequenceEqual(shards.Select(s => string.Join(' ', s.Slots)), StringComparer.Ordinal)
             ? backup with { Shards = [.. files] }
-            : throw new BackupException($"{deployment.Name}: slots moved meanwhile: take the backup again when that has ended");
+            : throw new BackupException($"{deployment.Name}: slots moved during the backup, so keys may be missing; take the backup again after resharding has finished");
     }
 
     /// <summary>
@@ -86,11 +88,11 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
         if (deployment.Shape.Slots > 0)
         {
             if ((await nodes.ClusterNodesAsync(there[0])).Count(n => n.HasFailed) < silent.Count)
-                throw new BackupException($"{deployment.Name}: {silent[0].Problem}, and the others don't take it for failed: take the backup again in a while");
+                throw new BackupException($"{deployment.Name}: {silent[0].Problem}, and the other nodes have not marked it as failed yet; try the backup again shortly");
         }
         else if (deployment.Shape.Failover == FailoverMode.Sentinel && !await IsNamedAsync(deployment, [.. there], nodes))
         {
-            throw new BackupException($"{deployment.Name}: {silent[0].Problem}, and most sentinels don't name a primary among the others: take the backup again in a while");
+            throw new BackupException($"{deployment.Name}: {silent[0].Problem}, and no majority of sentinels agrees on a reachable primary; try the backup again shortly");
         }
 
         return deployment with { Nodes = [.. deployment.Nodes.Except(silent.Select(s => s.Node))] };
@@ -131,10 +133,10 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
     private static async Task<ImmutableArray<Shard>> FindAsync(RunningDeployment deployment, RedisNodes nodes)
     {
         if (deployment.Shape.Slots > 0 && (await Task.WhenAll(deployment.DataNodes.Select(nodes.ClusterNodesAsync))).Any(table => table.Any(n => n.MovesSlots)))
-            throw new BackupException($"{deployment.Name}: slots are being moved: take the backup when that has ended; `redisinfra up` ends what was interrupted");
+            throw new BackupException($"{deployment.Name}: slots are being moved; take the backup after resharding has finished. If it was interrupted, run `redisinfra up`");
         var shards = (await Shard.FindAsync(deployment, nodes)).Where(s => deployment.Shape.Slots == 0 || !s.Slots.IsEmpty)
             .OrderBy(s => s.Slots.IsEmpty ? 0 : s.Slots[0].First).ToImmutableArray();
         var found = deployment.Shape.Slots > 0 ? shards.Sum(s => s.Slots.Sum(r => r.Count)) == deployment.Shape.Slots : shards.Length == 1;
-        return found ? shards : throw new BackupException($"{deployment.Name}: isn't whole ({shards.Length} of {deployment.Shape.Primaries} primaries): `redisinfra up` heals it");
+        return found ? shards : throw new BackupException($"{deployment.Name}: is not healthy ({shards.Length} of {deployment.Shape.Primaries} primaries); run `redisinfra up` to repair it");
     }
 }

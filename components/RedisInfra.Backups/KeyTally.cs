@@ -1,10 +1,10 @@
 namespace RedisInfra.Backups;
 
-/// <summary>What became of the keys of a snapshot.</summary>
-/// <param name="Written">Keys that the deployment took, and has.</param>
-/// <param name="Expiring">How many of them have a time to live.</param>
-/// <param name="Expired">Keys whose time was up before all were written and counted.</param>
-/// <param name="Followed">Keys that were written at the source meanwhile, and copied again.</param>
+/// <summary>The key counts of a restore or an import.</summary>
+/// <param name="Written">Keys that were written and are present in the deployment.</param>
+/// <param name="Expiring">The number of written keys with a TTL.</param>
+/// <param name="Expired">Keys that expired before all keys were written and counted.</param>
+/// <param name="Followed">Keys that changed at the source during the import and were copied again.</param>
 public sealed record KeyTally(long Written = 0, long Expiring = 0, long Expired = 0, long Followed = 0)
 {
     public static KeyTally operator +(KeyTally one, KeyTally other) =>

@@ -37,7 +37,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         if (!deployment.ReachableFromHere || deployment.Service is not null)
             throw new BackupException($"{deployment.Name}: its nodes can't be reached from here");
         if (deployment.Shape.Slots > 0 && source.Databases.Any(d => d > 0))
-            throw new BackupException($"{deployment.Name}: a cluster has database 0 alone, and there are keys in {string.Join(", ", source.Databases.Where(d => d > 0).Order())}: choose another topology [cluster-databases]");
+            throw new BackupException($"{deployment.Name}: a cluster has only database 0, but the source has keys in {string.Join(", ", source.Databases.Where(d => d > 0).Order())}; choose another topology [cluster-databases]");
         try
         {
             await using var writer = await KeyWriter.ConnectAsync(deployment, time);
@@ -52,7 +52,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
             {
                 // Who took over may have older values, too, and the source's may be others by now.
                 if (again is null)
-                    throw new BackupException($"{deployment.Name}: a node took over meanwhile, and may lack some of what was written: run it again with --overwrite [failover-during-restore]");
+                    throw new BackupException($"{deployment.Name}: a primary changed while keys were loaded, so some may be missing or stale; run the command again with --overwrite [failover-during-restore]");
                 await ProveAsync(writer, again(), stop);
             }
 
@@ -62,7 +62,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         }
         catch (Exception e) when (RedisFailure.Is(e, stop))
         {
-            throw new BackupException($"{deployment.Name}: {RedisFailure.ReasonOf(e)}; run the same command again{(source.Changes ? ", with --overwrite" : " to go on")}", e);
+            throw new BackupException($"{deployment.Name}: {RedisFailure.ReasonOf(e)}; run the same command again{(source.Changes ? ", with --overwrite" : " to resume")}", e);
         }
     }
 
@@ -70,7 +70,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
     private async Task ProveAsync(KeyWriter writer, IAsyncEnumerable<RdbEntry> written, CancellationToken stop)
     {
         if (await writer.CountMissingAsync(written, stop) is > 0 and var missing)
-            throw new BackupException($"{deployment.Name}: a node took over meanwhile, and {missing} of the keys that were written aren't there; run it again with --overwrite [keys-missing]");
+            throw new BackupException($"{deployment.Name}: a primary changed while keys were loaded, and {missing} of them are missing; run the command again with --overwrite [keys-missing]");
     }
 
     private async Task PrepareAsync(KeyWriter writer, KeyOrigin source, bool empties, CancellationToken stop)
@@ -78,16 +78,16 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         var census = await CountAsync(stop);
         var room = census.Shards.Values.Sum(s => s.MaxMemory);
         if (room > 0 && source.Memory > room)
-            throw new BackupException(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: its `maxmemory` is {room >> 20} MiB in all, and the data took {source.Memory >> 20} MiB: raise `memory.limit`"));
+            throw new BackupException(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: its `maxmemory` is {room >> 20} MiB in total, but the data needs {source.Memory >> 20} MiB; raise `memory.limit`"));
         var marked = census.Keys > 0 ? await writer.ReadAsync(Marker, stop) : null;
         var isSame = marked == source.Name;
         if (isSame && !source.Changes && !empties)
             return;
         var others = census.Keys - (marked is null ? 0 : 1);
         if (others > 0 && !empties)
-            throw new BackupException($"{deployment.Name}: holds {others} keys{(isSame ? " of an import that was interrupted, and its source may have changed since [import-interrupted]" : "")}; add --overwrite to delete them first, or choose an empty deployment [target-not-empty]");
+            throw new BackupException($"{deployment.Name}: holds {others} keys{(isSame ? " from an interrupted import, whose source may have changed since [import-interrupted]" : "")}; add --overwrite to delete them first, or choose an empty deployment [target-not-empty]");
         if (others > 0 && source.Databases.Count == 0)
-            throw new BackupException($"{deployment.Name}: holds {others} keys, and {source.Name} none: nothing was deleted; if that is right, delete them with FLUSHALL (`redisinfra connect`) [source-empty]");
+            throw new BackupException($"{deployment.Name}: holds {others} keys, but {source.Name} is empty, so nothing was deleted; to empty the deployment, run FLUSHALL (`redisinfra connect`) [source-empty]");
 
         // Whether its servers read the format is found out before anything is deleted, and what is begun is noted when nothing is left.
         await MarkAsync(writer, "", source.Format, stop);
@@ -95,7 +95,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         {
             await writer.EmptyAsync();
             if ((await CountAsync(stop)).Keys is > 0 and var left)
-                throw new BackupException($"{deployment.Name}: still holds {left} keys: stop what writes to it, and run the same command again");
+                throw new BackupException($"{deployment.Name}: still holds {left} keys after it was emptied; stop the clients that write to it, and run the same command again");
         }
 
         await MarkAsync(writer, source.Name, source.Format, stop);
@@ -109,7 +109,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         }
         catch (RedisServerException e) when (e.Message.Contains("payload version", StringComparison.Ordinal))
         {
-            throw new BackupException($"{deployment.Name}: its servers are older than those that the keys are from, and can't read them: upgrade first", e);
+            throw new BackupException($"{deployment.Name}: its servers are older than the source and can't read its RDB format; upgrade the deployment first", e);
         }
     }
 
@@ -118,7 +118,7 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         var census = await _verifier.CountAsync(deployment, settles: true, stop);
         return census is { IsWhole: true }
             ? census
-            : throw new BackupException($"{deployment.Name}: isn't whole ({census!.Shards.Count(s => s.Value.Leads)} of {census.Planned} shards have a primary): `redisinfra up` heals it");
+            : throw new BackupException($"{deployment.Name}: is not healthy ({census!.Shards.Count(s => s.Value.Leads)} of {census.Planned} shards have a primary); run `redisinfra up` to repair it");
     }
 
     /// <summary>Keys may expire meanwhile, and clients delete some: servers count that. Nothing else may be missing.</summary>
@@ -136,8 +136,8 @@ internal sealed class Refill(RunningDeployment deployment, TimeProvider time)
         var missing = Math.Max(tally.Written - expired - there, tally.Written - tally.Expiring - writer.Fading - (there - now.Shards.Values.Sum(s => s.Expiring)));
         if (evicted <= 0 && missing <= deleted)
             return tally with { Written = tally.Written - expired, Expiring = Math.Max(0, tally.Expiring - expired), Expired = tally.Expired + expired };
-        throw new BackupException(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys were written and {there} are there: ")
-            + (evicted > 0 ? $"{evicted} were evicted: raise `memory.limit`" : "a failover may have lost some")
-            + ", and run it again with --overwrite [key-count-differs]");
+        throw new BackupException(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys were written but {there} were found: ")
+            + (evicted > 0 ? $"{evicted} were evicted; raise `memory.limit`" : "a failover may have lost some")
+            + "; run the command again with --overwrite [key-count-differs]");
     }
 }

@@ -4,16 +4,16 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Proves that a backup is one: takes it, has a server beside the nodes load it, counts, and throws all of it away.</summary>
+/// <summary>Tests that a backup can be restored: takes one, loads it into a temporary server, counts the keys, and discards both.</summary>
 public sealed class RestoreDrill(TimeProvider time)
 {
     private static readonly TimeSpan s_loading = TimeSpan.FromMinutes(30);
 
-    /// <summary>Nodes serve on meanwhile, so there is no gap to measure.</summary>
+    /// <summary>Runs the drill. The nodes keep serving, so there is no gap to measure.</summary>
     public async Task<DrillResult> RunAsync(RunningDeployment deployment, CancellationToken stop)
     {
         if (deployment.Rehearsal is not { } command)
-            return Result(VerificationStatus.NotApplicable, "the platform has no place for another server beside the nodes");
+            return Result(VerificationStatus.NotApplicable, "this platform cannot start a temporary server for a test restore");
         var directory = Directory.CreateTempSubdirectory("redisinfra-restore-").FullName;
         try
         {
@@ -27,7 +27,7 @@ public sealed class RestoreDrill(TimeProvider time)
             }
 
             return Result(VerificationStatus.Passed, string.Create(CultureInfo.InvariantCulture,
-                $"{backup.Keys:#,0} keys in {backup.Bytes / 1e6:0.0} MB were backed up in {taken.TotalSeconds:0.0} s, and all of them were there in another server {time.GetElapsedTime(began).TotalSeconds:0.0} s after it began"));
+                $"{backup.Keys:#,0} keys in {backup.Bytes / 1e6:0.0} MB were backed up in {taken.TotalSeconds:0.0} s, and all were restored to a temporary server {time.GetElapsedTime(began).TotalSeconds:0.0} s after the start"));
         }
         catch (BackupException e)
         {
@@ -48,7 +48,7 @@ public sealed class RestoreDrill(TimeProvider time)
         var info = InfoReply.Parse(output);
         var (loaded, expired) = (info.Number("rdb_last_load_keys_loaded") ?? 0, info.Number("rdb_last_load_keys_expired") ?? 0);
         return shard.Databases is { } databases && databases.Values.Sum() != loaded + expired
-            ? string.Create(CultureInfo.InvariantCulture, $"has {databases.Values.Sum()} keys, and {loaded + expired} of them were loaded")
+            ? string.Create(CultureInfo.InvariantCulture, $"has {databases.Values.Sum()} keys, but {loaded + expired} were loaded")
             : null;
     }
 

@@ -5,16 +5,18 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Writes a backup's keys to a deployment, of whatever shape.</summary>
+/// <summary>Restores a backup's keys to a deployment of any topology or size.</summary>
 public sealed class RestoreRun(IBackupStore store, TimeProvider time)
 {
-    /// <param name="empties">Whether what the deployment holds may be deleted first.</param>
-    /// <param name="report">Told how many keys are written, every now and then.</param>
-    /// <exception cref="BackupException">Before anything is touched: the backup is damaged, or the deployment can't take it. Or afterwards: keys are missing.</exception>
+    /// <param name="empties">Whether the deployment's existing keys may be deleted first.</param>
+    /// <param name="report">Called periodically with the number of keys written.</param>
+    /// <exception cref="BackupException">
+    /// The backup is damaged or the deployment cannot accept it (checked before anything changes), or keys are missing afterwards.
+    /// </exception>
     public async Task<KeyTally> RestoreAsync(BackupManifest backup, RunningDeployment deployment, bool empties, Action<long> report, CancellationToken stop)
     {
         if (backup.Keys is null)
-            throw new BackupException($"{backup.Path} is of Redis {backup.Server}, which is newer than this program: it can't tell its keys apart; take a newer release, or have a server load the files");
+            throw new BackupException($"{backup.Path} is from Redis {backup.Server}, whose RDB format this release can't parse; upgrade RedisInfra, or load the files into a server directly");
         var source = new KeyOrigin(backup.Path, backup.Shards.Max(s => s.Format), [.. backup.Shards.SelectMany(s => s.Databases!.Keys).Distinct()], backup.Memory);
         try
         {
@@ -46,7 +48,7 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
             await using var copy = new CopyingStream(file);
             await Task.Run(() => copy.CopyTo(Stream.Null), stop);
             if (!string.Equals(copy.Sha256, shard.Sha256, StringComparison.Ordinal))
-                throw new BackupException($"{store.Address}/{backup.Path}/{shard.Name} is damaged: it isn't what was written; take another backup [backup-damaged]");
+                throw new BackupException($"{store.Address}/{backup.Path}/{shard.Name} is damaged: its checksum does not match the manifest; use another backup [backup-damaged]");
         }
     }
 }

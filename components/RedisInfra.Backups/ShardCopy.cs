@@ -69,7 +69,7 @@ internal sealed class ShardCopy(RedisNodes nodes, IBackupStore store, TimeProvid
                 foreach (var entry in reader.Read(values: false).Where(e => e.Key is not null))
                 {
                     if (Refill.IsMarker(entry))
-                        throw new BackupException($"{source.Name}: a restore or an import goes on, or was interrupted: run that again first");
+                        throw new BackupException($"{source.Name}: a restore or an import is running or was interrupted; let it finish, or run it again, before taking a backup");
                     databases[entry.Database] = databases.GetValueOrDefault(entry.Database) + 1;
                     expiring += entry.ExpiresAt is null ? 0 : 1;
                 }

@@ -10,10 +10,10 @@ namespace RedisInfra.Verifier;
 internal static class InsideBackup
 {
     private static readonly Option<string> s_stack = new("--stack") { Description = "The stack's name, under which backups are kept", HelpName = "NAME", Required = true };
-    private static readonly Option<string> s_place = new("--to", "--from") { Description = "Where they are kept, as JSON (`backup.to` of a stack file)", HelpName = "JSON", Required = true };
+    private static readonly Option<string> s_place = new("--to", "--from") { Description = "The backup location, as JSON (`backup.to` of a stack file)", HelpName = "JSON", Required = true };
 
     // Taken by both, so that the pod which takes backups restores one when it is told `restore` instead.
-    private static readonly Option<int> s_keep = new("--keep") { Description = "How many are kept when another is taken", HelpName = "N", DefaultValueFactory = _ => 7 };
+    private static readonly Option<int> s_keep = new("--keep") { Description = "How many backups to keep, including the new one", HelpName = "N", DefaultValueFactory = _ => 7 };
 
     public static Command Take()
     {
@@ -33,8 +33,8 @@ internal static class InsideBackup
     public static Command Restore()
     {
         var target = new InsideTarget();
-        var name = new Option<string?>("--backup") { Description = "Which one; else the newest that holds keys", HelpName = "BACKUP" };
-        var overwrite = new Option<bool>("--overwrite") { Description = "Delete what the deployment holds first" };
+        var name = new Option<string?>("--backup") { Description = "The backup to restore; default: the newest that has keys", HelpName = "BACKUP" };
+        var overwrite = new Option<bool>("--overwrite") { Description = "Delete the deployment's existing keys first" };
         var command = new Command("restore", "Writes a backup's keys to the deployment") { s_stack, s_place, s_keep, name, overwrite };
         target.AddTo(command);
         command.SetAction((parsed, stop) => TellAsync(async () =>
@@ -43,7 +43,7 @@ internal static class InsideBackup
             var store = StoreOf(parsed);
             var backup = await new BackupCatalog(store, Console.Error.WriteLine).FindAsync(parsed.GetRequiredValue(s_stack), deployment.Name, parsed.GetValue(name), stop);
             var tally = await new RestoreRun(store, TimeProvider.System).RestoreAsync(backup, deployment, parsed.GetValue(overwrite), _ => { }, stop);
-            return string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys restored of {backup.Path}");
+            return string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys restored from {backup.Path}");
         }));
         return command;
     }

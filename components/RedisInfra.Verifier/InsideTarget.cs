@@ -7,9 +7,9 @@ namespace RedisInfra.Verifier;
 internal sealed class InsideTarget
 {
     private readonly Argument<FileInfo> _target = new("TARGET") { Description = "The running deployment, as JSON" };
-    private readonly Option<FileInfo?> _password = new("--password") { Description = "The application's password, where the target hasn't got it", HelpName = "FILE" };
-    private readonly Option<string[]> _userPasswords = new("--user-password") { Description = "The password of an application's user, where the target hasn't got it", HelpName = "USER=FILE" };
-    private readonly Option<DirectoryInfo?> _certificates = new("--certificates") { Description = "ca.crt, tls.crt and tls.key, where the target hasn't got them", HelpName = "DIRECTORY" };
+    private readonly Option<FileInfo?> _password = new("--password") { Description = "File with the default user's password, if TARGET does not contain it", HelpName = "FILE" };
+    private readonly Option<string[]> _userPasswords = new("--user-password") { Description = "File with a user's password, if TARGET does not contain it", HelpName = "USER=FILE" };
+    private readonly Option<DirectoryInfo?> _certificates = new("--certificates") { Description = "Directory with ca.crt, tls.crt and tls.key, if TARGET does not contain them", HelpName = "DIRECTORY" };
 
     public void AddTo(Command command)
     {

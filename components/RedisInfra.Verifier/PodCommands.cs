@@ -35,7 +35,7 @@ internal sealed class PodCommands(IKubernetes cluster, string ns, INodeCommands 
         }
         catch (HttpOperationException e)
         {
-            return $"pod {name}: the API server refuses: {MessageOf(e)}";
+            return $"pod {name}: the API server refused the request: {MessageOf(e)}";
         }
         catch (HttpRequestException e)
         {

@@ -36,7 +36,7 @@ internal sealed class ChangeFeed : IDisposable
         lock (_noting)
         {
             if (_end is not null)
-                throw new IOException($"doesn't say any more what is written: {_end.Message}", _end);
+                throw new IOException($"stopped reporting changed keys: {_end.Message}", _end);
             var changed = _changed;
             _changed = [];
             return changed;
@@ -72,7 +72,7 @@ internal sealed class ChangeFeed : IDisposable
                     _answered.TrySetResult();
                 if (heard is not object?[] { Length: 2 } told)
                     continue;
-                var keys = told[1] as object?[] ?? throw new IOException("all its keys were deleted at once");
+                var keys = told[1] as object?[] ?? throw new IOException("the source was flushed");
                 lock (_noting)
                     _changed.UnionWith(keys.OfType<byte[]>().Select(key => (RedisKey)key));
             }

@@ -6,13 +6,13 @@ using StackExchange.Redis;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Writes to a deployment what a Redis elsewhere holds, or a snapshot file of one.</summary>
+/// <summary>Imports keys into a deployment from another Redis server or from an RDB file.</summary>
 public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
 {
     /// <param name="path">A file such as <c>dump.rdb</c>.</param>
-    /// <param name="empties">Whether what the deployment holds may be deleted first.</param>
-    /// <param name="report">Told how many keys are written, every now and then.</param>
-    /// <exception cref="BackupException">Before anything is touched: it is no such file, or a damaged one, or the deployment can't take it.</exception>
+    /// <param name="empties">Whether the deployment's existing keys may be deleted first.</param>
+    /// <param name="report">Called periodically with the number of keys written.</param>
+    /// <exception cref="BackupException">The file is not a valid RDB file, or the deployment cannot accept it. This is checked before anything changes.</exception>
     public async Task<KeyTally> FromFileAsync(string path, bool empties, Action<long> report, CancellationToken stop)
     {
         try
@@ -35,9 +35,9 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         }
     }
 
-    /// <summary>Takes a snapshot of each primary there, as a new replica would; where that is refused, as services do, key after key.</summary>
+    /// <summary>Imports a snapshot of each source primary, as a new replica would. If the source refuses, as managed services do, copies key by key.</summary>
     /// <param name="follows">
-    /// Where it is given, what is written there meanwhile is copied again, until nothing is for ten seconds; called when all else is copied.
+    /// If set, keys written to the source during the import are copied again, until it has had no writes for ten seconds. Called when the initial copy is complete.
     /// </param>
     public async Task<KeyTally> FromServerAsync(ImportSource source, bool empties, Action<long> report, CancellationToken stop, Action? follows = null)
     {
@@ -52,7 +52,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
             // One that moved from a primary not yet copied to one that was is missing.
             return string.Equals(await SlotsAsync(primaries[0]), slots, StringComparison.Ordinal)
                 ? tally
-                : throw new BackupException($"{source.Address}: slots moved there meanwhile, and keys may be missing here: run it again with --overwrite when that has ended [slots-moved]");
+                : throw new BackupException($"{source.Address}: slots moved during the import, so keys may be missing; import again with --overwrite after resharding has finished [slots-moved]");
         }
         catch (Exception e) when (RedisFailure.Is(e, stop) || e is IOException or InvalidDataException or NotSupportedException)
         {
@@ -104,14 +104,14 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
     {
         var primaries = connection.GetServers().Where(s => s is { IsConnected: true, IsReplica: false }).ToList();
         if (primaries.Count == 0)
-            throw new BackupException($"{source.Address}: is no primary, or can't be reached: name the one that leads");
+            throw new BackupException($"{source.Address}: is not a primary, or can't be reached; pass the address of the primary");
         if (primaries[0].ServerType != ServerType.Cluster)
             return primaries;
         var owners = (await primaries[0].ClusterNodesAsync())!.Nodes.Where(n => !n.IsReplica && n.Slots.Count > 0).Select(n => n.EndPoint).ToList();
         var missing = owners.Where(owner => !primaries.Exists(p => Equals(p.EndPoint, owner))).ToList();
         return missing.Count == 0
             ? [.. primaries.Where(p => owners.Contains(p.EndPoint))]
-            : throw new BackupException($"{source.Address}: its cluster has keys on {string.Join(", ", missing)}, too, which can't be reached from here: run this where all of its nodes are reached");
+            : throw new BackupException($"{source.Address}: its cluster also has keys on {string.Join(", ", missing)}, which can't be reached from here; import from a host that reaches every node");
     }
 
     private static async Task<SnapshotStream> OpenAsync(ImportSource source, IServer primary, CancellationToken stop) =>
@@ -125,7 +125,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         }
         catch (RefusedException e)
         {
-            throw new BackupException($"{source.Address}: doesn't tell what is written there, as Redis 6 and later do: {e.Message}: import without --follow while nobody writes", e);
+            throw new BackupException($"{source.Address}: refused CLIENT TRACKING (Redis 6 and later): {e.Message}; stop writes to the source and import without --follow", e);
         }
     }
 

@@ -6,19 +6,19 @@ using StackExchange.Redis;
 
 namespace RedisInfra.Backups;
 
-/// <summary>A Redis elsewhere whose keys are wanted: a primary, or any node of a cluster.</summary>
+/// <summary>The Redis server to import from: a primary, or any node of a cluster.</summary>
 public sealed record ImportSource
 {
     public required NodeAddress Address { get; init; }
 
     public bool Tls { get; init; }
 
-    /// <summary>Null for whoever gives a password alone.</summary>
+    /// <summary>The ACL user; null to authenticate with the password only.</summary>
     public string? User { get; init; }
 
     public string? Password { get; init; }
 
-    /// <summary>The authority that signed its certificate, as PEM. Default: those that this machine trusts.</summary>
+    /// <summary>The CA that signed the server's certificate, as PEM. Default: the CAs that this machine trusts.</summary>
     public string? Authority { get; init; }
 
     internal string[] Credentials => [.. new[] { Password is null ? null : User, Password }.OfType<string>()];

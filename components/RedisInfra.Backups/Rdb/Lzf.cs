@@ -8,7 +8,7 @@ internal static class Lzf
 
     public static byte[] Unpack(ReadOnlySpan<byte> packed, ulong length)
     {
-        var text = length <= (ulong)Array.MaxLength ? new byte[length] : throw new InvalidDataException($"a text can't have {length} bytes");
+        var text = length <= (ulong)Array.MaxLength ? new byte[length] : throw new InvalidDataException($"invalid string length of {length} bytes");
         var (from, to) = (0, 0);
         while (from < packed.Length)
         {
@@ -30,6 +30,6 @@ internal static class Lzf
                 text[to++] = text[back++];
         }
 
-        return to == text.Length ? text : throw new InvalidDataException("a packed text has another length");
+        return to == text.Length ? text : throw new InvalidDataException("a compressed string has the wrong length");
     }
 }

@@ -34,7 +34,7 @@ internal sealed class RdbInput(Stream stream)
 
     public byte[] Bytes(ulong count)
     {
-        var bytes = count <= (ulong)Array.MaxLength ? new byte[count] : throw new InvalidDataException($"a text can't have {count} bytes");
+        var bytes = count <= (ulong)Array.MaxLength ? new byte[count] : throw new InvalidDataException($"invalid string length of {count} bytes");
         for (var rest = bytes.AsSpan(); rest.Length > 0;)
         {
             var taken = Take(rest.Length);
@@ -104,7 +104,7 @@ internal sealed class RdbInput(Stream stream)
             (2, 0) => (BinaryPrimitives.ReadUInt32BigEndian(Bytes(sizeof(uint))), null),
             (2, 1) => (BinaryPrimitives.ReadUInt64BigEndian(Bytes(sizeof(ulong))), null),
             (3, <= (int)TextForm.Packed and var form) => (0, (TextForm)form),
-            _ => throw new InvalidDataException($"a length can't begin with {first:x2}"),
+            _ => throw new InvalidDataException($"invalid length encoding {first:x2}"),
         };
     }
 
@@ -125,7 +125,7 @@ internal sealed class RdbInput(Stream stream)
         _summed = 0;
         (_next, _end) = (0, stream.Read(_buffer));
         if (_end == 0)
-            throw new InvalidDataException("it ends too early");
+            throw new InvalidDataException("the RDB data is truncated");
     }
 
     /// <summary>A text that isn't written as it is: numbers of one, two and four bytes, or packed.</summary>

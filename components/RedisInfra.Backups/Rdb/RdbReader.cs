@@ -32,7 +32,7 @@ internal sealed class RdbReader(Stream stream)
                     var sum = _input.Checksum();
                     // A server that was told not to sum writes 0.
                     if (version >= Checksummed && (ulong)_input.Int64() is not 0 and var written && written != sum)
-                        throw new InvalidDataException("it is damaged: its checksum is another's");
+                        throw new InvalidDataException("the RDB data is damaged: its checksum does not match");
                     yield break;
                 case 254:
                     database = (int)_input.Length();
@@ -50,7 +50,7 @@ internal sealed class RdbReader(Stream stream)
                     yield return new(database, Key: null, ExpiresAt: null, _input.Text());
                     break;
                 case >= 200:
-                    throw new NotSupportedException($"records of kind {code}");
+                    throw new NotSupportedException($"unsupported RDB opcode {code}");
                 default:
                     yield return new(database, _input.Text(), expiry, ReadValue(code, values));
                     expiry = null;
@@ -66,7 +66,7 @@ internal sealed class RdbReader(Stream stream)
         return (_ofValkey || head.StartsWith("REDIS", StringComparison.Ordinal))
             && int.TryParse(head.AsSpan(_ofValkey ? 6 : 5), NumberStyles.None, CultureInfo.InvariantCulture, out var version)
             ? version
-            : throw new InvalidDataException("it is no snapshot of Redis [not-an-rdb-file]");
+            : throw new InvalidDataException("not an RDB file [not-an-rdb-file]");
     }
 
     private byte[] ReadValue(byte type, bool kept)
@@ -90,7 +90,7 @@ internal sealed class RdbReader(Stream stream)
                 // Redis 7 and later say the former, earlier ones the latter.
                 var (name, value) = (Encoding.ASCII.GetString(_input.Text()), _input.Text());
                 if (name is "aof-base" or "aof-preamble" && value is [(byte)'1'])
-                    throw new InvalidDataException("it is the beginning of an append-only log, and what was written later is elsewhere: have a server load all of it, and import from that [aof-base-file]");
+                    throw new InvalidDataException("this is only the base of an AOF and lacks later writes; load the complete AOF into a server and import from that server [aof-base-file]");
                 break;
             case 249:
                 _input.Byte();

@@ -77,7 +77,7 @@ internal static class RdbValue
                 });
                 break;
             default:
-                throw new NotSupportedException($"values of type {type}");
+                throw new NotSupportedException($"unsupported RDB value type {type}");
         }
     }
 
@@ -104,7 +104,7 @@ internal static class RdbValue
                     input.SkipText();
                     break;
                 default:
-                    throw new InvalidDataException($"a module's data has no part {part}");
+                    throw new InvalidDataException($"invalid opcode {part} in module data");
             }
         }
     }

@@ -2,18 +2,18 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Keeps files under names with slashes. Whatever goes wrong is a <see cref="BackupException"/>.</summary>
+/// <summary>Stores files under slash-separated names. Failures are thrown as <see cref="BackupException"/>.</summary>
 public interface IBackupStore
 {
-    /// <summary>Where it is, for people.</summary>
+    /// <summary>The store's location, for display.</summary>
     string Address { get; }
 
-    /// <summary>Nobody sees the file before it is whole.</summary>
+    /// <summary>Writes a file, which becomes visible only when it is complete.</summary>
     Task WriteAsync(string name, Stream content, CancellationToken stop);
 
     Task<Stream> ReadAsync(string name, CancellationToken stop);
 
-    /// <summary>The names of all files under a path, with what interrupted writes left.</summary>
+    /// <summary>Lists all files under a path, including those left by interrupted writes.</summary>
     Task<ImmutableArray<string>> ListAsync(string path, CancellationToken stop);
 
     Task DeleteAsync(string name, CancellationToken stop);

@@ -89,7 +89,7 @@ internal sealed class S3Store : IBackupStore, IDisposable
         var profiles = new SharedCredentialsFile(file);
         return profiles.TryGetProfile("default", out var profile)
             ? profile.GetAWSCredentials(profiles)
-            : throw new BackupException($"{file}: has no AWS profile: write `[default]`, and under it `aws_access_key_id = …` and `aws_secret_access_key = …`");
+            : throw new BackupException($"{file}: has no default AWS profile; add a `[default]` section with `aws_access_key_id = …` and `aws_secret_access_key = …`");
     }
 
     private async Task<T> TellAsync<T>(Func<Task<T>> work, CancellationToken stop)
