@@ -3,11 +3,11 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Verifies a deployment that runs.</summary>
-/// <param name="time">The clock of budgets and measurements.</param>
-/// <param name="budgets">What drills may cost; default: what the deployment says of itself.</param>
-/// <param name="journal">Where drills note what they disturb; default: nowhere.</param>
-/// <param name="commands">What runs the commands by which drills disturb nodes; default: the shell.</param>
+/// <summary>Verifies a running deployment.</summary>
+/// <param name="time">The clock for budgets and measurements.</param>
+/// <param name="budgets">The drill budgets; default: the deployment's own.</param>
+/// <param name="journal">Records the nodes that drills disturb; default: no record.</param>
+/// <param name="commands">Runs the commands that inject faults; default: the shell.</param>
 public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, IDrillJournal? journal = null, INodeCommands? commands = null)
 {
     private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(30); // a small host that comes up again starts a score of nodes at once
@@ -16,10 +16,10 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     private readonly VotePause _pause = new(time);
     private readonly INodeCommands _commands = commands ?? new ShellCommands(time);
 
-    /// <summary>Until the result is disposed, counts, checks and facts of the deployment use the same connections.</summary>
+    /// <summary>Shares connections among the deployment's key counts, checks and facts until the result is disposed.</summary>
     public IDisposable StayConnected(RunningDeployment deployment) => _shared.Use(deployment);
 
-    /// <summary>Runs the checks that the deployment's shape asks for; each has 30 s to pass, or to find less amiss than before.</summary>
+    /// <summary>Runs the checks that apply to the deployment. A failing check is retried until 30 s pass without a drop in its number of problems.</summary>
     public async Task<ImmutableArray<CheckResult>> CheckAsync(RunningDeployment deployment, CancellationToken cancellation)
     {
         using var use = _shared.Use(deployment);
@@ -28,7 +28,10 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
         return await new CheckRun(SubjectOf(deployment, use.Nodes), time).RunAsync(CheckList.All, s_settling, cancellation);
     }
 
-    /// <summary>Counts the keys, once each shard has one that leads, or the patience is spent; null where nodes can't be asked from here.</summary>
+    /// <summary>
+    /// Counts the keys, optionally waiting until each shard has a primary or the timeout expires. Returns null if the nodes cannot be queried from
+    /// here.
+    /// </summary>
     public async Task<KeyCensus?> CountAsync(RunningDeployment deployment, bool settles, CancellationToken cancellation)
     {
         if (deployment.Service is not null || !deployment.ReachableFromHere)
@@ -38,8 +41,8 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     }
 
     /// <summary>
-    /// Injects one fault while an application writes and reads, and measures. Not started when the deployment isn't whole; whatever
-    /// happens, the node that was disturbed is started again.
+    /// Injects one fault while an application writes and reads, and measures the effect. The drill starts only if the deployment is healthy.
+    /// The disturbed node is started again even if the drill fails.
     /// </summary>
     public async Task<DrillResult> DrillAsync(
         RunningDeployment deployment, DrillKind kind, CancellationToken cancellation)
@@ -53,14 +56,14 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
         return await new Drill(SubjectOf(deployment, nodes), kind, budget, _pause, time).RunAsync(cancellation);
     }
 
-    /// <summary>What the deployment is: as planned, and as its nodes say that answer.</summary>
+    /// <summary>Describes the deployment from its plan and from the nodes that answer.</summary>
     public async Task<DeploymentFacts> DescribeAsync(RunningDeployment deployment)
     {
         using var use = _shared.Use(deployment);
         return await Describing.FactsAsync(SubjectOf(deployment, use.Nodes));
     }
 
-    /// <summary>How the deployment's nodes are just now; nothing is waited for.</summary>
+    /// <summary>Reads the current status of the deployment's nodes, without waiting for them to become healthy.</summary>
     public async Task<DeploymentStatus> StatusAsync(RunningDeployment deployment)
     {
         using var nodes = new RedisNodes(deployment, time);
@@ -68,8 +71,9 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     }
 
     /// <summary>
-    /// Where nobody fails over by itself, and so nobody tells clients of another primary, the planned one leads again after a restart; loses no write.
-    /// Null when it went well, else what didn't.
+    /// Switches back to the planned primary without losing writes, after a restart in a topology without automatic failover, whose clients cannot
+    /// discover a new primary.
+    /// Returns null on success, or a description of the failure.
     /// </summary>
     public async Task<string?> HandBackAsync(RunningDeployment deployment)
     {
@@ -79,8 +83,8 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
             : await Promotion.HandBackAsync(nodes, shard, DrillRun.PatienceWith(deployment.Shape), time);
     }
 
-    /// <summary>Thaws what a drill that was killed left frozen, and starts what it left down.</summary>
-    /// <param name="disturbed">The names of nodes; one that isn't there any more is left out.</param>
+    /// <summary>Resumes, reconnects or restarts the nodes that a killed drill left disturbed.</summary>
+    /// <param name="disturbed">The node names. Nodes that no longer exist are skipped.</param>
     public async Task<Healing> HealAsync(RunningDeployment deployment, IReadOnlyCollection<string> disturbed, CancellationToken cancellation)
     {
         using var nodes = new RedisNodes(deployment, time);

@@ -20,23 +20,23 @@ internal sealed class Targets(WorkloadSettings settings, bool disturbed)
     public IEnumerable<string> Missed(WorkloadResult seen, string failures)
     {
         if (seen.Operations == 0)
-            yield return $"nothing was answered{(failures.Length == 0 ? "" : $": {failures}")} [no-answers]";
+            yield return $"no operation succeeded{(failures.Length == 0 ? "" : $": {failures}")} [no-answers]";
         else if (!disturbed && seen.Failed > 0)
             yield return string.Create(CultureInfo.InvariantCulture, $"{seen.Failed} of {seen.Operations + seen.Failed} operations failed: {failures} [operations-failed]");
 
         foreach (var (code, what, found, target, least) in new (string, string, double?, double?, bool)[]
         {
-            ("hit-rate", "% of reads found what they looked for", seen.HitRate, settings.HitRate ?? (disturbed ? null : LeastHits), true),
-            ("speedup", "times faster came what was cached", seen.Speedup, settings.Speedup, true),
-            ("throughput", "operations a second", seen.Throughput, settings.Throughput, true),
-            ("latency", "ms is what 99 of 100 operations took at most", seen.LatencyMs, settings.Latency?.TotalMilliseconds, false),
+            ("hit-rate", "% hit rate", seen.HitRate, settings.HitRate ?? (disturbed ? null : LeastHits), true),
+            ("speedup", "times speedup from the cache", seen.Speedup, settings.Speedup, true),
+            ("throughput", "operations per second", seen.Throughput, settings.Throughput, true),
+            ("latency", "ms p99 latency", seen.LatencyMs, settings.Latency?.TotalMilliseconds, false),
             ("lost", "lost", seen.Lost, settings.Lost ?? Nothing, false),
             ("excess", "too many", seen.Excess, settings.Excess ?? Nothing, false),
             ("stale", "reads were stale", seen.Stale, settings.Stale ?? Nothing, false),
         })
         {
             if (target is { } bound && found is { } number && (least ? number < bound : number > bound))
-                yield return string.Create(CultureInfo.InvariantCulture, $"{number:0.##} {what}, {(least ? "at least" : "at most")} {bound:0.##} [{code}]");
+                yield return string.Create(CultureInfo.InvariantCulture, $"{number:0.##} {what}, {(least ? "expected at least" : "expected at most")} {bound:0.##} [{code}]");
         }
     }
 }

@@ -5,14 +5,14 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Workloads;
 
-/// <summary>Uses a deployment as applications do, all workloads at once, each with a client of its own.</summary>
+/// <summary>Runs workloads against a deployment concurrently, each with its own client.</summary>
 public sealed class WorkloadRun(TimeProvider time)
 {
     private static readonly TimeSpan s_tell = TimeSpan.FromSeconds(6);
 
-    /// <param name="workloads">With what each has to reach.</param>
-    /// <param name="meanwhile">What happens to the deployment in the meantime; the run is over when it ends, and tells whether anybody disturbed.</param>
-    /// <param name="say">Told how it gets on.</param>
+    /// <param name="workloads">The workloads, each with its targets.</param>
+    /// <param name="meanwhile">Runs alongside the workloads, which stop when it completes. Returns whether it disturbed the deployment.</param>
+    /// <param name="say">Called with progress messages.</param>
     public async Task<ImmutableArray<WorkloadResult>> RunAsync(
         RunningDeployment deployment, IReadOnlyDictionary<WorkloadKind, WorkloadSettings> workloads, Func<Task<bool>> meanwhile, Action<string> say)
     {
@@ -23,7 +23,7 @@ public sealed class WorkloadRun(TimeProvider time)
             {
                 Name = WireName.Of(kind),
                 Status = VerificationStatus.NotApplicable,
-                Detail = "only those inside its network reach it",
+                Detail = "the deployment can only be reached from inside its network",
             })];
         }
 
@@ -44,7 +44,7 @@ public sealed class WorkloadRun(TimeProvider time)
                 }
             }
 
-            await using var telling = time.CreateTimer(_ => say($"using {deployment.Name}: {uses.Sum(u => u.Answered)} operations, {uses.Sum(u => u.Failed)} failed"), null, s_tell, s_tell);
+            await using var telling = time.CreateTimer(_ => say($"running workloads on {deployment.Name}: {uses.Sum(u => u.Answered)} operations, {uses.Sum(u => u.Failed)} failed"), null, s_tell, s_tell);
             var disturbed = await meanwhile();
             return [.. results, .. await Task.WhenAll(uses.Select(use => use.EndAsync(disturbed)))];
         }

@@ -83,7 +83,7 @@ internal sealed class WorkloadUse : IAsyncDisposable
         }
         catch (Exception e) when (RedisFailure.Is(e))
         {
-            return seen with { Detail = $"what came of it can't be read: {RedisFailure.ReasonOf(e)}" };
+            return seen with { Detail = $"the workload's results can't be read: {RedisFailure.ReasonOf(e)}" };
         }
 
         var problems = new Targets(_settings, disturbed).Missed(seen, meter.Failures).ToList();

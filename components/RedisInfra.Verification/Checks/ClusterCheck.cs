@@ -9,7 +9,7 @@ namespace RedisInfra.Verification;
 internal sealed class ClusterCheck() : Check("cluster")
 {
     public override string? NotApplicable(RunningDeployment deployment) =>
-        deployment.Shape.Failover == FailoverMode.Cluster ? null : "the deployment is no cluster";
+        deployment.Shape.Failover == FailoverMode.Cluster ? null : "the deployment is not a cluster";
 
     protected override async Task<Finding> ExamineAsync(Subject subject)
     {
@@ -25,7 +25,7 @@ internal sealed class ClusterCheck() : Check("cluster")
 
         var different = views.GroupBy(v => v.Value, StringComparer.Ordinal).OrderByDescending(g => g.Count()).Skip(1).SelectMany(g => g);
         foreach (var view in different.OrderBy(v => v.Key, StringComparer.Ordinal))
-            problems = problems.Add($"{view.Key} describes another cluster than most nodes do [cluster-views-differ]");
+            problems = problems.Add($"{view.Key} disagrees with most nodes about the cluster's layout [cluster-views-differ]");
         return new Finding(problems, string.Create(
             CultureInfo.InvariantCulture,
             $"{subject.Shape.Slots} slots on {Count(subject.Shape.Primaries, "shard")}, {Count(subject.Shape.ReplicasPerPrimary, "replica")} each"));

@@ -6,7 +6,7 @@ namespace RedisInfra.Verification;
 internal sealed class ConfigurationCheck() : Check("configuration")
 {
     public override string? NotApplicable(RunningDeployment deployment) =>
-        deployment.DataNodes.All(n => n.Configuration.IsEmpty) ? "the plan names no directive that can be asked for" : null;
+        deployment.DataNodes.All(n => n.Configuration.IsEmpty) ? "the plan has no directive that CONFIG GET can read" : null;
 
     protected override async Task<Finding> ExamineAsync(Subject subject)
     {
@@ -21,6 +21,6 @@ internal sealed class ConfigurationCheck() : Check("configuration")
                    where !string.Equals(found, planned, StringComparison.Ordinal)
                    select $"{node.Name}: {name} planned {planned}, found {found}";
         });
-        return new Finding(problems, $"{Count(nodes.Sum(n => n.Configuration.Count), "directive")} in force on {Count(nodes.Length, "node")}");
+        return new Finding(problems, $"{Count(nodes.Sum(n => n.Configuration.Count), "directive")} applied on {Count(nodes.Length, "node")}");
     }
 }

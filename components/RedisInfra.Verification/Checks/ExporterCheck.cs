@@ -20,7 +20,7 @@ internal sealed class ExporterCheck() : Check("exporter")
                 var metrics = await s_http.GetStringAsync(new Uri(address));
                 return metrics.Split('\n').Any(l => l.TrimEnd() is "redis_up 1")
                     ? []
-                    : [$"{node.Name}: the exporter doesn't reach it ({address}) [scrape-failed]"];
+                    : [$"{node.Name}: the exporter can't scrape this node ({address}) [scrape-failed]"];
             }
             catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
             {

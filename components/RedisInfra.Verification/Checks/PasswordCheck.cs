@@ -32,15 +32,15 @@ internal sealed class PasswordCheck() : Check("password")
             foreach (var command in node.Kind == NodeKind.Data ? s_forbiddenOnData : s_forbiddenOnSentinels)
             {
                 if (!await IsForbiddenAsync(subject.Nodes, node, command))
-                    found.Add($"{node.Name}: the application may {command[0]} {(command.Length > 2 ? command[1] : "")}".TrimEnd());
+                    found.Add($"{node.Name}: the default user is allowed to run {command[0]} {(command.Length > 2 ? command[1] : "")}".TrimEnd());
             }
 
             return found;
         });
         return new Finding(
             problems,
-            $"{Count(subject.Deployment.Nodes.Length, subject.Deployment.Service is null ? "node" : "endpoint")} refused strangers and wrong passwords"
-            + (subject.Deployment.Service is null ? ", and didn't let the application administer them" : ""));
+            $"{Count(subject.Deployment.Nodes.Length, subject.Deployment.Service is null ? "node" : "endpoint")} rejected missing and wrong passwords"
+            + (subject.Deployment.Service is null ? ", and denied admin commands to the default user" : ""));
     }
 
     private static async Task<bool> IsForbiddenAsync(IRedisNodes nodes, RunningNode node, string[] command)

@@ -13,7 +13,7 @@ internal sealed class PersistenceCheck() : Check("persistence")
 
     public override string? NotApplicable(RunningDeployment deployment) =>
         deployment.DataNodes.All(n => Planned(n, "appendonly") is null && Planned(n, "save") is null)
-            ? "the plan says nothing of persistence"
+            ? "the plan has no persistence settings"
             : null;
 
     protected override async Task<Finding> ExamineAsync(Subject subject)
@@ -33,19 +33,19 @@ internal sealed class PersistenceCheck() : Check("persistence")
         var aside = nodes.Where(n => Directory.Exists(n.Data)).SelectMany(n => Directory.EnumerateDirectories(n.Data!, "damaged-*")).Order(StringComparer.Ordinal).ToList();
         aside.AddRange(await EachAsync([.. nodes.Where(n => !Directory.Exists(n.Data))], async node =>
             await subject.Nodes.ListAsync(node, Login.Operator, "CONFIG", "GET", "proc-title-template") is [_, var title] && title.Contains(" beside damaged files", StringComparison.Ordinal)
-                ? [$"{node.Data ?? $"the volume of {node.Name}"}, damaged-* (by what the node saw when it started; after its next start it says so no more)"]
+                ? [$"{node.Data ?? $"the volume of {node.Name}"}, damaged-* (as seen when the node started; this warning remains until its next start)"]
                 : Array.Empty<string>()));
-        return aside.Count == 0 ? null : $"damaged files were set aside; remove them once nobody needs them: {string.Join(", ", aside)}";
+        return aside.Count == 0 ? null : $"damaged files were quarantined; remove them when you no longer need them: {string.Join(", ", aside)}";
     }
 
     private static IEnumerable<string> OfNode(RunningNode node, InfoReply info, string save)
     {
         if (info["loading"] is not "0")
-            yield return $"{node.Name} still loads its data [loading]";
+            yield return $"{node.Name} is still loading its data [loading]";
         if (Planned(node, "appendonly") is { } appendOnly && (info["aof_enabled"] is "1") != appendOnly is "yes")
             yield return $"{node.Name}: the append-only file is {(info["aof_enabled"] is "1" ? "on" : "off")}, planned {(appendOnly is "yes" ? "on" : "off")} [aof-differs]";
         if (Planned(node, "save") is { } planned && !string.Equals(save, planned, StringComparison.Ordinal))
-            yield return $"{node.Name}: snapshots at \"{save}\", planned at \"{planned}\" [save-differs]";
+            yield return $"{node.Name}: the snapshot schedule is \"{save}\", planned \"{planned}\" [save-differs]";
         foreach (var status in s_statuses.Where(s => info[s] is not ("ok" or "")))
             yield return $"{node.Name}: {status} is {info[status]}";
     }
@@ -55,7 +55,7 @@ internal sealed class PersistenceCheck() : Check("persistence")
         (true, true) => "append-only file and snapshots, as planned",
         (true, false) => "append-only file, as planned",
         (false, true) => "snapshots, as planned",
-        _ => "nothing is kept, as planned",
+        _ => "no persistence, as planned",
     };
 
     private static string? Planned(RunningNode node, string directive) => node.Configuration.GetValueOrDefault(directive);

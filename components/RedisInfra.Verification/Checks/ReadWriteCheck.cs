@@ -16,9 +16,9 @@ internal sealed class ReadWriteCheck() : Check("read-write")
     {
         var shards = await Shard.FindAsync(subject.Deployment, subject.Nodes);
         if (shards.IsEmpty)
-            return new Finding(["no node leads, so nothing can be written [no-primary]"], "");
+            return new Finding(["there is no primary, so nothing can be written [no-primary]"], "");
         if (subject.Shape.Failover == FailoverMode.Manual && shards[0].Primary is { Role: not NodeRole.Primary } astray)
-            return new Finding([$"{astray.Name} leads, and applications write to {shards[0].Replicas.FirstOrDefault(n => n.Role == NodeRole.Primary)?.Name ?? "another"}: `redisinfra up` has that one lead again [wrong-primary]"], "");
+            return new Finding([$"{astray.Name} is the primary, but applications write to {shards[0].Replicas.FirstOrDefault(n => n.Role == NodeRole.Primary)?.Name ?? "another node"}; run `redisinfra up` to switch back [wrong-primary]"], "");
         try
         {
             using var client = await subject.ConnectAsync();
@@ -41,7 +41,7 @@ internal sealed class ReadWriteCheck() : Check("read-write")
         await client.SetAsync(key, value, s_expiry);
         var problems = new List<string>();
         if (await client.GetAsync(key) is var read && !string.Equals(read, value, StringComparison.Ordinal))
-            problems.Add($"{shard.Primary.Name} took a key and doesn't return it [read-failed]");
+            problems.Add($"{shard.Primary.Name} accepted a write but does not return the key [read-failed]");
         problems.AddRange(await EachAsync(shard.Replicas, async replica =>
         {
             if (subject.Shape.Failover == FailoverMode.Cluster)
@@ -49,7 +49,7 @@ internal sealed class ReadWriteCheck() : Check("read-write")
             var arrived = await Eventually.LookAsync(
                 async () => string.Equals(await subject.Nodes.TextAsync(replica, Login.Application, "GET", key), value, StringComparison.Ordinal),
                 arrived => arrived, s_arrival, s_pause, subject.Time, CancellationToken.None);
-            return arrived ? [] : [$"{replica.Name} doesn't have a key that its primary took [not-replicated]"];
+            return arrived ? [] : [$"{replica.Name} did not receive a key written to its primary [not-replicated]"];
         }));
         await client.DeleteAsync(key);
         return problems;

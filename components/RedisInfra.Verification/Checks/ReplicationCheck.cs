@@ -23,18 +23,18 @@ internal sealed class ReplicationCheck() : Check("replication")
             var info = await subject.Nodes.ReplicationAsync(node);
             return info.IsPrimary ? OfPrimary(node.Name, info, planned, least) : OfReplica(node.Name, info);
         });
-        return new Finding(problems, $"{Count(planned * subject.Shape.Primaries, "replica")} linked and up to date");
+        return new Finding(problems, $"{Count(planned * subject.Shape.Primaries, "replica")} connected and up to date");
     }
 
     private static IEnumerable<string> OfReplica(string node, ReplicationInfo info) =>
-        info.LinkUp ? [] : [$"{node}: the link to its primary is down or its first copy isn't complete [link-down]"];
+        info.LinkUp ? [] : [$"{node}: the link to its primary is down or its initial sync is not complete [link-down]"];
 
     private static IEnumerable<string> OfPrimary(string node, ReplicationInfo info, int planned, int least)
     {
         if (info.Replicas.Length != planned)
             yield return $"{node} sees {Count(info.Replicas.Length, "replica")}, planned {planned.ToString(CultureInfo.InvariantCulture)} [replica-count]";
         if (least > 0 && !info.WantsReplica)
-            yield return $"{node} would take writes without a replica (min-replicas-to-write is 0, planned {least.ToString(CultureInfo.InvariantCulture)}) [writes-unprotected]";
+            yield return $"{node} would accept writes without a replica (min-replicas-to-write is 0, planned {least.ToString(CultureInfo.InvariantCulture)}) [writes-unprotected]";
         foreach (var replica in info.Replicas)
         {
             if (replica.State is not "online")

@@ -26,6 +26,6 @@ internal sealed class RolesCheck() : Check("roles")
 
         return new Finding(
             problems,
-            $"{leading} {(primaries.Count == 1 ? "leads" : "lead")}, {Count(subject.Shape.DataNodes - primaries.Count, "replica")}");
+            $"{leading} {(primaries.Count == 1 ? "is primary" : "are primaries")}, {Count(subject.Shape.DataNodes - primaries.Count, "replica")}");
     }
 }

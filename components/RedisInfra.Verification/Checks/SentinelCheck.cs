@@ -41,7 +41,7 @@ internal sealed class SentinelCheck() : Check("sentinels")
         if (state["flags"] is not "master")
             problems.Add($"{sentinel.Name} sees the primary as {state["flags"]}");
         problems.AddRange(Compare(sentinel, "other sentinels", state.Number("num-other-sentinels"), subject.Shape.Sentinels - 1));
-        problems.AddRange(Compare(sentinel, "a quorum of", state.Number("quorum"), subject.Shape.Quorum));
+        problems.AddRange(Compare(sentinel, "quorum", state.Number("quorum"), subject.Shape.Quorum));
         problems.AddRange(Compare(sentinel, "replicas", replicas.Length, subject.Shape.ReplicasPerPrimary));
         problems.AddRange(replicas.Where(r => r["flags"] is not "slave").Select(r => $"{sentinel.Name} sees replica {r["name"]} as {r["flags"]}"));
         if (problems.Count == 0)
@@ -50,7 +50,7 @@ internal sealed class SentinelCheck() : Check("sentinels")
     }
 
     private static IEnumerable<string> Compare(RunningNode sentinel, string what, int? found, int planned) =>
-        found == planned ? [] : [string.Create(CultureInfo.InvariantCulture, $"{sentinel.Name} knows {what} {found}, planned {planned}")];
+        found == planned ? [] : [string.Create(CultureInfo.InvariantCulture, $"{sentinel.Name} reports {what}: {found}, planned {planned}")];
 
     private static async Task<IEnumerable<string>> OfPrimaryAsync(Subject subject, ConcurrentDictionary<string, string> named)
     {
@@ -59,7 +59,7 @@ internal sealed class SentinelCheck() : Check("sentinels")
             return [$"the sentinels disagree: {string.Join(", ", named.OrderBy(n => n.Key, StringComparer.Ordinal).Select(n => $"{n.Key} names {n.Value}"))} [sentinels-disagree]"];
         var primary = subject.Deployment.DataNodes.FirstOrDefault(n => string.Equals(n.Address.ToString(), address, StringComparison.Ordinal));
         if (primary is null)
-            return [$"the sentinels name {address}, which is none of the deployment's nodes [wrong-primary]"];
+            return [$"the sentinels name {address}, which is not a node of this deployment [wrong-primary]"];
         return (await subject.Nodes.ReplicationAsync(primary)).IsPrimary
             ? []
             : [$"the sentinels name {primary.Name}, which is a replica [wrong-primary]"];

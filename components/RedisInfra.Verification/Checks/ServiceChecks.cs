@@ -23,7 +23,7 @@ internal sealed class ServiceChecks(Subject subject, TimeProvider time)
     {
         var service = subject.Deployment.Service!;
         if (service.NeedsToken)
-            return "access keys are off, and connecting takes an Entra token, which this tool doesn't ask for";
+            return "access keys are off, and connecting needs an Entra token, which this tool does not request";
         if (!service.IsPrivate)
             return null;
         try
@@ -33,7 +33,7 @@ internal sealed class ServiceChecks(Subject subject, TimeProvider time)
         }
         catch (RedisNodeException e) when (!e.Refused)
         {
-            return $"the endpoint is private, and {e.Reason}: run this inside its network [private-endpoint]";
+            return $"the endpoint is private, and {e.Reason}; run this command from inside its network [private-endpoint]";
         }
     }
 }

@@ -12,8 +12,8 @@ internal sealed class ServiceStateCheck(TimeProvider time) : Check("service")
 
     public override string? NotApplicable(RunningDeployment deployment) => deployment.Service switch
     {
-        null => "no service runs the deployment",
-        { Show: null, Observed: null } => "nobody knows how to ask the service about itself",
+        null => "the deployment is not a managed service",
+        { Show: null, Observed: null } => "the platform provides no way to query the service's state",
         _ => null,
     };
 
@@ -36,7 +36,7 @@ internal sealed class ServiceStateCheck(TimeProvider time) : Check("service")
         var none = ImmutableSortedDictionary<string, string>.Empty;
         var (output, failed) = await Shell.ReadAsync(command, s_timeout, time, CancellationToken.None);
         if (failed is not null)
-            return (none, $"the service can't be asked, which takes its command, signed in: {failed} [service-query-failed]");
+            return (none, $"cannot query the service (its CLI must be installed and signed in): {failed} [service-query-failed]");
         try
         {
             return (Parse(output), null);

@@ -30,7 +30,7 @@ internal sealed class TlsCheck(TimeProvider time) : Check("tls")
         var until = ends.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         return new Finding(problems, $"{Count(subject.Deployment.Nodes.Length, "node")} refused plain text; certificates are valid until {until}")
         {
-            Warning = ends - time.GetUtcNow() < s_soon ? $"a certificate ends on {until}: have it renewed; `up` renews what the deployment's own authority signed [certificate-expires-soon]" : null,
+            Warning = ends - time.GetUtcNow() < s_soon ? $"a certificate expires on {until}; renew it. `up` renews certificates issued by the deployment's own CA [certificate-expires-soon]" : null,
         };
     }
 }

@@ -10,7 +10,7 @@ namespace RedisInfra.Verification;
 internal sealed class UsersCheck() : Check("users")
 {
     public override string? NotApplicable(RunningDeployment deployment) =>
-        deployment.Users is null ? "no application has a user of its own" : null;
+        deployment.Users is null ? "no application users are configured" : null;
 
     protected override async Task<Finding> ExamineAsync(Subject subject)
     {
@@ -21,7 +21,7 @@ internal sealed class UsersCheck() : Check("users")
             return [.. found.SelectMany(f => f), .. await StrangersAsync(subject, node)];
         });
         return new Finding(
-            problems, $"{Count(users.Count, "user")} may on {Count(subject.Deployment.Nodes.Length, "node")} what was planned, and nothing else");
+            problems, $"{Count(users.Count, "user")} had exactly the planned permissions on {Count(subject.Deployment.Nodes.Length, "node")}");
     }
 
     private static async Task<IEnumerable<string>> OfUserAsync(Subject subject, RunningNode node, string name, RunningUser user)
@@ -54,8 +54,8 @@ internal sealed class UsersCheck() : Check("users")
 
     private static IEnumerable<string> Compare(RunningNode node, string name, UserTrial trial, bool allowed, bool dryRun)
     {
-        var (how, source) = dryRun ? ("the operator is told that", "dry-run") : ("with its password", "login");
-        var (verdict, code) = allowed ? ("may", $"{source}-allowed") : ("may not", $"{source}-denied");
+        var (how, source) = dryRun ? ("according to ACL DRYRUN,", "dry-run") : ("when logged in,", "login");
+        var (verdict, code) = allowed ? ("may run", $"{source}-allowed") : ("may not run", $"{source}-denied");
         return allowed == trial.Allowed ? [] : [$"{node.Name}: {how} {name} {verdict} {trial} [{code}]"];
     }
 

@@ -34,7 +34,7 @@ internal sealed class AsideConnection : IRawConnection
         await _process.StandardInput.FlushAsync();
         string? line;
         do
-            line = await _process.StandardOutput.ReadLineAsync() ?? throw new IOException("the client on the node's side has ended");
+            line = await _process.StandardOutput.ReadLineAsync() ?? throw new IOException("the client on the isolated side has exited");
         while (line.Length == 0); // after an error
         return line == "OK" ? "+OK" : long.TryParse(line, CultureInfo.InvariantCulture, out _) ? $":{line}" : $"-{line}";
     }

@@ -25,14 +25,14 @@ internal sealed class CutOff(RunningDeployment deployment, ShardProbe probe, Tim
     {
         var took = time.GetElapsedTime(cut, probe.Aside!.LastAt!.Value);
         return took <= Bound ? null : string.Create(CultureInfo.InvariantCulture,
-            $"{node}, cut off, took writes for {took.TotalSeconds:0.0} s, at most {Bound?.TotalSeconds:0.0} s are planned");
+            $"{node} accepted writes for {took.TotalSeconds:0.0} s while isolated; the limit is {Bound?.TotalSeconds:0.0} s");
     }
 
     public string Story(long cut)
     {
         var taken = probe.Aside!.Acknowledgements.Where(at => at > cut).ToList();
-        return taken.Count == 0 ? "took no write alone" : string.Create(CultureInfo.InvariantCulture,
-            $"took {taken.Count} writes alone until {time.GetElapsedTime(cut, taken[^1]).TotalSeconds:0.0} s after the cut");
+        return taken.Count == 0 ? "accepted no writes while isolated" : string.Create(CultureInfo.InvariantCulture,
+            $"accepted {taken.Count} writes while isolated, until {time.GetElapsedTime(cut, taken[^1]).TotalSeconds:0.0} s after the partition began");
     }
 
     internal static TimeSpan? BoundOf(RunningDeployment deployment)

@@ -20,7 +20,7 @@ internal sealed class Drill(Subject subject, DrillKind kind, DrillBudget budget,
 
         var before = await _checks.RunAsync(CheckList.Shape, s_settling, cancellation);
         if (before.FirstOrDefault(c => c.Status == VerificationStatus.Failed) is { } broken)
-            return Result(VerificationStatus.Failed, $"not started, the deployment isn't whole: {broken.Name}: {broken.Detail} [deployment-unhealthy]");
+            return Result(VerificationStatus.Failed, $"not started because the deployment is not healthy: {broken.Name}: {broken.Detail} [deployment-unhealthy]");
         try
         {
             return await MeasureAsync(cancellation);
@@ -73,7 +73,7 @@ internal sealed class Drill(Subject subject, DrillKind kind, DrillBudget budget,
         }
         catch (Exception e) when (RedisFailure.Is(e, cancellation))
         {
-            problems.Add($"what was written can't be read back: {RedisFailure.ReasonOf(e)}");
+            problems.Add($"the drill's writes can't be read back: {RedisFailure.ReasonOf(e)}");
         }
 
         // What memory had no room for was no more lost than it is at any other time.
@@ -81,7 +81,7 @@ internal sealed class Drill(Subject subject, DrillKind kind, DrillBudget budget,
         return seen with
         {
             Status = problems.Count == 0 ? VerificationStatus.Passed : VerificationStatus.Failed,
-            Detail = string.Join("; ", run.Problem is null ? problems.Prepend($"{_script.Story(run)}, {view.Story}{(evicts ? "; keys were evicted meanwhile, and writes that are missing may be among them" : "")}") : problems),
+            Detail = string.Join("; ", run.Problem is null ? problems.Prepend($"{_script.Story(run)}, {view.Story}{(evicts ? "; keys were evicted during the drill, which may explain missing writes" : "")}") : problems),
         };
     }
 

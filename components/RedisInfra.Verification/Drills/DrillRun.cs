@@ -100,7 +100,7 @@ internal sealed class DrillRun(
 
     /// <summary>Another leads, or, where nodes come back by themselves, the one that was killed does again before anybody took over.</summary>
     public Task<string?> PromotedOrBackAsync() => ComesBack
-        ? UntilAsync(() => _watch is { Promoted: not null } or { IsBack: true }, $"no replica took over from {Hit.Name}, and it didn't come back as another process [no-promotion]")
+        ? UntilAsync(() => _watch is { Promoted: not null } or { IsBack: true }, $"no replica took over from {Hit.Name}, and it did not restart as the primary [no-promotion]")
         : PromotedAsync();
 
     public Task<string?> WritesEverywhereAsync()
@@ -113,13 +113,13 @@ internal sealed class DrillRun(
     public Task<string?> WritesAsideAsync()
     {
         probe.WriteAside();
-        return UntilAsync(() => CutOff.Writes, $"a client on the side of {Hit.Name} can't write [write-failed]");
+        return UntilAsync(() => CutOff.Writes, $"the client to be isolated with {Hit.Name} can't write [write-failed]");
     }
 
     /// <summary>Who is cut off stops taking writes, where something was planned to see to that, and within its bound.</summary>
     public async Task<string?> RefusesAsync() => CutOff.Bound is null
         ? null
-        : await UntilAsync(() => CutOff.Refuses, $"{Hit.Name}, cut off, goes on taking writes") ?? CutOff.Excess(Hit.Name, FaultAt!.Value);
+        : await UntilAsync(() => CutOff.Refuses, $"{Hit.Name} keeps accepting writes while isolated") ?? CutOff.Excess(Hit.Name, FaultAt!.Value);
 
     /// <summary>What is there is on disk, and writes go on until some are so old that persistence must have them.</summary>
     public async Task<string?> SomethingIsOnDiskAsync()
@@ -130,7 +130,7 @@ internal sealed class DrillRun(
         _savedAt = saving;
         var enough = 2 * (Durability.Window(subject.Deployment) ?? TimeSpan.Zero);
         var begun = time.GetTimestamp();
-        return await UntilAsync(() => time.GetElapsedTime(begun) >= enough, $"no write was {enough.TotalSeconds:0} s old in time") ?? await WritesEverywhereAsync();
+        return await UntilAsync(() => time.GetElapsedTime(begun) >= enough, $"timed out waiting {enough.TotalSeconds:0} s for writes to reach the disk") ?? await WritesEverywhereAsync();
     }
 
     /// <summary>The deployment is whole again, and, where nobody fails over by itself, the planned primary leads again.</summary>
@@ -181,7 +181,7 @@ internal sealed class DrillRun(
     {
         var results = await checks.RunAsync(CheckList.Shape, PatienceWith(subject.Shape), cancellation);
         return results.FirstOrDefault(r => r.Status == VerificationStatus.Failed) is { } broken
-            ? $"not whole again: {broken.Name}: {broken.Detail}"
+            ? $"did not become healthy again: {broken.Name}: {broken.Detail}"
             : await WritesEverywhereAsync();
     }
 
@@ -195,7 +195,7 @@ internal sealed class DrillRun(
         var found = await Eventually.LookAsync(
             FindAsync, shards => !shards.IsEmpty, patience, s_pause, time, stop);
         if (found.IsEmpty)
-            return "nobody leads";
+            return "there is no primary";
         _handedBack = true;
         return found[0].Primary.Role == NodeRole.Primary ? null : await Promotion.HandBackAsync(subject.Nodes, found[0], patience, time);
     }

@@ -5,8 +5,8 @@ internal sealed class DrillView(DrillRun run, Shard hit, Application application
 {
     private readonly long _until = run.WholeAt ?? time.GetTimestamp();
 
-    public string Story => $"whole again after {Since(run.WholeAt)?.TotalSeconds:0.0} s, "
-        + (application.FailuresOf(hit) is { Length: > 0 } failures ? $"writes failed meanwhile: {failures}" : "no write failed");
+    public string Story => $"healthy again after {Since(run.WholeAt)?.TotalSeconds:0.0} s, "
+        + (application.FailuresOf(hit) is { Length: > 0 } failures ? $"failed writes: {failures}" : "no write failed");
 
     public DrillResult Measure(DrillResult result)
     {

@@ -13,7 +13,7 @@ internal sealed class Healer(IRedisNodes nodes, INodeCommands commands, TimeSpan
     {
         // At once: some nodes only start when they see another.
         var outcomes = await Task.WhenAll(from node in disturbed where node.Control is not null select HealAsync(node, node.Control!));
-        return new(outcomes.All(o => o.Succeeded), outcomes.Length == 0 ? "none of it is there any more" : string.Join("; ", outcomes.Select(o => o.Detail)));
+        return new(outcomes.All(o => o.Succeeded), outcomes.Length == 0 ? "the affected nodes no longer exist" : string.Join("; ", outcomes.Select(o => o.Detail)));
     }
 
     private async Task<Healing> HealAsync(RunningNode node, NodeControl control)

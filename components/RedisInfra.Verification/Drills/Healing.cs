@@ -1,6 +1,6 @@
 namespace RedisInfra.Verification;
 
-/// <summary>What became of nodes that a drill had disturbed.</summary>
-/// <param name="Succeeded">Whether all of them run.</param>
-/// <param name="Detail">What was done to each.</param>
+/// <summary>The result of repairing the nodes that an interrupted drill disturbed.</summary>
+/// <param name="Succeeded">Whether all of the nodes are running.</param>
+/// <param name="Detail">What was done to each node.</param>
 public sealed record Healing(bool Succeeded, string Detail);

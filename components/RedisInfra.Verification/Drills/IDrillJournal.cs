@@ -2,12 +2,12 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Remembers which nodes a drill disturbs beyond the end of its process, which may come before it has undone that.</summary>
+/// <summary>Records which nodes a drill disturbs, so that they can be repaired if the process exits before it undoes the fault.</summary>
 public interface IDrillJournal
 {
-    /// <summary>Before the fault: once this is done, whoever comes later knows of it.</summary>
+    /// <summary>Records the nodes before the fault is injected. The record must be stored when the task completes.</summary>
     Task BeginAsync(RunningDeployment deployment, IReadOnlyList<RunningNode> disturbed);
 
-    /// <summary>After all of the deployment's faults are undone.</summary>
+    /// <summary>Clears the record after all of the deployment's faults are undone.</summary>
     Task EndAsync(RunningDeployment deployment);
 }

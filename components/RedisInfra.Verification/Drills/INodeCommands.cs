@@ -2,9 +2,9 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Runs what a platform states of a node (<see cref="NodeControl"/>).</summary>
+/// <summary>Runs the commands that a platform provides to control a node (<see cref="NodeControl"/>).</summary>
 public interface INodeCommands
 {
-    /// <summary>Null when it went well, else what went wrong.</summary>
+    /// <summary>Runs a command. Returns null on success, or a description of the failure.</summary>
     Task<string?> RunAsync(string command, TimeSpan timeout, CancellationToken cancellation);
 }

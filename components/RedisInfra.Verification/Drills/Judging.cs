@@ -33,8 +33,8 @@ internal static class Judging
             (seen.WriteGapMs, budget.WriteGap, "no write was acknowledged for"),
             (seen.ServerGapMs, budget.ServerGap, "no node acknowledged a write for"),
             (seen.ReadGapMs, budget.ReadGap, "no read succeeded for"),
-            (seen.RedundancyMs, budget.Redundancy, "it wasn't whole again for"),
-            (seen.TwoPrimariesMs, budget.TwoPrimaries, "two nodes took writes for"),
+            (seen.RedundancyMs, budget.Redundancy, "redundancy was not restored for"),
+            (seen.TwoPrimariesMs, budget.TwoPrimaries, "two nodes accepted writes for"),
         ];
         foreach (var (took, bound, what) in times.Where(t => t.Took > t.Bound?.TotalMilliseconds))
             yield return $"{what} {took:0} ms, the budget is {bound!.Value.TotalMilliseconds:0} ms";

@@ -44,10 +44,10 @@ internal sealed class NodeFaults(Subject subject, TimeSpan patience, Cancellatio
     {
         await NoteAsync(node);
         _cut = [node];
-        return await EachAsync(_cut, "cut", c => c.Partition!.Cut);
+        return await EachAsync(_cut, "isolation", c => c.Partition!.Cut);
     }
 
-    public Task<string?> JoinAsync(RunningNode node) => EndAsync([node], "join", c => c.Partition!.Join);
+    public Task<string?> JoinAsync(RunningNode node) => EndAsync([node], "reconnection", c => c.Partition!.Join);
 
     /// <summary>The node is killed, loses its data, and is started.</summary>
     public async Task<string?> RebirthAsync(RunningNode node)
@@ -73,7 +73,7 @@ internal sealed class NodeFaults(Subject subject, TimeSpan patience, Cancellatio
         if (primary.HandOver is not { } command)
             return await RestartAsync(primary);
         var failed = await subject.Commands.RunAsync(command, patience, cancellation);
-        return failed is null ? null : $"the handover of {primary.Name} failed: {failed} [switchover-failed]";
+        return failed is null ? null : $"the switchover from {primary.Name} failed: {failed} [switchover-failed]";
     }
 
     /// <summary>Whoever was disturbed runs again.</summary>
@@ -95,8 +95,8 @@ internal sealed class NodeFaults(Subject subject, TimeSpan patience, Cancellatio
         (_noted, _down, _frozen, _cut) = ([], [], [], []);
         if (joined.Concat(thawed).Concat(started).All(o => o.Failed is null))
             await subject.Journal.EndAsync(subject.Deployment);
-        return string.Concat(Words(joined, "was joined again", "could not be joined again")
-            .Concat(Words(thawed, "was let go on", "could not be let go on")).Concat(Words(started, "was started again", "could not be started again")));
+        return string.Concat(Words(joined, "was reconnected", "could not be reconnected")
+            .Concat(Words(thawed, "was resumed", "could not be resumed")).Concat(Words(started, "was started again", "could not be started again")));
     }
 
     private static IEnumerable<string> Words(IEnumerable<(string Name, string? Failed)> outcomes, string good, string bad) =>

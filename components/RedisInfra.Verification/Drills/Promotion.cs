@@ -33,7 +33,7 @@ internal static class Promotion
     {
         var planned = shard.Replicas.Single(n => n.Role == NodeRole.Primary);
         if (!await Eventually.LookAsync(() => LeadsAsync(nodes, planned, shard.Primary), leads => leads, patience, s_pause, time, CancellationToken.None))
-            return $"{planned.Name}, the planned primary, doesn't lead again";
+            return $"{planned.Name}, the planned primary, could not be promoted back";
         try
         {
             await nodes.TextAsync(planned, Login.Operator, "CONFIG", "REWRITE");
@@ -42,7 +42,7 @@ internal static class Promotion
         }
         catch (RedisNodeException e)
         {
-            return $"{planned.Name} leads again, and not everybody knows: {e.Message}";
+            return $"{planned.Name} is the primary again, but not every node could be reconfigured: {e.Message}";
         }
     }
 

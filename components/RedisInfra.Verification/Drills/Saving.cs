@@ -20,7 +20,7 @@ internal sealed class Saving(Subject subject, TimeSpan patience, CancellationTok
         var before = await UntilAsync(node, info => info["rdb_bgsave_in_progress"] is "0");
         await subject.Nodes.TextAsync(node, Login.Operator, "BGSAVE");
         var after = await UntilAsync(node, info => info["rdb_bgsave_in_progress"] is "0" && info.Number("rdb_saves") > before.Number("rdb_saves"));
-        return after.Number("rdb_saves") > before.Number("rdb_saves") ? null : $"{node.Name} can't save: what it holds would be gone";
+        return after.Number("rdb_saves") > before.Number("rdb_saves") ? null : $"{node.Name} can't save a snapshot, so killing it would lose its data";
     }
 
     private Task<InfoReply> UntilAsync(RunningNode node, Func<InfoReply, bool> good) => Eventually.LookAsync(

@@ -19,9 +19,9 @@ internal sealed class ServiceDrill(Subject subject, DrillKind kind, DrillBudget 
         if (subject.Shape.ReplicasPerPrimary == 0)
             return Result(VerificationStatus.NotApplicable, "there is no replica to take over [no-replica]");
         if (subject.Deployment.Service!.FailPrimary is not { } command)
-            return Result(VerificationStatus.NotApplicable, "not drillable: the service offers no failover operation [unsupported-on-platform]");
+            return Result(VerificationStatus.NotApplicable, "the service offers no failover operation [unsupported-on-platform]");
         if (kind != DrillKind.Crash)
-            return Result(VerificationStatus.NotApplicable, "not drillable: all that the service offers is the loss of a primary (`crash`) [crash-only]");
+            return Result(VerificationStatus.NotApplicable, "the service can only simulate the loss of a primary (`crash`) [crash-only]");
         if (await ServiceChecks.OutOfReachAsync(subject) is { } reason)
             return Result(VerificationStatus.NotApplicable, reason);
         try
@@ -43,7 +43,7 @@ internal sealed class ServiceDrill(Subject subject, DrillKind kind, DrillBudget 
 
         var fault = time.GetTimestamp();
         if (await subject.Commands.RunAsync(command, s_accepted, cancellation) is { } failed)
-            return Result(VerificationStatus.Failed, $"the service didn't take it: {failed} [fault-command-failed]");
+            return Result(VerificationStatus.Failed, $"the request to fail a primary was not accepted: {failed} [fault-command-failed]");
         // Which shard the service picked shows in what becomes of the writes to it.
         TimeSpan Gap(long until) => shards.Max(s => application.WriteGapOf(s, fault, until));
         await Eventually.LookAsync(
@@ -62,7 +62,7 @@ internal sealed class ServiceDrill(Subject subject, DrillKind kind, DrillBudget 
         if (!recovered)
             problems.Add("the application can't write any more");
         else if (failures.Length == 0 && gap <= s_noticeable)
-            problems.Add($"the service took the order, but nothing was seen of it within {Watch.TotalSeconds:0} s: no write failed, and none took a second [fault-not-observed]");
+            problems.Add($"the service accepted the request, but no fault was observed within {Watch.TotalSeconds:0} s: no write failed, and none took a second [fault-not-observed]");
         var seen = Result(VerificationStatus.Failed, "") with
         {
             WriteGapMs = Math.Round(gap.TotalMilliseconds, 1),
@@ -71,7 +71,7 @@ internal sealed class ServiceDrill(Subject subject, DrillKind kind, DrillBudget 
             UnacknowledgedFound = tally?.UnacknowledgedFound,
         };
         problems.AddRange(budget.ExceededBy(seen, tally?.Broken));
-        var story = $"the service took a primary down, {(failures.Length > 0 ? $"writes failed meanwhile: {failures}" : "no write failed, but some had to wait")}";
+        var story = $"the service took a primary down, {(failures.Length > 0 ? $"failed writes: {failures}" : "no write failed, but some had to wait")}";
         string[] unseen =
         [
             .. from bound in typeof(DrillBudget).GetProperties()
@@ -79,7 +79,7 @@ internal sealed class ServiceDrill(Subject subject, DrillKind kind, DrillBudget 
                select WireName.OfKey(bound),
         ];
         if (unseen.Length > 0)
-            story += $"; a service shows nothing of {string.Join(", ", unseen)}, so those budgets weren't judged";
+            story += $"; {string.Join(", ", unseen)} cannot be measured on a managed service, so those budgets were not checked";
         return seen with
         {
             Status = problems.Count == 0 ? VerificationStatus.Passed : VerificationStatus.Failed,

@@ -43,7 +43,7 @@ internal static class Shell
             var said = File.Exists(errors) ? errors : output;
             return (
                 await File.ReadAllTextAsync(output, CancellationToken.None),
-                process.ExitCode == 0 ? null : $"ended with {process.ExitCode}: {await LastLineAsync(said)}");
+                process.ExitCode == 0 ? null : $"exited with {process.ExitCode}: {await LastLineAsync(said)}");
         }
         finally
         {
@@ -53,5 +53,5 @@ internal static class Shell
     }
 
     private static async Task<string> LastLineAsync(string file) =>
-        (await File.ReadAllLinesAsync(file, CancellationToken.None)).LastOrDefault(l => l.Trim().Length > 0)?.Trim() ?? "it said nothing";
+        (await File.ReadAllLinesAsync(file, CancellationToken.None)).LastOrDefault(l => l.Trim().Length > 0)?.Trim() ?? "no output";
 }

@@ -1,9 +1,9 @@
 namespace RedisInfra.Verification;
 
-/// <summary>Commands of the shell.</summary>
+/// <summary>Runs node commands in the shell.</summary>
 public sealed class ShellCommands(TimeProvider time) : INodeCommands
 {
-    /// <summary>What a command printed, and null where it went well, else what went wrong.</summary>
+    /// <summary>Runs a command. Returns its output and a description of the failure, which is null on success.</summary>
     public Task<(string Output, string? Failed)> ReadAsync(string command, TimeSpan timeout, CancellationToken cancellation) =>
         Shell.ReadAsync(command, timeout, time, cancellation);
 

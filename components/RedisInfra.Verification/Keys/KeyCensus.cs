@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>How many keys a deployment held at a time.</summary>
+/// <summary>A deployment's key counts at one point in time.</summary>
 public sealed record KeyCensus
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(150);
@@ -15,19 +15,19 @@ public sealed record KeyCensus
     /// <summary>The data nodes that were planned.</summary>
     public required ImmutableSortedSet<string> Nodes { get; init; }
 
-    /// <summary>Who led each shard then, or held its data where nobody led; a shard that nobody could say anything of is missing.</summary>
+    /// <summary>The count of each shard's primary or, without a primary, of the node with the most keys. Shards where no node answered are omitted.</summary>
     public required ImmutableSortedDictionary<int, KeyCount> Shards { get; init; }
 
-    /// <summary>How many shards there are.</summary>
+    /// <summary>The planned number of shards.</summary>
     public required int Planned { get; init; }
 
-    /// <summary>Whether data is written to disk, so that it outlives the processes.</summary>
+    /// <summary>Whether data is persisted to disk and survives a restart.</summary>
     public required bool Persistent { get; init; }
 
-    /// <summary>Shards of which a replica held data.</summary>
+    /// <summary>The shards in which a replica held data.</summary>
     public ImmutableSortedSet<int> Copied { get; init; } = [];
 
-    /// <summary>Counted before a change that no verification has found whole since.</summary>
+    /// <summary>True if the count was taken before a change, and no verification has confirmed the keys since.</summary>
     public bool Unproven { get; init; }
 
     public long Keys => Shards.Values.Sum(s => s.Keys);

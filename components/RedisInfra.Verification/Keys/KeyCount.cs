@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>What a node says of its keys (<c>INFO</c>): how many, and what may have become of them since it started.</summary>
+/// <summary>A node's key count from <c>INFO</c>, with the counters that can explain keys removed since it started.</summary>
 public sealed record KeyCount
 {
     /// <summary>Below this part of <c>maxmemory</c> nothing is evicted.</summary>
@@ -17,13 +17,13 @@ public sealed record KeyCount
 
     public long Keys { get; init; }
 
-    /// <summary>The highest number of a database with keys.</summary>
+    /// <summary>The highest database index that has keys.</summary>
     public int LastDatabase { get; init; }
 
-    /// <summary>How many of them have a time to live.</summary>
+    /// <summary>The number of keys with a TTL.</summary>
     public long Expiring { get; init; }
 
-    /// <summary>How long those live on average from now on; zero where the node doesn't know.</summary>
+    /// <summary>The average remaining TTL of those keys; zero if unknown.</summary>
     public TimeSpan LifeLeft { get; init; }
 
     /// <summary>Keys that expired or were evicted, and calls that may have removed one, since the process started.</summary>
@@ -35,35 +35,35 @@ public sealed record KeyCount
     /// <summary>Keys that were evicted since the process started.</summary>
     public long Evicted { get; init; }
 
-    /// <summary>Calls that removed all keys since the process started.</summary>
+    /// <summary>The number of FLUSHALL and FLUSHDB calls since the process started.</summary>
     public long Flushed { get; init; }
 
     /// <summary>How long the process has run.</summary>
     public TimeSpan Uptime { get; init; }
 
-    /// <summary>Whether writes may evict keys now.</summary>
+    /// <summary>Whether writes can currently cause evictions.</summary>
     public bool Evicts { get; init; }
 
-    /// <summary>What counts towards <c>maxmemory</c>, in bytes.</summary>
+    /// <summary>The memory that counts towards <c>maxmemory</c>, in bytes.</summary>
     public long Memory { get; init; }
 
-    /// <summary>The <c>maxmemory</c> in force; 0 without one.</summary>
+    /// <summary>The current <c>maxmemory</c>; 0 if there is no limit.</summary>
     public long MaxMemory { get; init; }
 
-    /// <summary>The process; another after a restart.</summary>
+    /// <summary>The server's <c>run_id</c>, which changes on restart.</summary>
     public string Process { get; init; } = "";
 
-    /// <summary>The replication history that the data comes from, and how far it got.</summary>
+    /// <summary>The replication ID (<c>master_replid</c>) that the offset refers to.</summary>
     public string History { get; init; } = "";
 
     public long Offset { get; init; }
 
-    /// <summary>The history before the last promotion, and up to where it is this one's.</summary>
+    /// <summary>The replication ID before the last promotion (<c>master_replid2</c>), valid up to the former offset.</summary>
     public string FormerHistory { get; init; } = "";
 
     public long FormerOffset { get; init; }
 
-    /// <summary>Whether everything that was there then is here, but for what clients, expiry and eviction took away.</summary>
+    /// <summary>Returns whether the replication history is unbroken since the earlier count, so that only clients, expiry and eviction can have removed keys.</summary>
     public bool Continues(KeyCount earlier) =>
         (string.Equals(History, earlier.History, StringComparison.Ordinal) && Offset >= earlier.Offset)
         || (string.Equals(FormerHistory, earlier.History, StringComparison.Ordinal) && FormerOffset > earlier.Offset);

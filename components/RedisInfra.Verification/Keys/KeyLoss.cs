@@ -5,8 +5,8 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>
-/// Tells data that got lost from keys that clients, expiry and eviction removed. Where the replication history goes on, nothing
-/// can be lost; where it doesn't, as after a restart, the counters of both processes have to explain what is missing.
+/// Distinguishes lost data from keys that clients, expiry and eviction removed. If the replication history is unbroken, nothing
+/// was lost. If it is broken, as after a restart, the counters of the old and the new process must explain the missing keys.
 /// </summary>
 public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
 {
@@ -14,23 +14,23 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
 
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
 
-    /// <param name="before">As counted before a change; null where nothing changed.</param>
-    /// <param name="recorded">As the last run that succeeded left it; null where there was none.</param>
+    /// <param name="before">The count before a change; null if nothing changed.</param>
+    /// <param name="recorded">The count stored by the last successful run; null if there was none.</param>
     public CheckResult Judge(KeyCensus? before, KeyCensus? recorded)
     {
         before = Concerns(before) ? before : null;
         recorded = Concerns(recorded) ? recorded : null;
         if ((before ?? recorded) is null)
-            return new(Name, VerificationStatus.NotApplicable, "its nodes weren't counted before");
+            return new(Name, VerificationStatus.NotApplicable, "there is no earlier key count to compare with");
         if (!now.IsWhole)
-            return new(Name, VerificationStatus.Failed, $"{now.Shards.Count(s => s.Value.Leads)} of {now.Planned} shards can be counted [no-primary]");
+            return new(Name, VerificationStatus.Failed, $"{now.Shards.Count(s => s.Value.Leads)} of {now.Planned} shards have a primary, so the keys cannot be counted [no-primary]");
         var lost = Fallen(before, "before") ?? Emptied(before, "before") ?? Emptied(recorded, "when last counted")
             ?? (recorded is { Unproven: true } ? Fallen(recorded, "before an earlier change") : null);
         if (lost is null)
             return new(Name, VerificationStatus.Passed, $"{Text(now.Keys)} keys, {Text((before ?? recorded)!.Keys)} {(before is null ? "when last counted" : "before")}");
         return (before ?? recorded)!.Persistent && now.Persistent || IsLostAlive(before)
             ? new(Name, VerificationStatus.Failed, $"{lost}. {Advice()}")
-            : new(Name, VerificationStatus.Passed, $"{lost}: nothing is kept on disk, as planned [no-persistence]");
+            : new(Name, VerificationStatus.Passed, $"{lost}: persistence is off, as planned [no-persistence]");
     }
 
     /// <summary>Whether any node of then is still planned: else its data was given up with it, as the plan said.</summary>
@@ -102,9 +102,9 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
     private string Advice()
     {
         var places = deployment.DataNodes.Select(n => n.Data).OfType<string>().ToImmutableArray();
-        return "Stop what writes, and save a copy of the files, which are as the nodes found or left them"
+        return "Stop all clients that write, and save a copy of the data files, which are as the nodes found or left them"
             + (places.IsEmpty ? "" : $": {string.Join(", ", places)}")
-            + "; put back the newest that has the data. If the loss is right, `redisinfra up --accept-loss` goes on from here";
+            + "; then restore the newest files that have the data. To accept the loss instead, run `redisinfra up --accept-loss`";
     }
 
     private static string Text(long count) => count.ToString(CultureInfo.InvariantCulture);

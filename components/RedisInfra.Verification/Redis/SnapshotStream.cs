@@ -103,7 +103,7 @@ internal sealed class SnapshotStream : ReadOnlyStream
         (_next, _end) = (0, _end - _next);
         var count = _connection.Read(_buffer, _end, _buffer.Length - _end);
         if (count == 0)
-            throw new IOException("the node closed the connection before all was there");
+            throw new IOException("the node closed the connection before the snapshot was complete");
         _end += count;
         LookForEnd();
     }

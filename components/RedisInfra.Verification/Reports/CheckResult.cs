@@ -3,6 +3,6 @@ namespace RedisInfra.Verification;
 /// <summary>One check of a deployment's state.</summary>
 public sealed record CheckResult(string Name, VerificationStatus Status, string Detail)
 {
-    /// <summary>What is worth telling though nothing is wrong; null where there is nothing.</summary>
+    /// <summary>A warning that does not fail the check; null if there is none.</summary>
     public string? Warning { get; init; }
 }

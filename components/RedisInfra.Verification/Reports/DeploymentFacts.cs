@@ -2,16 +2,16 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Verification;
 
-/// <summary>What was verified.</summary>
+/// <summary>Describes the deployment that was verified.</summary>
 public sealed record DeploymentFacts
 {
     public required string Topology { get; init; }
 
     public required string Platform { get; init; }
 
-    /// <summary>What the nodes say they are, such as <c>Redis 7.0.15</c>; several where they differ.</summary>
+    /// <summary>The distinct server versions that the nodes report, such as <c>Redis 7.0.15</c>.</summary>
     public ImmutableArray<string> Servers { get; init; } = [];
 
-    /// <summary>The directives that are in force on all data nodes, as planned and checked.</summary>
+    /// <summary>The planned directives that all data nodes share.</summary>
     public ImmutableSortedDictionary<string, string> Configuration { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 }

@@ -3,10 +3,10 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Everything verified of one deployment.</summary>
+/// <summary>The verification results of one deployment.</summary>
 public sealed record DeploymentReport
 {
-    /// <summary>Null where the deployment couldn't be asked.</summary>
+    /// <summary>The deployment's description; null if it could not be queried.</summary>
     public DeploymentFacts? Facts { get; init; }
 
     public ImmutableArray<CheckResult> Checks { get; init; } = [];
@@ -15,14 +15,14 @@ public sealed record DeploymentReport
 
     public ImmutableArray<WorkloadResult> Workloads { get; init; } = [];
 
-    /// <summary>The keys at the end; null where nodes can't be asked.</summary>
+    /// <summary>The key counts at the end; null if the nodes cannot be queried.</summary>
     [JsonIgnore]
     public KeyCensus? Census { get; init; }
 
     [JsonIgnore]
     public bool Passed => !Failures.Any();
 
-    /// <summary>Whatever failed, with why.</summary>
+    /// <summary>The failed checks, drills and workloads, each with its reason.</summary>
     [JsonIgnore]
     public IEnumerable<(string Name, string Detail)> Failures =>
         from each in Checks.Select(c => (c.Name, c.Status, c.Detail)).Concat(Drills.Select(d => (d.Name, d.Status, d.Detail))).Concat(Workloads.Select(w => (w.Name, w.Status, w.Detail)))

@@ -1,6 +1,6 @@
 namespace RedisInfra.Verification;
 
-/// <summary>One drill and what a client saw of it. Absent numbers had nothing to measure. Times are in milliseconds.</summary>
+/// <summary>The result of one drill run. Measurements that do not apply are null. Times are in milliseconds.</summary>
 public sealed record DrillResult
 {
     public required string Name { get; init; }
@@ -9,10 +9,10 @@ public sealed record DrillResult
 
     public required string Detail { get; init; }
 
-    /// <summary>Fault to detection.</summary>
+    /// <summary>The time from the fault until the primary is declared down.</summary>
     public double? DetectMs { get; init; }
 
-    /// <summary>Fault to another node serving as primary.</summary>
+    /// <summary>The time from the fault until another node is the primary.</summary>
     public double? PromoteMs { get; init; }
 
     /// <summary>The longest time without an acknowledged write, as the application's client sees it.</summary>
@@ -24,34 +24,34 @@ public sealed record DrillResult
     /// <summary>The longest time without a successful read, as the application's client sees it.</summary>
     public double? ReadGapMs { get; init; }
 
-    /// <summary>Fault to the deployment being whole again, with every replica linked.</summary>
+    /// <summary>The time from the fault until the deployment is healthy and every replica is connected.</summary>
     public double? RedundancyMs { get; init; }
 
-    /// <summary>How long two nodes took writes for the same keys; 0 where one at a time did.</summary>
+    /// <summary>How long two nodes accepted writes for the same keys; 0 if that never happened.</summary>
     public double? TwoPrimariesMs { get; init; }
 
     public long? Acknowledged { get; init; }
 
-    /// <summary>Acknowledged writes that were not there afterwards.</summary>
+    /// <summary>Acknowledged writes that could not be read back.</summary>
     public long? AcknowledgedLost { get; init; }
 
-    /// <summary>Writes that a node acknowledged on a raw connection and that were not there afterwards: what a node loses that goes on leading.</summary>
+    /// <summary>Writes acknowledged on a raw connection that could not be read back. These are the writes that a replaced primary loses.</summary>
     public long? DirectLost { get; init; }
 
-    /// <summary>Writes on raw connections that a replica confirmed, too (<c>WAIT 1</c>).</summary>
+    /// <summary>Writes on raw connections that a replica confirmed (<c>WAIT 1</c>).</summary>
     public long? Confirmed { get; init; }
 
-    /// <summary>Confirmed writes that were not there afterwards.</summary>
+    /// <summary>Confirmed writes that could not be read back.</summary>
     public long? ConfirmedLost { get; init; }
 
-    /// <summary>Writes that failed for the client and were there afterwards.</summary>
+    /// <summary>Writes that failed for the client but were applied anyway.</summary>
     public long? UnacknowledgedFound { get; init; }
 
     public long? Reads { get; init; }
 
-    /// <summary>Reads that didn't see a write which had been acknowledged before.</summary>
+    /// <summary>Reads that missed a write acknowledged earlier.</summary>
     public long? StaleReads { get; init; }
 
-    /// <summary>How it went; null where nothing was measured.</summary>
+    /// <summary>The run's timeline; null if nothing was measured.</summary>
     public DrillTimeline? Timeline { get; init; }
 }

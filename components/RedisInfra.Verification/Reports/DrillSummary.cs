@@ -2,18 +2,18 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Verification;
 
-/// <summary>All runs of one drill on one deployment. Failed runs count as well: what they measured happened.</summary>
+/// <summary>All runs of one drill on one deployment. Measurements of failed runs are included.</summary>
 public sealed record DrillSummary(string Name, ImmutableArray<DrillResult> Runs)
 {
     public bool IsRepeated => Runs.Length > 1;
 
-    /// <summary>Failed where one run failed; not applicable where none was tried.</summary>
+    /// <summary>Failed if any run failed; not applicable if no run applied.</summary>
     public VerificationStatus Status =>
         Count(VerificationStatus.Failed) > 0 ? VerificationStatus.Failed
         : Count(VerificationStatus.Passed) > 0 ? VerificationStatus.Passed
         : VerificationStatus.NotApplicable;
 
-    /// <summary>The runs to look at, with their number from 1: the one with the largest write gap, and those that failed.</summary>
+    /// <summary>The runs that reports show in detail, numbered from 1: the run with the largest write gap, and every failed run.</summary>
     public IEnumerable<(int Number, DrillResult Run)> Telling
     {
         get
@@ -28,7 +28,7 @@ public sealed record DrillSummary(string Name, ImmutableArray<DrillResult> Runs)
 
     public NumberSpread? Of(DrillNumber number) => NumberSpread.Of(Runs.Select(number.Of));
 
-    /// <summary>In the order in which the drills first ran.</summary>
+    /// <summary>Summarizes a deployment's drills, in the order in which they first ran.</summary>
     public static ImmutableArray<DrillSummary> Of(DeploymentReport deployment) =>
         [.. deployment.Drills.GroupBy(d => d.Name, StringComparer.Ordinal).Select(g => new DrillSummary(g.Key, [.. g]))];
 }

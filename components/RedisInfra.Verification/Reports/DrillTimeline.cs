@@ -2,18 +2,18 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Verification;
 
-/// <summary>A drill as it went, in milliseconds since the fault began: what was before is negative.</summary>
+/// <summary>The timeline of a drill, in milliseconds since the fault began. Earlier times are negative.</summary>
 public sealed record DrillTimeline
 {
-    /// <summary>How much time one of <see cref="Writes"/> stands for.</summary>
+    /// <summary>The interval that each entry of <see cref="Writes"/> covers, in milliseconds.</summary>
     public const double BinMs = 50;
 
-    /// <summary>One for each <see cref="BinMs"/> from the first to the last write, those without a write too.</summary>
+    /// <summary>One entry per <see cref="BinMs"/> from the first write to the last, including intervals without writes.</summary>
     public ImmutableArray<TimelineBin> Writes { get; init; } = [];
 
-    /// <summary>In the order of time.</summary>
+    /// <summary>The events in chronological order.</summary>
     public ImmutableArray<TimelineEvent> Events { get; init; } = [];
 
-    /// <summary>Which nodes took writes when; two at a time where there were two primaries.</summary>
+    /// <summary>The intervals in which each node accepted writes. They overlap if there were two primaries.</summary>
     public ImmutableArray<TimelineReign> Primaries { get; init; } = [];
 }

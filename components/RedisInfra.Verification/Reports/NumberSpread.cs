@@ -1,10 +1,10 @@
 namespace RedisInfra.Verification;
 
-/// <summary>One number over the runs that measured it.</summary>
-/// <param name="Median">Of an even count, the middle of the two in the middle.</param>
+/// <summary>The median and maximum of one measurement over several runs.</summary>
+/// <param name="Median">The median. For an even number of runs, the mean of the two middle values.</param>
 public sealed record NumberSpread(double Median, double Max)
 {
-    /// <summary>Null where no run measured it.</summary>
+    /// <summary>Computes the median and maximum; returns null if no run has a value.</summary>
     public static NumberSpread? Of(IEnumerable<double?> numbers)
     {
         var sorted = numbers.OfType<double>().Order().ToList();

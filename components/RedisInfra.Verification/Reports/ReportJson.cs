@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Verification;
 
-/// <summary>The report for scripts: each schema is a contract (docs/verification.md), so a schema names what it holds.</summary>
+/// <summary>Writes the report as JSON. Each schema version is a stable contract (docs/verification.md) with a fixed set of fields.</summary>
 public static class ReportJson
 {
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)

@@ -1,5 +1,5 @@
 namespace RedisInfra.Verification;
 
 /// <summary>Something that happened in a drill.</summary>
-/// <param name="Node">Whom it happened to, or who did it; null where it is the deployment.</param>
+/// <param name="Node">The node concerned; null if the event concerns the whole deployment.</param>
 public sealed record TimelineEvent(double AtMs, TimelineEventKind Kind, string? Node);

@@ -1,15 +1,15 @@
 namespace RedisInfra.Verification;
 
-/// <summary>What happened.</summary>
+/// <summary>The kind of an event in a drill's timeline.</summary>
 public enum TimelineEventKind
 {
     FaultBegan,
     Detected,
     Promoted,
 
-    /// <summary>Who was disturbed runs again.</summary>
+    /// <summary>The disturbed node is running again.</summary>
     FaultEnded,
 
-    /// <summary>All checks of the shape pass, and the application writes to every shard.</summary>
+    /// <summary>The deployment is healthy again: the topology checks pass, and the application can write to every shard.</summary>
     Whole,
 }

@@ -1,4 +1,4 @@
 namespace RedisInfra.Verification;
 
-/// <summary>A stretch of time in which a node took writes.</summary>
+/// <summary>An interval in which a node accepted writes.</summary>
 public sealed record TimelineReign(string Node, double FromMs, double ToMs);

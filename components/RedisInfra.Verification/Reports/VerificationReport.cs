@@ -7,10 +7,10 @@ public sealed record VerificationReport
 {
     public bool Passed => Deployments.Values.All(d => d.Passed);
 
-    /// <summary>When it began; null where nobody said.</summary>
+    /// <summary>The start time of the verification; null if not recorded.</summary>
     public DateTimeOffset? At { get; init; }
 
-    /// <summary>The version of what verified; null where nobody said.</summary>
+    /// <summary>The version of the program that ran the verification; null if not recorded.</summary>
     public string? Version { get; init; }
 
     public ImmutableSortedDictionary<string, DeploymentReport> Deployments { get; init; } =

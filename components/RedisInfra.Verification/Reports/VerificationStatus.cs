@@ -1,6 +1,6 @@
 namespace RedisInfra.Verification;
 
-/// <summary>What came of a check or a drill. Never a pass that wasn't tried.</summary>
+/// <summary>The outcome of a check or a drill. One that did not run is never reported as passed.</summary>
 public enum VerificationStatus
 {
     Passed,

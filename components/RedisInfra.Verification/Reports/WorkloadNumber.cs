@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Verification;
 
-/// <summary>A number that workloads measure, as reports name it.</summary>
+/// <summary>A workload measurement and its labels in reports.</summary>
 /// <param name="Name">Its name in JSON.</param>
-/// <param name="Unit">What stands behind it; empty for a count.</param>
-/// <param name="Of">Null where a workload doesn't measure it.</param>
+/// <param name="Unit">The suffix printed after the value; empty for a count.</param>
+/// <param name="Of">Reads the measurement from a result; returns null if the workload does not measure it.</param>
 public sealed record WorkloadNumber(string Name, string Title, string Unit, Func<WorkloadResult, double?> Of)
 {
     public static ImmutableArray<WorkloadNumber> All { get; } =

@@ -1,6 +1,6 @@
 namespace RedisInfra.Verification;
 
-/// <summary>What came of using a deployment as applications do. Absent numbers had nothing to measure.</summary>
+/// <summary>The result of one workload. Measurements that do not apply are null.</summary>
 public sealed record WorkloadResult
 {
     public required string Name { get; init; }
@@ -15,24 +15,24 @@ public sealed record WorkloadResult
     /// <summary>Operations that failed.</summary>
     public long? Failed { get; init; }
 
-    /// <summary>Answered operations in a second.</summary>
+    /// <summary>Answered operations per second.</summary>
     public double? Throughput { get; init; }
 
-    /// <summary>What 99 of 100 answered operations took at most, in milliseconds.</summary>
+    /// <summary>The 99th percentile latency of answered operations, in milliseconds.</summary>
     public double? LatencyMs { get; init; }
 
-    /// <summary>Of 100 reads so many found what they looked for.</summary>
+    /// <summary>The percentage of reads that were cache hits.</summary>
     public double? HitRate { get; init; }
 
-    /// <summary>How many times faster came what was cached.</summary>
+    /// <summary>How many times faster a cache hit was than a miss.</summary>
     public double? Speedup { get; init; }
 
-    /// <summary>Acknowledged writes, jobs or messages that were not there afterwards, or never came.</summary>
+    /// <summary>Acknowledged writes, jobs or messages that were missing afterwards or never delivered.</summary>
     public long? Lost { get; init; }
 
-    /// <summary>How often something happened that mustn't.</summary>
+    /// <summary>How often something happened more than allowed, such as a duplicate delivery or a second lock holder.</summary>
     public long? Excess { get; init; }
 
-    /// <summary>Reads that saw what had been thrown away before.</summary>
+    /// <summary>Reads that returned a value that had already been invalidated.</summary>
     public long? Stale { get; init; }
 }

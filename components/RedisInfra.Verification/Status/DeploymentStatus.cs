@@ -2,19 +2,19 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Verification;
 
-/// <summary>A deployment as it is just now.</summary>
+/// <summary>The current status of a deployment.</summary>
 public sealed record DeploymentStatus
 {
     public required string Name { get; init; }
 
     public required string Topology { get; init; }
 
-    /// <summary>As planned; none where nodes can't be asked from here.</summary>
+    /// <summary>The planned nodes; empty if they cannot be queried from here.</summary>
     public ImmutableArray<NodeStatus> Nodes { get; init; } = [];
 
-    /// <summary>How often the lead moved since the deployment began, as its sentinels count; null without them.</summary>
+    /// <summary>The number of failovers since the deployment was created, as counted by its sentinels; null without sentinels.</summary>
     public long? Failovers { get; init; }
 
-    /// <summary>What isn't as planned, a sentence each.</summary>
+    /// <summary>The differences from the plan, one sentence each.</summary>
     public ImmutableArray<string> Problems { get; init; } = [];
 }

@@ -2,21 +2,21 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>What a node says of itself just now. Numbers are null where it doesn't say, or has none.</summary>
+/// <summary>The current status that a node reports. Values that it does not report are null.</summary>
 public sealed record NodeStatus
 {
     public required string Name { get; init; }
 
-    /// <summary>What it is now, whatever was planned; null where it doesn't answer.</summary>
+    /// <summary>The current role, which may differ from the planned role; null if the node does not answer.</summary>
     public NodeRole? Role { get; init; }
 
-    /// <summary>Of a replica: whether it streams from its primary.</summary>
+    /// <summary>For a replica, whether its link to the primary is up.</summary>
     public bool? Linked { get; init; }
 
-    /// <summary>Bytes that its primary has written and it hasn't read yet.</summary>
+    /// <summary>The replication lag, in bytes.</summary>
     public long? Behind { get; init; }
 
-    /// <summary>Bytes of the data set, and the most that it may use.</summary>
+    /// <summary>The memory in use and its limit, in bytes.</summary>
     public long? Memory { get; init; }
 
     /// <inheritdoc cref="Memory"/>
@@ -26,10 +26,10 @@ public sealed record NodeStatus
 
     public long? CommandsPerSecond { get; init; }
 
-    /// <summary>Of all reads since it was started, those that found their key: 0 to 1.</summary>
+    /// <summary>The fraction of reads since the node started that found their key, from 0 to 1.</summary>
     public double? HitRate { get; init; }
 
-    /// <summary>When its data set was last saved whole; null where it never was.</summary>
+    /// <summary>The time of the last RDB snapshot; null if there was none.</summary>
     public DateTimeOffset? Saved { get; init; }
 
     /// <summary>Where in the replication stream it is.</summary>

@@ -12,7 +12,7 @@ internal static class StatusReading
         var deployment = subject.Deployment;
         var status = new DeploymentStatus { Name = deployment.Name, Topology = deployment.Topology };
         if (deployment.Service is not null || !deployment.ReachableFromHere)
-            return status with { Problems = ["its nodes can't be asked from here"] };
+            return status with { Problems = ["its nodes can't be queried from here"] };
         var read = await Task.WhenAll(deployment.Nodes.Select(node => ReadAsync(subject, node)));
         var nodes = WithDistance(deployment, [.. read.Select(r => r.Node)]);
         return status with
@@ -29,7 +29,7 @@ internal static class StatusReading
         {
             var info = InfoReply.Parse(await subject.Nodes.TextAsync(node, Login.Operator, "INFO"));
             if (node.Kind == NodeKind.Data)
-                return (OfDataNode(node, info), null, info["loading"] is "1" ? [$"{node.Name} still loads its data"] : []);
+                return (OfDataNode(node, info), null, info["loading"] is "1" ? [$"{node.Name} is still loading its data"] : []);
             var master = await subject.Nodes.SentinelMasterAsync(node, subject.Deployment.SentinelMaster!);
             var others = master.Number("num-other-sentinels");
             return (
@@ -82,10 +82,10 @@ internal static class StatusReading
             var where = shard.Key is { } number ? string.Create(CultureInfo.InvariantCulture, $" in shard {number}") : "";
             var leading = shard.Count(n => n.Second.Role == NodeRole.Primary);
             if (leading != 1)
-                yield return leading == 0 ? $"nobody leads{where}" : string.Create(CultureInfo.InvariantCulture, $"{leading} nodes lead{where}");
+                yield return leading == 0 ? $"no primary{where}" : string.Create(CultureInfo.InvariantCulture, $"{leading} primaries{where}");
         }
 
         foreach (var node in nodes.Where(n => n.Linked == false))
-            yield return $"{node.Name} has lost its primary";
+            yield return $"{node.Name} is disconnected from its primary";
     }
 }

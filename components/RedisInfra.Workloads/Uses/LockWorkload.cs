@@ -44,7 +44,7 @@ internal sealed class LockWorkload(Surroundings surroundings) : Workload(surroun
     public override async Task<WorkloadResult> SettleAsync(WorkloadResult seen)
     {
         await InsistAsync(() => Database.KeyExpireAsync(Name("{lock}:number"), Leftover));
-        return seen with { Excess = _together, Detail = $"held {_times} times, {_late} of which for too long, as their number told" };
+        return seen with { Excess = _together, Detail = $"acquired {_times} times; fencing tokens exposed {_late} expired holders" };
     }
 
     /// <summary>Nobody else may hold it whose lease hasn't ended.</summary>

@@ -27,7 +27,7 @@ internal sealed class PubsubWorkload(Surroundings surroundings) : Workload(surro
     public override async Task<WorkloadResult> SettleAsync(WorkloadResult seen)
     {
         await Eventually.LookAsync(() => Task.FromResult(Missing), missing => missing == 0, s_underway, s_look, Time, CancellationToken.None);
-        return seen with { Lost = Missing, Excess = _heard.Values.Sum(times => times - 1), Detail = $"{_heard.Count} messages heard" };
+        return seen with { Lost = Missing, Excess = _heard.Values.Sum(times => times - 1), Detail = $"{_heard.Count} messages received" };
     }
 
     private int Missing => _published.Count(message => !_heard.ContainsKey(message));

@@ -29,7 +29,7 @@ internal sealed class QueryCacheWorkload(Surroundings surroundings) : Workload(s
     {
         HitRate = _reads == 0 ? null : 100.0 * _hits / _reads,
         Stale = _stale,
-        Detail = $"{_tables.Sum()} changes of {Tables} tables",
+        Detail = $"{_tables.Sum()} changes to {Tables} tables",
     });
 
     private async Task ReadAsync(int table, int query)

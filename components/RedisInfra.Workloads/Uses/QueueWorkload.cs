@@ -48,7 +48,7 @@ internal sealed class QueueWorkload(Surroundings surroundings) : Workload(surrou
         {
             Lost = _given.Count(job => !_done.ContainsKey(job)),
             Excess = _done.Values.Sum(times => times - 1),
-            Detail = $"{_done.Count} jobs done, {_deadly.Count} of which by who found them",
+            Detail = $"{_done.Count} jobs done, {_deadly.Count} of them reclaimed from dead workers",
         };
     }
 

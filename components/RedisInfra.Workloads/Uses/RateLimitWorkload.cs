@@ -43,7 +43,7 @@ internal sealed class RateLimitWorkload(Surroundings surroundings) : Workload(su
     public override Task<WorkloadResult> SettleAsync(WorkloadResult seen) => Task.FromResult(seen with
     {
         Excess = _passed.GroupBy(p => (p.Client, p.Slides)).Sum(requests => Beyond(requests.Key.Slides, [.. requests.Select(r => r.At).Order()])),
-        Detail = $"{_passed.Count} requests let through, {Limit} a second of each client",
+        Detail = $"{_passed.Count} requests allowed, at a limit of {Limit} per second per client",
     });
 
     private static int Beyond(bool slides, long[] passed) => slides

@@ -38,7 +38,7 @@ internal sealed class SessionWorkload(Surroundings surroundings) : Workload(surr
                 ended++;
         }
 
-        return seen with { Lost = _lost + ended, Detail = $"{_sessions.Count} sessions{(ended == 0 ? "" : $", {ended} of which end too early")}" };
+        return seen with { Lost = _lost + ended, Detail = $"{_sessions.Count} sessions{(ended == 0 ? "" : $", {ended} of which expire too early")}" };
     }
 
     private string KeyOf(int user) => Name($"session:{user}");

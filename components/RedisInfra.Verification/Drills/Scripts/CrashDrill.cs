@@ -19,5 +19,5 @@ internal sealed class CrashDrill : DrillScript
     }
 
     public override string Story(DrillRun run) =>
-        run.Successor is null ? $"{run.Hit.Name} came back by itself before another took over [no-failover]" : base.Story(run);
+        run.Successor is null ? $"{run.Hit.Name} restarted before a replica was promoted [no-failover]" : base.Story(run);
 }

@@ -19,7 +19,7 @@ internal abstract class DrillScript
     public virtual string? NotApplicable(RunningDeployment deployment) => (deployment.Shape.ReplicasPerPrimary, deployment.DataNodes.Any(n => n.Control is null)) switch
     {
         (0, _) => "there is no replica to take over [no-replica]",
-        (_, true) => "the platform can't disturb a single node [no-node-control]",
+        (_, true) => "this platform cannot inject a fault into a single node [no-node-control]",
         _ => null,
     };
 

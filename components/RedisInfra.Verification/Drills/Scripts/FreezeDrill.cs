@@ -10,9 +10,9 @@ internal sealed class FreezeDrill : DrillScript
         if (base.NotApplicable(deployment) is { } reason)
             return reason;
         if (deployment.DataNodes.Any(n => n.Control!.Freeze is null))
-            return "the platform can't stop a node's process and let it go on [unsupported-on-platform]";
+            return "this platform cannot suspend and resume a node's process [unsupported-on-platform]";
         return deployment.Shape.Failover == FailoverMode.Manual
-            ? "nobody fails over by itself, and who promotes another by hand ends the process that hangs first: that is `crash` [manual-failover]"
+            ? "there is no automatic failover; a manual promotion starts by killing the hung primary, which the `crash` drill covers [manual-failover]"
             : null;
     }
 

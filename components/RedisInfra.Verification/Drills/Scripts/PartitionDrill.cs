@@ -15,8 +15,8 @@ internal sealed class PartitionDrill : DrillScript
         if (base.NotApplicable(deployment) is { } reason)
             return reason;
         if (deployment.Shape.Failover == FailoverMode.Manual)
-            return "nobody fails over by itself, and who promotes another by hand while the first can't be reached has two primaries until that is ended by hand, too [manual-failover]";
-        return deployment.DataNodes.Any(n => n.Control!.Partition is null) ? "the platform's nodes share one network, in which none can be cut off [unsupported-on-platform]" : null;
+            return "there is no automatic failover; a manual promotion during a partition leaves two primaries until you stop one [manual-failover]";
+        return deployment.DataNodes.Any(n => n.Control!.Partition is null) ? "this platform cannot isolate a node, because the nodes share one network [unsupported-on-platform]" : null;
     }
 
     public override async Task<string?> ForbiddenAsync(Subject subject, CancellationToken cancellation)
@@ -24,7 +24,7 @@ internal sealed class PartitionDrill : DrillScript
         foreach (var may in subject.Deployment.DataNodes.Select(n => n.Control!.Partition!.May).OfType<string>())
         {
             if (await subject.Commands.RunAsync(may, s_patience, cancellation) is { } failed)
-                return $"the platform's nodes share one network, in which none can be cut off by this user: {failed} [not-permitted]";
+                return $"the nodes share one network, and this user lacks permission to isolate a node: {failed} [not-permitted]";
         }
 
         return null;

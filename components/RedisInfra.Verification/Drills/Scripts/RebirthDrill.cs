@@ -9,7 +9,7 @@ namespace RedisInfra.Verification;
 internal sealed class RebirthDrill : DrillScript
 {
     public override string? NotApplicable(RunningDeployment deployment) =>
-        base.NotApplicable(deployment) ?? (deployment.DataNodes.All(n => n.Control!.Rebirth is not null) ? null : "the platform can't take a node's data away [unsupported-on-platform]");
+        base.NotApplicable(deployment) ?? (deployment.DataNodes.All(n => n.Control!.Rebirth is not null) ? null : "this platform cannot delete a node's data [unsupported-on-platform]");
 
     public override async Task RunAsync(DrillRun run)
     {

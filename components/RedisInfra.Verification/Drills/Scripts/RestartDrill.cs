@@ -8,8 +8,8 @@ internal sealed class RestartDrill : DrillScript
     public override string? NotApplicable(RunningDeployment deployment)
     {
         if (!Durability.Keeps(deployment))
-            return "without persistence nothing outlives a restart [no-persistence]";
-        return deployment.Nodes.Any(n => n.Control is null) ? "the platform can't disturb a single node [no-node-control]" : null;
+            return "without persistence, no data survives a restart [no-persistence]";
+        return deployment.Nodes.Any(n => n.Control is null) ? "this platform cannot inject a fault into a single node [no-node-control]" : null;
     }
 
     public override async Task RunAsync(DrillRun run)
