@@ -5,7 +5,7 @@
 apply() {
   RESULT=0
   if ! known; then
-    needs_restart "a node that doesn't know its operator"
+    needs_restart "an operator password that the node does not accept"
   elif [ "$NODE_KIND" = sentinel ]; then
     compare "$1" "$CONF_DIR/sentinel.conf"
     apply_to_sentinel
@@ -21,7 +21,7 @@ apply() {
 known() { if [ "$AUTH" = yes ]; then knows_operator; else [ "$(call "$ME" ACL WHOAMI)" = default ]; fi; }
 
 needs_restart() {
-  say "$1 takes a restart"
+  say "a restart is needed to apply this change: $1"
   RESULT=3
 }
 
@@ -67,7 +67,7 @@ apply_persistence() {
   points=$(sed -n 's/^save //p' "$CONF_DIR/redis.conf" | tr '\n' ' ')
   set_directive save "${points% }"
   if [ -z "$had" ] && [ "${points% }" != '""' ]; then save_now "$ME" || exit 1; fi
-  keep_as_planned || { say "can't keep its data as planned: its log says why" && exit 1; }
+  keep_as_planned || { say "cannot switch to the configured persistence mode; see the server log for the cause" && exit 1; }
   call "$ME" CONFIG REWRITE >/dev/null || :
 }
 
@@ -97,7 +97,7 @@ $ADDED
 LINES
   reply=$(call "$ME" SENTINEL MASTER "$MASTER_NAME")
   watched=$(named_by "$reply") moved=$(renamed "$watched")
-  [ "${moved:-$watched}" = "$watched" ] || needs_restart "another address of the primary"
+  [ "${moved:-$watched}" = "$watched" ] || needs_restart "a new address for the primary"
   [ "$(pair "$reply" quorum)" = "$QUORUM" ] ||
     call "$ME" SENTINEL SET "$MASTER_NAME" quorum "$QUORUM" >/dev/null || needs_restart quorum
   apply_secrets

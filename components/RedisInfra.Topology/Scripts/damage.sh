@@ -30,7 +30,7 @@ mend_data() {
   rm -f "$AT_EASE"
   ! empty || EMPTY=yes
   cut_short || return 0
-  say "the append-only file is $CUT bytes shorter than it was [aof-shortened]"
+  say "the append-only file is $CUT bytes shorter than its last recorded size [aof-shortened]"
   REACHED=${REACHED:-$PLACE}
 }
 
@@ -39,7 +39,7 @@ mend_damage() {
   BEGAN=$(now)
   while DAMAGE=$(damage) && [ -n "$DAMAGE" ]; do
     if another_has_the_data; then
-      say "$DAMAGE: takes all data from its peers"
+      say "$DAMAGE; a peer has the data, so this node will do a full resync"
       set_aside dump.rdb appendonly.aof appendonlydir
       rm -rf "$READABLE"
       return
@@ -49,7 +49,7 @@ mend_damage() {
       *'[aof-truncated]'*) ! waited 2 || return 0 ;;
       *)
         if [ -z "$LOADING" ] && [ "$told" != "$DAMAGE" ]; then
-          say "$DAMAGE, and no peer that has its data answers. To go on with what can still be read:" \
+          say "$DAMAGE, and no reachable peer has the data. Waiting for one. To give up the unreadable data and start with the rest, run:" \
             "NODE_HOME='$NODE_HOME' DATA_DIR='$DATA_DIR' sh '$SCRIPTS/node.sh' accept-loss"
           told=$DAMAGE
         fi
@@ -62,7 +62,7 @@ mend_damage() {
 # damage: what is wrong with the files that the server would read; nothing where all is well, or can't be checked.
 damage() {
   if [ -d "$READABLE" ] && [ ! -d "$DATA_DIR/appendonlydir" ]; then
-    echo "what can be read of the append-only file isn't in its place yet [repair-unfinished]"
+    echo "a repair of the append-only file has not finished: the readable part is not in place yet [repair-unfinished]"
     return
   fi
   if [ -n "$(ls "$DATA_DIR/appendonlydir" 2>/dev/null)" ] && [ ! -e "$DATA_DIR/appendonlydir/appendonly.aof.manifest" ] &&
@@ -105,7 +105,7 @@ set_aside() {
   for file in "$@"; do
     [ ! -e "$DATA_DIR/$file" ] || mv "$DATA_DIR/$file" "$aside/"
   done
-  say "its files are kept in $aside"
+  say "quarantined the data files in $aside"
 }
 
 # accept-loss: what can still be read of the files stays, and a node that waits goes on. It may look at any moment, so what
@@ -115,14 +115,14 @@ accept_loss() {
     mv "$READABLE" "$DATA_DIR/appendonlydir" # of a run that was killed
   fi
   case $(damage) in
-    '') say "nothing is damaged" && return ;;
+    '') say "no data file is damaged" && return ;;
     *'[rdb-damaged]'*) set_aside dump.rdb && return ;;
   esac
   [ ! -d "$DATA_DIR/appendonlydir" ] || read_to_the_damage
   if [ -d "$READABLE" ]; then
     set_aside dump.rdb appendonly.aof appendonlydir
     mv "$READABLE" "$DATA_DIR/appendonlydir"
-    say "what the append-only file holds before the damage stays"
+    say "kept the part of the append-only file that precedes the damage"
   else
     set_aside appendonly.aof appendonlydir # a snapshot stays
   fi

@@ -130,7 +130,7 @@ log_appends() {
   until logged "$reply" && [ -e "$DATA_DIR/appendonlydir/appendonly.aof.manifest" ]; do
     sleep 0.1
     reply=$(info "$ME") && [ "$(field "$reply" aof_enabled)" = 1 ] || return 1
-    case $reply in *aof_rewrite_in_progress:0*aof_last_bgrewrite_status:err*) say "can't write its append-only file: its log says why" && return 1 ;; esac
+    case $reply in *aof_rewrite_in_progress:0*aof_last_bgrewrite_status:err*) say "cannot write the append-only file; see the server log for the cause" && return 1 ;; esac
   done
   ! grep -q '^appendonly no' "$DATA_DIR/redis.conf" || call "$ME" CONFIG REWRITE >/dev/null
 }
@@ -155,14 +155,14 @@ save_now() {
   while reply=$(info "$1") || return 1; do
     saves=$(field "$reply" rdb_saves)
     ! call "$1" BGSAVE SCHEDULE >/dev/null || break
-    [ "$(field "$reply" rdb_bgsave_in_progress)" = 1 ] || { say "can't save: its log says why [save-failed]" && return 1; }
+    [ "$(field "$reply" rdb_bgsave_in_progress)" = 1 ] || { say "cannot save a snapshot; see the server log for the cause [save-failed]" && return 1; }
     sleep 0.1
   done
   until [ "$(field "$reply" rdb_saves)" -gt "$saves" ] && [ "$(field "$reply" rdb_bgsave_in_progress)" = 0 ]; do
     sleep 0.1
     reply=$(info "$1") || return 1
   done
-  [ "$(field "$reply" rdb_last_bgsave_status)" = ok ] || { say "can't save: its log says why [save-failed]" && return 1; }
+  [ "$(field "$reply" rdb_last_bgsave_status)" = ok ] || { say "cannot save a snapshot; see the server log for the cause [save-failed]" && return 1; }
 }
 
 # What an earlier form left behind would pass for the data one day.

@@ -13,7 +13,7 @@ settle_the_gone() {
     heirs=$(followers_of "$id")
     if [ -n "$heirs" ]; then
       heir=$(furthest $heirs)
-      say "$heir takes over from $id, which is no more"
+      say "promoting $heir to replace node $id, which no longer exists"
       call "$heir" CLUSTER FAILOVER TAKEOVER >/dev/null || :
     else
       forget "$id"
@@ -32,7 +32,7 @@ succeed_the_dropped() {
     heirs=$(followers_of "$id")
     [ -n "$heirs" ] || continue
     heir=$(furthest $heirs)
-    say "$heir takes over from $id, which the plan has dropped [switchover]"
+    say "promoting $heir to replace node $id, which is being removed [switchover]"
     call "$heir" CLUSTER FAILOVER >/dev/null || :
   done
   [ -n "$heir" ]
@@ -50,6 +50,7 @@ unmet_dead() {
     owned=$(echo "$line" | slots)
     [ -n "$owned" ] || continue
     set -- $line
-    echo "${2%%@*}, which the plan has dropped, is dead and owns $(number_of ${owned#* }) slots: plan it again, so that it starts, and drop it once the deployment is formed [dropped-owner-down]"
+    echo "${2%%@*}, which is being removed, is down and still owns $(number_of ${owned#* }) slots." \
+      "Add it back to the stack so that it starts, then remove it when the deployment is healthy [dropped-owner-down]"
   done
 }

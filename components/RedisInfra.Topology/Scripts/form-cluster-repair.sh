@@ -112,7 +112,7 @@ address_in() { echo "$1" | sed -n '1s/^[^ ]* \([^@]*\)@.*/\1/p'; }
 lines_of() { cat "$WORK"/* | grep "^$1 "; }
 
 forget() {
-  say "forgets the node $1"
+  say "removing node $1 from the cluster (CLUSTER FORGET)"
   for node in $NODES; do call "$node" CLUSTER FORGET "$1" >/dev/null || :; done
 }
 

@@ -82,15 +82,15 @@ unmet_cluster() {
     reply=$(said "$node")
     [ -n "$reply" ] || continue
     unmet_data "$node" "$reply"
-    case $reply in *cluster_state:ok*) ;; *) echo "$node doesn't see the cluster as whole [cluster-down]" ;; esac
+    case $reply in *cluster_state:ok*) ;; *) echo "$node reports that the cluster is down [cluster-down]" ;; esac
     case $reply in
       *"cluster_known_nodes:$planned$CR"*) ;;
-      *) echo "$node knows $(field "$reply" cluster_known_nodes) nodes, not $planned" ;;
+      *) echo "$node knows $(field "$reply" cluster_known_nodes) nodes, expected $planned" ;;
     esac
     case $reply in *role:slave*) linked "$reply" || echo "$node has no link to its primary yet" ;; esac
   done
-  [ -n "$SILENT" ] || agree || echo "the nodes disagree on who owns which slots"
-  [ -z "$MOVING" ] || echo "slots are half moved on$MOVING"
+  [ -n "$SILENT" ] || agree || echo "the nodes disagree on slot ownership"
+  [ -z "$MOVING" ] || echo "slot migration is unfinished on$MOVING"
   [ "$COMPLETE" = yes ] || unmet_dead
   for shard in $SHARDS; do unmet_shard "$shard"; done
 }
@@ -98,13 +98,13 @@ unmet_cluster() {
 unmet_shard() {
   head=$(head_of "$1")
   [ -n "$head" ] || { echo "shard $1 has no primary" && return; }
-  has_its_part "$head" || echo "shard $1 owns $(owned_by "$head") slots of $PART [slots-uneven]"
+  has_its_part "$head" || echo "shard $1 owns $(owned_by "$head") slots, expected $PART [slots-uneven]"
   id=$(lookup "$head" "$IDS")
   for node in $(without "$head" "$(members "$1")"); do
     if within "$node" "$OWNERS"; then
       echo "shard $1 has two primaries with slots: $head and $node"
     elif ! within "$node=$id" "$LEADERS" && ! within "$node" "$SILENT"; then
-      echo "$node is no replica of $head yet"
+      echo "$node is not a replica of $head yet"
     fi
   done
 }

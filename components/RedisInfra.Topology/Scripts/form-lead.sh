@@ -5,7 +5,7 @@
 take_over_lead() {
   leader=$(unplanned_leader)
   [ -n "$leader" ] && info "$leader" >/dev/null || return 1
-  say "takes the lead from $leader, which isn't planned any more"
+  say "switching over from the primary $leader, which is being removed"
   sh "$SCRIPTS/node.sh" handover "$leader"
 }
 
@@ -38,6 +38,6 @@ replace_unheard_leader() {
   [ -n "$leader" ] && waited "$UNHEARD_SECONDS" || return 0
   for node in $NODES; do ! linked "$(said "$node")" || return 0; done
   heir=$(heir_among $NODES)
-  say "$heir leads: nobody streams from $leader, which isn't planned any more, nor can ask it to hand over"
+  say "promoting $heir: the primary $leader is being removed, has no connected replica and cannot be asked to switch over"
   lead "$heir" || :
 }

@@ -11,8 +11,8 @@ survey_replication() {
 unmet_replication() {
   for node in $SILENT; do echo "$node doesn't answer [no-answer]"; done
   case $PRIMARIES in
-    '') echo "no node leads" && leading='' ;;
-    *' '*) echo "more than one node leads: $PRIMARIES" && leading='' ;;
+    '') echo "there is no primary" && leading='' ;;
+    *' '*) echo "there is more than one primary: $PRIMARIES" && leading='' ;;
     *) leading=$(said "$PRIMARIES") ;;
   esac
   set -- $(online_replicas "$leading")
@@ -25,13 +25,13 @@ unmet_replication() {
   done
   [ -z "$leading" ] || unmet_sentinels
   # Nobody tells clients of another one.
-  [ -z "$leading" ] || [ "$FAILOVER" != manual ] || [ "$PRIMARIES" = "${NODES%% *}" ] || echo "$PRIMARIES leads, and clients write to ${NODES%% *} [wrong-primary]"
+  [ -z "$leading" ] || [ "$FAILOVER" != manual ] || [ "$PRIMARIES" = "${NODES%% *}" ] || echo "$PRIMARIES is the primary, but clients write to ${NODES%% *} [wrong-primary]"
 }
 
 unmet_replica() {
   leader=$(follows "$reply")
   if [ "$leader" != "$PRIMARIES" ]; then
-    echo "$node follows $leader instead of $PRIMARIES [wrong-upstream]"
+    echo "$node replicates from $leader instead of $PRIMARIES [wrong-upstream]"
   elif ! linked "$reply" || ! within "$node" "$streaming"; then
     echo "$node has no link to its primary $leader yet [link-down]"
   fi
@@ -41,14 +41,14 @@ unmet_sentinels() {
   replicas=$(($(count $NODES) - 1)) others=$(($(count $SENTINELS) - 1))
   for sentinel in $SENTINELS; do
     reply=$(said "$sentinel")
-    [ -n "$reply" ] || { echo "sentinel $sentinel doesn't answer or doesn't watch $MASTER_NAME [no-answer]" && continue; }
+    [ -n "$reply" ] || { echo "sentinel $sentinel doesn't answer or doesn't monitor $MASTER_NAME [no-answer]" && continue; }
     set -- $(pair "$reply" ip port flags last-ping-reply num-slaves num-other-sentinels quorum)
-    expect "$sentinel" "names the primary" "$1:$2" "$PRIMARIES" sentinel-disagrees
-    expect "$sentinel" "sees the primary as" "$3" master sentinel-disagrees
-    ! set_back "$4" || echo "sentinel $sentinel sees the primary no more: its clock was set back [clock-set-back]"
-    expect_count "$sentinel" "counts replicas" "$5" "$replicas" REPLICAS
-    expect_count "$sentinel" "counts other sentinels" "$6" "$others" SENTINELS
-    expect "$sentinel" "has the quorum" "$7" "$QUORUM"
+    expect "$sentinel" "reports the primary at" "$1:$2" "$PRIMARIES" sentinel-disagrees
+    expect "$sentinel" "reports the primary's flags as" "$3" master sentinel-disagrees
+    ! set_back "$4" || echo "sentinel $sentinel stopped monitoring the primary because its clock was set back [clock-set-back]"
+    expect_count "$sentinel" "has a replica count of" "$5" "$replicas" REPLICAS
+    expect_count "$sentinel" "has a peer sentinel count of" "$6" "$others" SENTINELS
+    expect "$sentinel" "has a quorum of" "$7" "$QUORUM"
   done
 }
 
@@ -56,7 +56,7 @@ unmet_sentinels() {
 set_back() { [ "${1:-0}" -le -1000 ]; }
 
 expect() {
-  [ "$3" = "$4" ] || echo "sentinel $1 $2 $3, not $4${5:+ [$5]}"
+  [ "$3" = "$4" ] || echo "sentinel $1 $2 $3, expected $4${5:+ [$5]}"
 }
 
 # A node that the plan drops is counted until it leaves, after this.

@@ -40,8 +40,8 @@ unmet_settings() {
   for node in $NODES $SENTINELS; do
     while read -r name value; do
       case $name in
-        user) echo "$node has a user $value who isn't as planned [user-differs]" ;;
-        *) echo "$node doesn't have $name ${value:-\"\"} in force [setting-differs]" ;;
+        user) echo "$node differs from the plan in ACL user $value [user-differs]" ;;
+        *) echo "$node does not have the planned setting $name ${value:-\"\"} [setting-differs]" ;;
       esac
     done <"$WORK/$node.astray"
   done
@@ -96,13 +96,13 @@ put_back() {
   users=''
   while read -r name value; do
     [ "$name" != user ] || { users="$users $value" && continue; }
-    say "$1 gets $name ${value:-\"\"} back"
+    say "restoring $name ${value:-\"\"} on $1"
     if [ "$kind" = data ]; then set -- "$1" CONFIG SET; else set -- "$1" SENTINEL SET "$MASTER_NAME"; fi
-    call "$@" "$name" "$value" >/dev/null || say "$1 takes $name at its next start"
+    call "$@" "$name" "$value" >/dev/null || say "$1 will apply $name at its next start"
     [ "$name" != save ] || [ -z "$value" ] || save_now "$1" || :
   done <"$WORK/$1.astray"
   [ "$kind" != data ] || call "$1" CONFIG REWRITE >/dev/null || :
   [ -n "$users" ] || return 0
-  say "$1 gets its users back:$users"
+  say "restoring ACL users on $1:$users"
   put_users_in_force "$1" "$(cat "$SECRETS_DIR/$kind.acl")"
 }

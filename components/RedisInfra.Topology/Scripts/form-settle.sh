@@ -53,6 +53,6 @@ lead_as_named() {
   [ -n "$named" ] || { replace_unheard_leader && return; }
   leader=$(follows "$(said "$named")")
   within "$leader" "$NODES" || ! info "$leader" >/dev/null || return 0
-  say "$named leads, which the sentinels name: nobody is at $leader, which it follows"
+  say "promoting $named: the sentinels report it as the primary, but it replicates from $leader, which is unreachable or is a replica too"
   lead "$named" || :
 }

@@ -22,7 +22,7 @@ assign_gaps() {
 }
 
 give() {
-  say "gives the slots $2-$3, which nobody owns, to $1"
+  say "assigning the unowned slots $2-$3 to $1"
   call "$1" CLUSTER ADDSLOTSRANGE "$2" "$3" >/dev/null || :
 }
 
@@ -69,7 +69,7 @@ move_slots() {
   [ -z "$GAPS" ] || return 0
   hub=$(head_of 0)
   if [ -n "$MOVING" ]; then
-    say "finishes the move of slots on$MOVING"
+    say "finishing the slot migration on$MOVING"
     move --cluster fix "$hub"
     return
   fi
@@ -93,7 +93,7 @@ move_slots() {
   # A primary that has just joined refuses all keys for two seconds.
   case $UNMET in *'[cluster-down]'*) return 0 ;; esac
   weights=$weights$idle
-  say "moves slots"
+  say "rebalancing slots"
   move --cluster rebalance "$hub" --cluster-use-empty-masters ${weights:+--cluster-weight $weights}
 }
 

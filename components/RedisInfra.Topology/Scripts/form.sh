@@ -10,7 +10,7 @@ form() {
   while [ -n "$UNMET" ]; do
     note_progress
     if [ "$(now)" -ge "$ENDS" ]; then
-      say "not formed, and nothing got on for $FORM_SECONDS s [no-progress]:"
+      say "giving up after $FORM_SECONDS s without progress; the deployment still differs from the plan [no-progress]:"
       tell_unmet
       return 1
     fi
@@ -102,9 +102,9 @@ answer_of() {
 # unmet_data NODE INFO: of its data. A node that started with another form than the planned one leads itself there.
 unmet_data() {
   case $PLANNED_FORM/$2 in
-    *loading:1*) echo "$1 loads its data [loading]" ;;
+    *loading:1*) echo "$1 is loading its data [loading]" ;;
     aof/*) logged "$2" || echo "$1 has not written its append-only file yet" ;;
-    *aof_enabled:1*) echo "$1 still writes its append-only file" ;;
+    *aof_enabled:1*) echo "$1 still has the append-only file enabled" ;;
   esac
 }
 

@@ -30,7 +30,7 @@ reads_data() { reads "$(cat "$1/format" 2>/dev/null)" || followed "$1"; }
 # followed DIRECTORY: whether the node that keeps its data there was a replica.
 followed() { grep -qs '^replicaof ' "$1/redis.conf" || grep -qs ' myself,slave ' "$1/nodes.conf"; }
 
-LATER="a later version of the server wrote its data than the one here reads. Nothing was given up: go back to that version [data-too-new]"
+LATER="the data is in a newer format than this server version can read. No data was deleted. Go back to the server version that wrote it [data-too-new]"
 
 # readable PATH...: fails where a node would come back without data that nobody else has, of directories where nodes keep theirs, or wouldn't
 # come back, of configuration files.
@@ -47,7 +47,7 @@ takes() {
   objection=$("$server" "$1" --end-of-file 2>&1 | sed -n '/^>>> /,$p') || :
   case $objection in
     ">>> 'end-of-file"* | '') ;;
-    *) say "the server here wouldn't start: $(echo "$objection" | sed 's/^>>> //' | tr '\n' ' ')[config-rejected]" && return 1 ;;
+    *) say "the server would not start with this configuration: $(echo "$objection" | sed 's/^>>> //' | tr '\n' ' ')[config-rejected]" && return 1 ;;
   esac
   loads_modules "$1"
 }
@@ -58,14 +58,14 @@ loads_modules() {
   there=$(mktemp -d)
   objection=$(printf '%s\n' "$modules" 'port 0' "unixsocket $there/socket" 'aclfile /dev/null/none' | timeout 60 "$server" - 2>&1 | grep -e 'failed to load' -e "Can't load module") || :
   rm -rf "$there"
-  [ -z "$objection" ] || { say "the server here wouldn't start: $(echo "$objection" | sed 's/^.* # //' | tr '\n' ' ')[config-rejected]" && return 1; }
+  [ -z "$objection" ] || { say "the server would not start with this configuration: $(echo "$objection" | sed 's/^.* # //' | tr '\n' ' ')[config-rejected]" && return 1; }
 }
 
 # Before it reads its data: what it can't read is its primary's, too, or this is no place to start.
 part_with_unreadable() {
   reads "$(cat "$DATA_DIR/format" 2>/dev/null)" && return
   followed "$DATA_DIR" || wait_for_another_version
-  say "a later version of the server wrote its data: takes all from its primary"
+  say "the data is in a newer format than this server version can read, so this replica will do a full resync from its primary"
   set_aside dump.rdb appendonly.aof appendonlydir
   rm "$DATA_DIR/format"
 }

@@ -149,7 +149,7 @@ follow_successor() {
   successor=$(info "$AGREED") || return 0
   [ "$(field "$successor" role)" = master ] || return 0
   took_nothing_alone "$(info "$ME")" "$successor" || count_loss
-  say "follows $AGREED, which the sentinels name [demoted]"
+  say "becoming a replica of $AGREED, which the sentinels report as the primary [demoted]"
   follow "$ME" "$AGREED"
 }
 

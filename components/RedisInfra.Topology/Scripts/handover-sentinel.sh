@@ -16,7 +16,7 @@ hand_over_by_sentinel() {
   set -- $(words_of "$REPLICAS$(answering "$others")" | replace_me)
   if [ $# -eq 2 ]; then
     HEIR=$1 DIRECTOR=$2
-    say "hands over to $HEIR [switchover]"
+    say "switching over to $HEIR [switchover]"
     call "$ME" REPLICAOF "${HEIR%:*}" "${HEIR##*:}" >/dev/null || return 1
     # Writes that waited are answered READONLY now, and the client finds the new primary.
     call "$ME" CLIENT UNPAUSE >/dev/null || :

@@ -55,8 +55,8 @@ hand_over_from() {
 relieve_dropped_leaders() {
   [ -n "${STAYING-}" ] || return 0
   for leader in $(dropped_leaders); do
-    say "$leader leads, and is to be dropped"
-    (hand_over_from "$leader" "$ORDER") || say "$leader keeps the lead"
+    say "switching over from the primary $leader, which is being removed"
+    (hand_over_from "$leader" "$ORDER") || say "the switchover failed, so $leader is still the primary"
   done
 }
 
@@ -111,7 +111,7 @@ hand_over_by_command() {
     for replica in "$FIRST" $PEERS; do
       within "$replica" "$REPLICAS" || continue
       heir=$replica
-      say "hands over to $heir [switchover]"
+      say "switching over to $heir [switchover]"
       # Who doesn't answer in time may do it all the same.
       pass_lead "$ME" "$heir" || :
       ! failed_over || { settle "$heir"; return 0; }
@@ -151,7 +151,7 @@ hand_over_in_cluster() {
   heirs=$(heirs)
   while in_time; do
     for heir in ${heirs:-$REPLICAS}; do
-      say "hands over to $heir [switchover]"
+      say "switching over to $heir [switchover]"
       call "$heir" CLUSTER FAILOVER >/dev/null || :
       for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
         [ "$(role_of "$ME")" != slave ] || return 0

@@ -17,7 +17,8 @@ await_one_language() {
   while [ "$silent" -lt 3 ]; do
     silent=$((silent + 1))
     if other=$(speaks_as_before); then
-      [ -n "$told" ] || say "waits for $other, which has the port, encryption or authentication of before: these change with all pods at once, so delete them all; their data stay [transport-change]"
+      [ -n "$told" ] || say "waiting for $other, which still has the old port, TLS or auth settings." \
+        "These cannot change in a rolling update: delete all Redis and Sentinel pods at once. Their volumes are kept [transport-change]"
       told=yes silent=0
     fi
     sleep 2

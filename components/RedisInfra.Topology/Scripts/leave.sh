@@ -6,7 +6,7 @@ leave() {
   as_it_is_known
   [ "$ME" = "$planned" ] || { stop; return; } # it is planned at another address: who was started by an earlier version asks for this all the same
   [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || count_who_remains
-  if [ "$FAILOVER" = cluster ]; then leave_cluster; else outlived || stay "holds data that no planned node has" last-copy; fi
+  if [ "$FAILOVER" = cluster ]; then leave_cluster; else outlived || stay "it holds data that no remaining node has" last-copy; fi
   stop
   [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || as_the_others
   ENDS=$(($(now) + 15))
@@ -31,7 +31,7 @@ as_the_others() {
 }
 
 # stay WHY CODE
-stay() { say "$1: it stays [$2]" && exit 4; }
+stay() { say "not removing this node because $1 [$2]" && exit 4; }
 
 # Whether what remains is a cluster: the other kinds begin anew beside one, and it beside them.
 cluster_remains() { [ "$(. "$DEPLOYMENT_HOME/conf/deployment.env" && echo "$FAILOVER")" = cluster ]; }
@@ -75,14 +75,14 @@ leave_cluster() {
   hand_over || :
   ENDS=$(($(now) + ${LEAVE_SECONDS:-60}))
   if ! hub=$(another_primary); then
-    [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || ! cluster_remains || ! owns_slots || ! alone_has_data || stay "owns slots, and no other primary answers that could take them" last-slot-owner
+    [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || ! cluster_remains || ! owns_slots || ! alone_has_data || stay "it owns slots and no other primary is reachable to take them" last-slot-owner
     return 0
   fi
   if owns_slots; then
-    say "moves its slots to the other primaries [slots-moving]"
+    say "migrating this node's slots to the other primaries [slots-moving]"
     relax "$ME" >/dev/null
     manage --cluster rebalance "$hub" --cluster-weight "$ID=0"
-    ! owns_slots || stay "still owns slots" slots-remain
+    ! owns_slots || stay "it still owns slots" slots-remain
   fi
   call "$ME" CLUSTER RESET >/dev/null || :
 }

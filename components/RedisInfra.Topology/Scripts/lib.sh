@@ -43,7 +43,7 @@ installed() {
 
 # load node|deployment: the facts and secrets of $NODE_HOME.
 load() {
-  NODE_HOME=${NODE_HOME:?names the home directory}
+  NODE_HOME=${NODE_HOME:?must be set to the home directory of a node or deployment}
   CONF_DIR=${CONF_DIR:-$NODE_HOME/conf}
   SECRETS_DIR=${SECRETS_DIR:-$NODE_HOME/secrets}
   DATA_DIR=${DATA_DIR:-$NODE_HOME/data}

@@ -8,13 +8,13 @@ damaged_log() {
   case $log in
     *.manifest)
       names_all "$DATA_DIR/appendonlydir" || { echo "the manifest of the append-only file is damaged" && return; }
-      [ -z "$(emptied "$DATA_DIR/appendonlydir")" ] || { echo "the append-only file lost what was appended to it" && return; }
+      [ -z "$(emptied "$DATA_DIR/appendonlydir")" ] || { echo "an incremental append-only file has lost its contents" && return; }
       ;;
   esac
   [ -n "$(installed check-aof)" ] || return 0
   report=$(check_log "$log" </dev/null 2>&1) && return 0
   if unfinished "$report"; then
-    echo "the append-only file ends within a write [aof-truncated]"
+    echo "the append-only file ends in the middle of a write [aof-truncated]"
   else
     echo "the append-only file is damaged [aof-damaged]"
   fi

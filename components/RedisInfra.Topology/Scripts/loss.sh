@@ -8,14 +8,14 @@ tell_loss() {
   keys=$(field "$(info "$1")" db0) keys=${keys%%,*} keys=${keys#keys=}
   if [ "${keys:-0}" -le "$MOST_COMPARED" ]; then
     if ! { names_of "$1" "$WORK/loser" && names_of "$2" "$WORK/winner"; }; then
-      say "$1 led, too, and follows $2 now: what it took alone couldn't be counted, and is lost [split-brain]"
+      say "$1 was a second primary and becomes a replica of $2. The writes that only it accepted are lost and could not be counted [split-brain]"
       return
     fi
     alone=$(comm -23 "$WORK/loser" "$WORK/winner" | grep -c .) || :
     rm -f "$WORK/loser" "$WORK/winner"
-    say "$1 led, too, and follows $2 now: $alone of its $keys keys $2 doesn't have, and they are lost [split-brain]"
+    say "$1 was a second primary and becomes a replica of $2. $alone of its $keys keys are not on $2 and are lost [split-brain]"
   else
-    say "$1 led, too, and follows $2 now: of its $keys keys those are lost that $2 doesn't have [split-brain]"
+    say "$1 was a second primary and becomes a replica of $2. Any of its $keys keys that are not on $2 are lost [split-brain]"
   fi
 }
 

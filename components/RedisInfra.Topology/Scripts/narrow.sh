@@ -53,7 +53,7 @@ rewrite_log() {
   await_rewrite
   call "$ME" BGREWRITEAOF >/dev/null || : # it has just begun one itself, or says below that it can't
   await_rewrite
-  logged "$reply" || { say "can't rewrite its append-only file: its log says why" && return 1; }
+  logged "$reply" || { say "cannot rewrite the append-only file; see the server log for the cause" && return 1; }
 }
 
 await_rewrite() {
@@ -66,6 +66,7 @@ await_rewrite() {
 loadable() {
   # shellcheck disable=SC2046
   sh "$SCRIPTS/rehearse.sh" --databases "$(databases_of "$1")" $(sed -n 's/^loadmodule /--&/p' "$1") >/dev/null && return
-  echo "with these modules and databases a node wouldn't read its data again, so it runs on: delete the keys of what goes, or keep that [data-unloadable]" >&2
+  echo "the node was not restarted because it could not load its data with the new modules and databases." \
+    "Keep the removed module or databases, or delete their keys first [data-unloadable]" >&2
   return 1
 }

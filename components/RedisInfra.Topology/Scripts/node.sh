@@ -1,26 +1,26 @@
 #!/bin/sh
 # What a Redis node does at start and at stop, and how a deployment forms; the same on every platform.
 #
-#   node.sh start           work out the role, then become the server (foreground)
-#   node.sh run             as start, for a container: hand over before it stops, leave when it won't return
-#   node.sh stop            hand over if primary, shut the server down, wait until it is gone; exit 4 when it runs on, for it can't save its data
-#   node.sh savable         exit 4 when a node that stops now would lose what only it has, for it can't save its data
-#   node.sh leave           as stop, for a node that will not return: the others forget it
-#   node.sh handover NODE   have another node (HOST:PORT) hand its lead over to a planned one
-#   node.sh readable PATH.. exit 0 when the server here reads what nodes keep in these directories, and takes these configuration files; else say why not
-#   node.sh narrows         exit 0 when the node serves, and would start again without one of its modules, or with fewer databases
-#   node.sh snapshot        write what the node holds to the standard output, and leave no more than that in its files
-#   node.sh loadable CONF   exit 0 when the server here reads the snapshot on the standard input with that file's modules and databases
-#   node.sh damage          say what of its data can't be read, if anything
-#   node.sh accept-loss     of a node that waits because its data are damaged: go on with what can be read
-#   node.sh attend PID      beside a server: have its data kept as planned, then what it asks for a write follow its role (runs on)
-#   node.sh tend [PID]      beside a server whose address may change: keep it among its peers (runs on, until that process has ended)
-#   node.sh ready           exit 0 when the node serves
-#   node.sh apply OLD_CONF  put changed configuration in force; exit 3 when that takes a restart
-#   node.sh secrets         put changed users, passwords and certificates in force, and disturb nobody's connection whose user stays
-#   node.sh client          redis-cli on the node itself, as nobody yet (foreground)
-#   node.sh form            create, heal or rescale the deployment; safe to repeat
-#   node.sh formed          exit 0 when there is nothing for form to do, else say what there is
+#   node.sh start           choose the role, then run the server in the foreground
+#   node.sh run             like start, for a container; on SIGTERM run stop, or leave if the node is being removed
+#   node.sh stop            switch over if primary, then shut down and wait; exit 4 and keep running if the data cannot be saved
+#   node.sh savable         exit 4 if stopping now would lose data, because the node has the only copy and cannot save it
+#   node.sh leave           like stop, for a node that is being removed; the other nodes then forget it
+#   node.sh handover NODE   make the primary NODE (HOST:PORT) switch over to a node that is in the plan
+#   node.sh readable PATH.. exit 0 if the installed server can read these data directories and accepts these configuration files, else print why
+#   node.sh narrows         exit 0 if the node is running and its new configuration drops a module or has fewer databases
+#   node.sh snapshot        write an RDB snapshot to standard output, and rewrite the node's AOF
+#   node.sh loadable CONF   exit 0 if a server with the modules and databases of CONF can load the snapshot on standard input
+#   node.sh damage          print what is wrong with the node's data files, if anything
+#   node.sh accept-loss     quarantine damaged data files and let the waiting node start with the data that is still readable
+#   node.sh attend PID      background loop for server PID: apply the persistence mode, then keep min-replicas-to-write in line with the role
+#   node.sh tend [PID]      background loop for a server whose address can change: keep it connected to its peers until PID exits
+#   node.sh ready           exit 0 if the node can serve clients
+#   node.sh apply OLD_CONF  apply the configuration changes since OLD_CONF; exit 3 if a restart is needed
+#   node.sh secrets         apply changed users, passwords and certificates without disconnecting the users that remain
+#   node.sh client          open redis-cli on the node; you still have to send AUTH
+#   node.sh form            bootstrap, repair or rescale the deployment; safe to repeat
+#   node.sh formed          exit 0 if form has nothing to do, else print the differences from the plan
 #
 # $NODE_HOME names the home directory of a node, or for handover, form and formed that of a deployment.
 # For run, $DEPLOYMENT_HOME may name that of the deployment, which says whether the node is still planned.
@@ -83,7 +83,7 @@ case ${1-} in
     if [ "$1" = snapshot ]; then snapshot; else narrows && as_it_started; fi
     ;;
   loadable)
-    loadable "${2:?takes a configuration file}"
+    loadable "${2:?loadable needs a configuration file}"
     ;;
   damage | accept-loss)
     load node
@@ -104,7 +104,7 @@ case ${1-} in
     [ -z "${HOLDS_WRITES-}" ] || take_writes "$2"
     if [ -n "${STANDS_BACK-}" ]; then stand_for_election "$2" & fi
     # One after the other: a server that starts on a slow host needs what it has for itself.
-    keep "${2:?takes the process id of the server}"
+    keep "${2:?attend needs the process ID of the server}"
     guard "$2" # a standalone, too: it gets replicas without a restart
     ;;
   handover)
@@ -112,7 +112,7 @@ case ${1-} in
     . "$SCRIPTS/handover.sh"
     . "$SCRIPTS/handover-sentinel.sh"
     . "$SCRIPTS/sentinel-word.sh"
-    hand_over_from "${2:?takes a node}" "$NODES"
+    hand_over_from "${2:?handover needs a node as HOST:PORT}" "$NODES"
     ;;
   tend)
     load node
@@ -131,13 +131,13 @@ case ${1-} in
     . "$SCRIPTS/users.sh"
     . "$SCRIPTS/renew.sh"
     . "$SCRIPTS/apply.sh"
-    apply "${2:?takes the file that was replaced}"
+    apply "${2:?apply needs the previous configuration file}"
     ;;
   secrets)
     load node
     . "$SCRIPTS/users.sh"
     . "$SCRIPTS/renew.sh"
-    [ "$AUTH" != yes ] || knows_operator || { say "doesn't know its operator, or doesn't answer" && exit 1; }
+    [ "$AUTH" != yes ] || knows_operator || { say "cannot log in as operator: the node rejects the password or does not answer" && exit 1; }
     apply_secrets
     [ "$NODE_KIND" != data ] || renew # a sentinel is started anew
     ;;

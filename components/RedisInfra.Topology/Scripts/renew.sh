@@ -10,8 +10,8 @@ renewed() { [ "${TLS-}" = yes ] && [ "$(certificate_sum)" != "$(cat "$DATA_DIR/t
 # refuses them: one that starts with such files ends at once. Sentinel knows no such way (redis/redis#12028).
 renew() {
   renewed || return 0
-  [ "$NODE_KIND" = data ] || { needs_restart "another certificate" && return; }
+  [ "$NODE_KIND" = data ] || { needs_restart "a new certificate" && return; }
   call "$ME" CONFIG SET tls-cert-file "$SECRETS_DIR/tls.crt" tls-key-file "$SECRETS_DIR/tls.key" tls-ca-cert-file "$SECRETS_DIR/ca.crt" >/dev/null ||
-    { say "refuses its new certificate: its log says why [certificate-rejected]" && exit 1; }
+    { say "the server rejected the new certificate; see the server log for the cause [certificate-rejected]" && exit 1; }
   certificate_sum >"$DATA_DIR/tls.sum"
 }

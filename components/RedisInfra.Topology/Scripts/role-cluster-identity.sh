@@ -9,7 +9,7 @@ come_back() {
   if [ -f "$IDENTITY" ]; then
     flaw=$(flaw_of_identity)
     [ -n "$flaw" ] || return 0
-    say "nodes.conf $flaw: it is kept as nodes.conf.damaged, and the others say who this node was"
+    say "nodes.conf $flaw; renaming it to nodes.conf.damaged and asking the peers for this node's cluster identity"
     mv "$IDENTITY" "$IDENTITY.damaged"
   fi
   # Who has data was somebody, and somebody knows: worth half a minute. Who has none may be new, as all others may be, unless the
@@ -26,7 +26,7 @@ flaw_of_identity() {
     grep -Eqv '^([0-9a-f]{40} [^ ]+ [a-z,?]+ (-|[0-9a-f]{40}) [0-9]+ [0-9]+ [0-9]+ [a-z]+( .*)?|vars .*|)$' "$IDENTITY"; then
     echo "is damaged"
   elif foreign; then
-    echo "is of another cluster"
+    echo "belongs to another cluster"
   fi
 }
 
@@ -59,7 +59,7 @@ recall() {
     } >"$IDENTITY.new"
     mv "$IDENTITY.new" "$IDENTITY"
     recall_shard
-    say "is again who it was, as $peer remembers"
+    say "restored this node's cluster identity from $peer"
     leave_to_successor
     return 0
   done
@@ -96,7 +96,7 @@ kin() {
 # Who led and was replaced meanwhile owns nothing, nor may hold anything: its data would be taken for slots on their way to it.
 leave_to_successor() {
   if ! empty && grep -q '^[0-9a-f]* [^ ]* myself,master - [0-9]* [0-9]* [0-9]* [a-z]*$' "$IDENTITY"; then
-    say "another leads in its place, with its data"
+    say "another node has replaced this one as primary and has the shard's data"
     set_aside dump.rdb appendonly.aof appendonlydir
   fi
 }

@@ -47,7 +47,7 @@ nobody_has_more() {
     heir=$(furthest $AHEAD)
     ! may_be_outdone "$heir" || return 1
     BEGAN=$(now)
-    say "lacks data: asks $heir to lead"
+    say "promoting $heir because it has data that this node lacks"
     # Where too few voted for it, minutes go by until it asks them again.
     if [ "$heir" != "${asked-}" ] && majority_votes "$heir"; then how=FORCE; else how=TAKEOVER; fi
     asked=$heir
@@ -65,7 +65,7 @@ await_successor() {
   has_successor && hear || return 0
   learn_addresses
   held_for_dead || return 0
-  say "is held for dead: waits for a replica to lead [awaiting-promotion]"
+  say "the cluster has marked this node as failed; waiting for a replica to be promoted [awaiting-promotion]"
   BEGAN=$(now)
   while hear && held_for_dead && ! waited 5; do sleep 0.2; done
 }

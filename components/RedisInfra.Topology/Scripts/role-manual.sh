@@ -32,9 +32,9 @@ leader_patience() {
 # A primary that is empty would wipe its replicas, and one with an old snapshot take them back to it: one that has the data takes over.
 decide_leader_that_lacks_data() {
   if [ -n "$MISSING" ] && { [ "$EMPTY" = yes ] || ! waited "$(leader_patience)"; }; then
-    WAITS_FOR="$MISSING to answer, which may hold data that this node lacks"
+    WAITS_FOR="an answer from $MISSING, which may hold data that this node lacks"
   elif [ -n "$LOADING" ]; then
-    WAITS_FOR="${LOADING# } to load"
+    WAITS_FOR="${LOADING# } to finish loading data"
   elif [ -n "$AHEAD" ]; then
     promote "$(furthest $AHEAD)"
   elif [ "$LAST" = primary ]; then
@@ -46,7 +46,7 @@ decide_leader_that_lacks_data() {
 
 # promote HOST:PORT: it leads and every other peer follows it, also after a restart.
 promote() {
-  say "lacks data that $1 has, which takes over"
+  say "promoting $1 because it has data that this node lacks"
   lead "$1" || return 0 # the next round sees how far it came
   for peer in $PEERS; do [ "$peer" = "$1" ] || follow "$peer" "$1" || :; done
   ROLE=$1

@@ -64,9 +64,9 @@ decide_as_named() {
   if [ "$EMPTY" = yes ] || [ -n "$AHEAD" ]; then
     decide_named_but_lacking
   elif [ "$failing_over" = yes ]; then
-    WAITS_FOR="the failover under way" # leading now would make two primaries
+    WAITS_FOR="the current failover to finish" # leading now would make two primaries
   elif [ -n "$REACHED" ] && [ -n "$MISSING" ] && ! waited 10; then
-    WAITS_FOR="$MISSING to answer, which may have more than the files here"
+    WAITS_FOR="an answer from $MISSING, which may have newer data than this node's files"
   elif [ "$answers" -ge "$majority" ]; then
     ROLE=primary
   else
@@ -79,9 +79,9 @@ decide_named_but_lacking() {
   if [ -z "$MISSING$AHEAD" ]; then
     ROLE=primary
   elif [ -z "$AHEAD" ]; then
-    WAITS_FOR="$MISSING to answer, which may hold data that this node lacks"
+    WAITS_FOR="an answer from $MISSING, which may hold data that this node lacks"
   elif [ "$AHEAD" = "$LOADING" ]; then
-    WAITS_FOR="${LOADING# } to load"
+    WAITS_FOR="${LOADING# } to finish loading data"
   else
     WAITS_FOR="a failover to one of$AHEAD, since this node lacks data"
     nominate "$(furthest $AHEAD)"
@@ -101,7 +101,7 @@ NO_GOOD_REPLICA_SECONDS=30
 promote_holder() {
   waited "$NO_GOOD_REPLICA_SECONDS" && { [ -z "$MISSING" ] || [ "$EMPTY" = no ]; } || return 1
   holder=$(furthest $AHEAD)
-  say "has $holder lead, which the sentinels don't promote, since this node lacks data"
+  say "promoting $holder directly because it has data that this node lacks and the sentinels did not promote it"
   lead "$holder" && ROLE=$holder
 }
 

@@ -80,7 +80,7 @@ work_out_role() {
     [ -z "$ROLE" ] || break
     if [ $(($(now) - told)) -ge 5 ]; then
       told=$(now)
-      say "waits for $WAITS_FOR [awaiting-role]"
+      say "waiting for $WAITS_FOR [awaiting-role]"
     fi
     sleep 0.2
   done

@@ -24,7 +24,7 @@ stopping() {
     [ "$verb" = stop ] || { verb=stop && continue; } # nor can it leave: but its files stay
     sleep 1
   done
-  [ "$status" = 0 ] || say "didn't stop by itself"
+  [ "$status" = 0 ] || say "the graceful shutdown failed; sending SIGTERM to the server"
   kill "$server" 2>/dev/null || :
   wait "$server" || :
   exit 0

@@ -4,7 +4,7 @@
 # watch_anew SENTINEL PRIMARY: a sentinel tries again a second after its last try, by the time of day: where that was set back it connects
 # to nobody until then, an hour perhaps. Only what it watches anew it connects to at once.
 watch_anew() {
-  say "$1 has lost sight of the primary: it watches $2 anew"
+  say "sentinel $1 lost its connection to the primary; making it monitor $2 again"
   before=$(call "$1" SENTINEL MASTER "$MASTER_NAME") || return 0
   {
     printf 'SENTINEL %s\n' "REMOVE $MASTER_NAME" "MONITOR $MASTER_NAME ${2%:*} ${2##*:} $QUORUM"
@@ -39,7 +39,7 @@ tell_astray() {
     # None heeds its own word.
     teller=$(without "$sentinel" "$SENTINELS") teller=${teller%% *}
     id=$(call "$teller" SENTINEL MYID) || continue
-    say "$sentinel names another primary than the others: it is told theirs"
+    say "sentinel $sentinel reports the wrong primary; correcting it"
     call "$sentinel" PUBLISH __sentinel__:hello \
       "${teller%:*},${teller##*:},$id,$latest,$MASTER_NAME,${1%:*},${1##*:},$latest" >/dev/null || :
   done

@@ -6,7 +6,7 @@ start_sentinel() {
   PRIMARY=$(state "s/^sentinel monitor $MASTER_NAME \([^ ]*\) \([0-9]*\) .*/\1:\2/p")
   [ -z "$PRIMARY" ] || moved_primary
   [ -n "$PRIMARY" ] || find_primary
-  say "watches $PRIMARY [monitoring]"
+  say "monitoring the primary $PRIMARY [monitoring]"
   write_sentinel_conf
   [ "${TEND-}${TLS-}" != yesyes ] || sh "$SCRIPTS/node.sh" tend &
   exec "$SERVER" "$STATE" --sentinel
@@ -39,7 +39,7 @@ find_primary() {
     fi
     if waited $((5 * PATIENCE)); then # the primary's host may be as slow
       if waited "$BEGINNING_SECONDS" || ! all_empty "$(data_nodes)"; then break; fi
-      [ -n "$told" ] || say "waits for the deployment to begin [awaiting-primary]"
+      [ -n "$told" ] || say "waiting for the primary and its replicas to start [awaiting-primary]"
       told=yes
     fi
     sleep 0.3 # five questions each time, while servers start beside it

@@ -19,7 +19,7 @@ start() {
   fi
   work_out_role
   [ "$ROLE" = primary ] || reads "$(format_of "$ROLE")" || wait_for_another_version
-  say "starts as $([ "$ROLE" = primary ] && echo primary || echo "replica of $ROLE")"
+  say "starting as $([ "$ROLE" = primary ] && echo primary || echo "replica of $ROLE")"
   HOLDS_WRITES=$(! holds_writes || echo yes) STANDS_BACK=$(! stands_back || echo yes)
   write_conf
   hold_off
@@ -40,7 +40,7 @@ hold_off() {
   [ "$failures" -ge 3 ] || return 0
   pause=$(((failures - 2) * 30))
   [ "$pause" -le 300 ] || pause=300
-  say "the server ended $failures times in a row before it served: it said above why. The next try is in $pause s, or when the node is stopped and started [crash-loop]"
+  say "the server exited during startup $failures times in a row; the cause is logged above. Retrying in $pause s. To retry now, stop and start the node [crash-loop]"
   trap 'rm -f "$UNSERVED"; exit 143' TERM INT
   sleep "$pause" >/dev/null 2>&1 9>&- & # none of its files: a killed node is gone at once
   wait "$!"
@@ -55,7 +55,7 @@ write_conf() {
     case ${form:-$PLANNED_FORM} in aof) appendonly=yes ;; *) appendonly=no ;; esac
     sed "s/^appendonly .*/appendonly $appendonly/" "$CONF_DIR/redis.conf"
     if logs_dropped_database; then
-      say "keeps its databases until its next start: its append-only file names one that goes"
+      say "keeping the previous number of databases until the next start, because the append-only file refers to a database that is being removed"
       echo "databases $(databases_of "$DATA_DIR/redis.conf")"
     fi
     echo "dir \"$DATA_DIR\""

@@ -39,7 +39,7 @@ savable() {
   until heard || absent; do
     waited 10 || { sleep 0.2 && continue; }
     [ "$(held)" != aof ] || return 0
-    say "doesn't answer, and may hold what nobody else has: end it by hand if it never will [no-answer]"
+    say "the server does not answer and may hold the only copy of its data. If it does not recover, kill it manually [no-answer]"
     return 4
   done
   alone_has_data || return 0
@@ -66,7 +66,7 @@ stop() {
   done
   if [ "$NODE_KIND" = data ]; then
     # In time matters more than graceful.
-    { relieve_dropped_leaders && hand_over; } || say "stops without having handed over [switchover-failed]"
+    { relieve_dropped_leaders && hand_over; } || say "the switchover failed, stopping anyway [switchover-failed]"
     [ -z "${STAYING-}" ] || [ "$FAILOVER" != sentinel ] || have_sentinels_wait
     note_place_now
   fi
@@ -87,9 +87,9 @@ shut_down() {
   BEGAN=$(now) answered=no refusal=''
   while { answers && answered=yes; } || ! absent; do
     if waited "${STOP_SECONDS:-30}"; then
-      ! saves || { say "still saves its data, and ends once it has [still-saving]" && return 4; }
-      case $refusal in *'trying to SHUTDOWN'*) safe_elsewhere || { say "can't save its data, so it runs on: its log says why [save-failed]" && return 4; } ;; esac
-      say "still runs after ${STOP_SECONDS:-30} s"
+      ! saves || { say "the server is still saving its data and will exit when the save completes [still-saving]" && return 4; }
+      case $refusal in *'trying to SHUTDOWN'*) safe_elsewhere || { say "the server cannot save its data, so it keeps running; see the server log [save-failed]" && return 4; } ;; esac
+      say "the server is still running after ${STOP_SECONDS:-30} s"
       return 1
     fi
     # shellcheck disable=SC2086

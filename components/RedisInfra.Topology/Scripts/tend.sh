@@ -31,7 +31,7 @@ take_renewed() {
   turn=$(($(date +%s) / 60 % $#))
   shift "$turn"
   [ "$1" = "$ME" ] || return 0
-  say "starts again with its new certificate"
+  say "restarting to load the new certificate"
   call "$ME" SHUTDOWN >/dev/null
 }
 
@@ -63,7 +63,7 @@ meet_lost_peers() {
     lost "$line" || continue
     address=$(ip_of "$peer")
     case $address/$line in /* | *" $address:${peer##*:}@"*) continue ;; esac
-    say "meets $peer at its new address $address"
+    say "reconnecting to $peer at its new address $address"
     call "$ME" CLUSTER MEET "$address" "${peer##*:}" "$((${peer##*:} + 10000))" >/dev/null || :
   done
 }
@@ -79,7 +79,7 @@ follow_moved_primary() {
   case $table in *myself,slave*) ;; *) return 0 ;; esac
   astray=$(led_astray "$table" "$(info "$ME")")
   [ -n "$astray" ] || return 0
-  say "follows its primary to ${astray#* }"
+  say "reconnecting to the primary at its new address ${astray#* }"
   call "$ME" CLUSTER REPLICATE "${astray% *}" >/dev/null || :
 }
 
@@ -89,7 +89,7 @@ join_shard() {
   [ -z "$(echo "$table" | grep ' myself,' | slots)" ] || return 0
   leader=$(echo "$table" | grep "@[0-9]*,${NODE_NAME%-*}-" | grep -v ',fail[?, ]' | slots)
   [ -n "$leader" ] || return 0
-  say "follows who leads its shard"
+  say "becoming a replica of this shard's primary"
   call "$ME" CLUSTER REPLICATE "${leader%% *}" >/dev/null || :
 }
 
@@ -111,7 +111,7 @@ spread_primaries() {
   [ $((on_there * 2)) -ge "$all" ] && [ $((on_here + 1)) -lt "$on_there" ] || return 0
   # Its turn: each of those primaries has one in as many rounds, by the time of day, which the hosts share.
   [ $(($(date +%s) / (SPREAD_ROUNDS * ${TEND_SECONDS:-2}) % on_there)) -eq "$rank" ] || return 0
-  say "takes over from its primary: $there has $on_there of $all primaries"
+  say "taking over as primary to spread the primaries: Kubernetes node $there hosts $on_there of $all primaries"
   call "$ME" CLUSTER FAILOVER >/dev/null || :
 }
 
@@ -133,7 +133,7 @@ take_the_lead_back() {
   if linked "$reply"; then
     leader=$(follows "$reply")
     within "$leader" "$PEERS" || return 0
-    say "takes the lead back from $leader [failback]"
+    say "taking the primary role back from $leader [failback]"
     pass_lead "$leader" "$ME" || return 0
     TAKES=yes
     for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do

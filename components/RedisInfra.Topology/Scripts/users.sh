@@ -9,15 +9,15 @@ OWN_USERS='default operator replication monitor'
 put_users_in_force() (
   server=$1 acl=$2
   shift 2
-  before=$(call "$server" ACL LIST) || { say "can't ask $server for its users" && exit 1; }
+  before=$(call "$server" ACL LIST) || { say "cannot list the ACL users of $server" && exit 1; }
   planned=$(printf '%s\n' "$acl" | names_in)
   for user in $(printf '%s\n' "$before" | names_in); do
     if within "$user" "$*" || { within "$user" "$planned" && keeps_password "$user" "$before" "$acl"; }; then continue; fi
     call "$server" ACL DELUSER "$user" >/dev/null || exit 1 # with its connections
   done
   answers=$(printf '%s\n' "$acl" | sed 's/^user /ACL SETUSER /' | call "$server") || :
-  refused=$(printf '%s\n' "$answers" | grep . | grep -vx OK) && say "$server refuses users: $refused [acl-rejected]" && exit 1
-  [ "$(printf '%s\n' "$answers" | grep -cx OK)" -eq "$(printf '%s\n' "$acl" | grep -c .)" ] || { say "$server didn't answer" && exit 1; }
+  refused=$(printf '%s\n' "$answers" | grep . | grep -vx OK) && say "$server rejected the ACL users: $refused [acl-rejected]" && exit 1
+  [ "$(printf '%s\n' "$answers" | grep -cx OK)" -eq "$(printf '%s\n' "$acl" | grep -c .)" ] || { say "$server did not confirm all ACL user changes" && exit 1; }
 )
 
 # Whoever has an application's former password is out, unless one of them is accepted still. The deployment's own users are told another one
@@ -76,4 +76,4 @@ apply_secrets() {
 }
 
 # Through stdin: argv is for everybody to read.
-set_secret() { [ "$(printf '%s "%s"\n' "$1" "$2" | call "$ME")" = OK ] || { say "doesn't take another password for replication" && exit 1; }; }
+set_secret() { [ "$(printf '%s "%s"\n' "$1" "$2" | call "$ME")" = OK ] || { say "the server did not accept the new replication password" && exit 1; }; }

@@ -41,7 +41,7 @@ password_of() {
   for file in "$PASSWORDS/$1" "${APPLICATIONS-}/redis-password-$1"; do
     [ ! -f "$file" ] || { echo "$file" && return; }
   done
-  echo "$POD_NAME: user $1 can't log in: there is no password for it" >&2
+  echo "$POD_NAME: user $1 cannot log in because no password is mounted for it" >&2
   return 1
 }
 

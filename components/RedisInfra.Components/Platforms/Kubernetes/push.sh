@@ -19,7 +19,7 @@ own_passwords() {
 # tell NODE: the commands on stdin, since argv is for everybody to read. A node that misses one change may be lost at the next: the Job tries again.
 tell() {
   answers=$(call "$1") || answers=
-  [ "$(printf '%s\n' "$answers" | sort -u)" = OK ] || { say "$1 doesn't take its passwords" && exit 1; }
+  [ "$(printf '%s\n' "$answers" | sort -u)" = OK ] || { say "$1 did not accept the new passwords" && exit 1; }
 }
 
 if [ -f "$SECRETS_DIR/operator" ]; then

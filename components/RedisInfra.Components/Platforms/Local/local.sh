@@ -60,7 +60,7 @@ halt() {
     case $status in
       0) ;;
       4) [ "$1/${REDISINFRA_DELETES_DATA-}" = leave/true ] || exit 1 ;; # it runs on, and said why
-      *) say "didn't stop by itself, so it is killed" ;;
+      *) say "the graceful shutdown failed; killing the process" ;;
     esac
   fi
   ended
@@ -101,7 +101,7 @@ restart() {
   halt stop
   launch run
   [ "$apart" = no ] || return 0
-  eventually "$(time_to_load)" serving || { say "doesn't serve; its log ends:"; tail -n 5 "$run/log" >&2; return 1; }
+  eventually "$(time_to_load)" serving || { say "the node did not become ready. Last lines of its log:"; tail -n 5 "$run/log" >&2; return 1; }
 }
 
 # In seconds. It loads what it holds, or takes all from its primary: at the pace at which it may save that before it stops.
@@ -154,7 +154,7 @@ delete() {
   if [ -f "$deployment/dissolved" ] || never_formed || [ -f "$NODE_HOME/conf/exporter.env" ]; then
     # With all that it started: what waits for its role has children, too.
     ! running || kill -KILL "-$(pid)" 2>/dev/null || kill -KILL "$(pid)" 2>/dev/null || :
-    eventually 15 gone || say "is still there"
+    eventually 15 gone || say "the process is still running after SIGKILL"
   else
     halt leave
   fi

@@ -71,7 +71,7 @@ ports() {
 
 may() {
   known
-  [ -n "$groups" ] || { echo "no control groups of version 2 are mounted here" >&2 && exit 1; }
+  [ -n "$groups" ] || { echo "cgroup v2 is not mounted" >&2 && exit 1; }
   command -v iptables >/dev/null || { echo "iptables is not installed" >&2 && exit 1; }
   group
   unrule
@@ -104,7 +104,7 @@ join() {
   { read -r name && read -r before; } <"$run/cut"
   unrule
   if table -n -L "$name" >/dev/null 2>&1; then
-    echo "the packets of ${run%/run} are dropped still, by the chain $name of iptables" >&2
+    echo "the iptables chain $name could not be removed and still drops the packets of ${run%/run}" >&2
     return 1
   fi
   if [ -d "$groups/$name" ]; then

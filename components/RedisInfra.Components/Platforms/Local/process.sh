@@ -24,7 +24,7 @@ gone() { ! running; }
 # What an engine asks before each update; it tells what this says.
 probe() {
   trim_log
-  running || { say "has ended" && return 1; }
+  running || { say "the process is not running" && return 1; }
 }
 
 # eventually SECONDS COMMAND...: by the clock, for a look may take long itself.
@@ -59,7 +59,7 @@ launch() {
   mkdir -p "$run"
   trim_log
   env -i PATH="$PATH" HOME="$NODE_HOME" LC_ALL=C setsid sh "$0" "$1" "$NODE_HOME" </dev/null >>"$run/log" 2>&1 &
-  eventually 30 running || { say "didn't start:"; tail -n 5 "$run/log" >&2; return 1; }
+  eventually 30 running || { say "the process did not start. Last lines of its log:"; tail -n 5 "$run/log" >&2; return 1; }
 }
 
 # What a process does first: the one that this one becomes is known by its lock.

@@ -26,8 +26,8 @@ settled() { gone || answers; }
 
 serve() {
   launch run
-  eventually 60 settled || { say "doesn't answer; its log ends:"; tail -n 5 "$run/log" >&2; return 1; }
-  running || { say "ended again; its log ends:"; tail -n 5 "$run/log" >&2; return 1; }
+  eventually 60 settled || { say "Prometheus does not answer. Last lines of its log:"; tail -n 5 "$run/log" >&2; return 1; }
+  running || { say "Prometheus exited during startup. Last lines of its log:"; tail -n 5 "$run/log" >&2; return 1; }
 }
 
 halt() {

@@ -2,7 +2,7 @@
 # Nodes that ended: no supervisor watches a process of this machine. For local.sh, which reads it and sets what it uses.
 
 revive() {
-  running || { say "ended since it was started, and starts again; its log ended:" && tail -n 5 "$run/log" >&2 && launch run; }
+  running || { say "the process exited and is being restarted. Last lines of its log:" && tail -n 5 "$run/log" >&2 && launch run; }
 }
 
 # the_dead: the names of the deployment's nodes that have ended.
@@ -29,7 +29,8 @@ gather() {
   for name in $(the_dead); do
     displaced "$deployment/$name/run/applied/node.env" || ! sh "$bin/local.sh" recall "$deployment/$name" || recalled="$recalled $name"
   done
-  eventually "$(time_to_load)" serve_again || say "goes on though not all of${recalled:- its deployment} have taken what there is: a log in their directories says why"
+  eventually "$(time_to_load)" serve_again ||
+    say "continuing, although not every node has finished synchronizing. For the cause, see run/log in the directories of${recalled:- the nodes}"
 }
 
 # displaced FACTS: whether what was that node's address is another's from now on.
