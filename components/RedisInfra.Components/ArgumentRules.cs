@@ -43,7 +43,7 @@ internal static class ArgumentRules
 
     private static IEnumerable<SettingError> Value(string path, object? value) => value switch
     {
-        null => [new(path, Found: null, "is null; leave it out, or give it a value") { Code = "null-argument" }],
+        null => [new(path, Found: null, "is null; omit it or give it a value") { Code = "null-argument" }],
         _ when IsPlain(value) => [],
         Enum one => [new(path, one.ToString(), $"must be one of {string.Join(", ", Enum.GetNames(one.GetType()))}") { Code = "unknown-value" }],
         _ when IsList(value) && value.Equals(Activator.CreateInstance(value.GetType())) => Value(path, null),

@@ -5,13 +5,13 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Everything that stands against one deployment and is seen before anything is planned, whichever way it came in.
-/// Paths start at the deployment, as <c>memory.limit</c> does; its name's is empty.
+/// Validates one deployment before it is planned, whether it comes from a stack file or from C#. Error paths are relative to the deployment, such as
+/// <c>memory.limit</c>. An error in the deployment's name has an empty path.
 /// </summary>
 public static partial class DeploymentRules
 {
-    /// <summary>What is wrong with a deployment, as far as it is known: what is null isn't looked at.</summary>
-    /// <param name="userPasswords">The users whose passwords are given.</param>
+    /// <summary>Returns the errors in a deployment's name and settings. Rules that need the topology or the platform are skipped if it is null.</summary>
+    /// <param name="userPasswords">The names of the users that have an explicit password.</param>
     public static IEnumerable<SettingError> Validate(
         string? name, RedisTopology? topology, RedisPlatform? platform, RedisSettings settings, bool hasPassword,
         IReadOnlyCollection<string> userPasswords)
@@ -25,19 +25,19 @@ public static partial class DeploymentRules
 
         if (hasPassword && platform is { TakesPassword: false })
         {
-            yield return new SettingError("auth.password", Found: null, "the service makes its own; leave it out") { Code = "unsupported-on-platform" };
+            yield return new SettingError("auth.password", Found: null, "the managed service generates its own password; remove this setting") { Code = "unsupported-on-platform" };
         }
 
         foreach (var user in userPasswords)
         {
             if (!settings.Auth.Users.ContainsKey(user))
             {
-                yield return new SettingError($"auth.users.{user}.password", Found: null, "is given for a user that isn't there: add it to `users`, or leave its password out") { Code = "unknown-user" };
+                yield return new SettingError($"auth.users.{user}.password", Found: null, "is set for a user that is not defined; add the user to `users`, or remove the password") { Code = "unknown-user" };
             }
             else if (settings.Auth.ExistingSecret is { } secret)
             {
                 yield return new SettingError($"auth.users.{user}.password", Found: null,
-                    $"is what `existingSecret` has: write it into {secret} as `redis-password-{user}`, and leave it out here")
+                    $"cannot be combined with `existingSecret`; store the password in {secret} under the key `redis-password-{user}`, and remove this setting")
                 { Code = "conflicting-settings" };
             }
         }
@@ -53,14 +53,14 @@ public static partial class DeploymentRules
         }
     }
 
-    /// <summary>An application's password, which is never told.</summary>
+    /// <summary>Validates an application's password. The error never contains the password.</summary>
     public static IEnumerable<SettingError> Password(string path, string? password)
     {
         if (password is null || !PasswordPattern().IsMatch(password))
         {
             yield return new SettingError(path, Found: null,
-                "must be 16 to 128 printable characters without white space, commas, quotes and backslashes, which "
-                + "connection strings can't hold; leave it out to get a generated one")
+                "must be 16 to 128 printable characters without white space, commas, quotes or backslashes, which "
+                + "connection strings cannot contain; remove this setting to get a generated password")
             { Code = "invalid-password" };
         }
     }

@@ -5,7 +5,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>Deployments that are made together, and what each must have for itself.</summary>
+/// <summary>Detects conflicts of names, addresses and networks between deployments that are created together.</summary>
 public sealed class DeploymentSet
 {
     private static readonly ConditionalWeakTable<DeploymentInstance, DeploymentSet> s_ofPrograms = new();
@@ -18,10 +18,10 @@ public sealed class DeploymentSet
     internal static DeploymentSet OfProgram => s_ofPrograms.GetValue(Deployment.Instance, _ => new DeploymentSet());
 
     /// <summary>Adds a deployment.</summary>
-    /// <param name="platform">Where it lives.</param>
-    /// <param name="plan">What is planned there.</param>
-    /// <param name="providers">Tells the providers that lead there from others.</param>
-    /// <returns>Where it would meet one that was added before; paths are those of <see cref="DeploymentRules"/>.</returns>
+    /// <param name="platform">The platform that the deployment runs on.</param>
+    /// <param name="plan">The deployment's plan.</param>
+    /// <param name="providers">Identifies the deployment's Pulumi providers. Claims that are scoped to a provider conflict only if this value is the same.</param>
+    /// <returns>The conflicts with deployments added earlier, with paths as in <see cref="DeploymentRules"/>.</returns>
     public IReadOnlyList<SettingError> Add(RedisPlatform platform, RedisPlan plan, string providers = "")
     {
         lock (_lock)
@@ -30,8 +30,8 @@ public sealed class DeploymentSet
         }
     }
 
-    /// <summary>Adds a Prometheus that runs beside them, on this port of the loopback device.</summary>
-    /// <returns>As of a deployment.</returns>
+    /// <summary>Adds a Prometheus server that listens on this loopback port.</summary>
+    /// <returns>The conflicts with deployments and servers added earlier.</returns>
     public IReadOnlyList<SettingError> Add(string name, int port)
     {
         lock (_lock)
@@ -48,13 +48,13 @@ public sealed class DeploymentSet
     private IEnumerable<SettingError> Names(string name, string owner, IEnumerable<string> names) =>
         from taken in names
         where !_names.TryAdd(taken, owner) && _names[taken] != owner
-        select new SettingError("", name, $"its name `{taken}` collides with one of {_names[taken]}; rename one of them") { Code = "name-conflict" };
+        select new SettingError("", name, $"the name `{taken}` is already used by {_names[taken]}; rename one of them") { Code = "name-conflict" };
 
     private IEnumerable<SettingError> Claims(IEnumerable<Claim> claims, string providers) =>
         from claim in claims
         let key = (claim.OfProvider ? providers : "", claim.Thing)
         where !_claims.TryAdd(key, claim.Owner)
         select new SettingError(
-            claim.Setting, claim.Thing, $"{claim.Owner} would take what {_claims[key]} has; set `{claim.Setting}` to another value")
+            claim.Setting, claim.Thing, $"{claim.Owner} cannot use this because {_claims[key]} already does; set `{claim.Setting}` to another value")
         { Code = "address-conflict" };
 }

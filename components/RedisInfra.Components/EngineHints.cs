@@ -1,26 +1,28 @@
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Environment variables of a Command by which an engine that can look at reality knows how. The Command provider passes
-/// them on and minds them not.
+/// Environment variables and labels that tell the embedded engine how to probe a resource and whether it holds data. The Pulumi Command provider
+/// passes the variables to the command and otherwise ignores them.
 /// </summary>
 public static class EngineHints
 {
-    /// <summary>A shell command that exits 0 when what the Command made is as it made it; else it is made again, and what it prints is told.</summary>
+    /// <summary>
+    /// A shell command that exits with 0 if the Command's result is intact. Otherwise the engine runs the Command again and reports the probe's output.
+    /// </summary>
     public const string Probe = "REDISINFRA_PROBE";
 
-    /// <summary><c>true</c> when deleting or replacing it loses data.</summary>
+    /// <summary>Set to <c>true</c> if deleting or replacing the resource loses data.</summary>
     public const string HoldsData = "REDISINFRA_HOLDS_DATA";
 
-    /// <summary>Set by the engine, to <c>true</c>, for commands of a run that deletes data: whoever would save them first needn't.</summary>
+    /// <summary>Set to <c>true</c> by the engine when a run deletes data, so that commands can skip saving the data first.</summary>
     public const string DeletesData = "REDISINFRA_DELETES_DATA";
 
-    /// <summary>The label, <c>true</c>, of a Docker volume that outlives its resource unless data is to be deleted.</summary>
+    /// <summary>The label, set to <c>true</c>, of a Docker volume that is kept when its resource is deleted, unless the run deletes data.</summary>
     public const string DataLabel = "redisinfra.data";
 
     /// <summary>
-    /// The label of a Docker container that names its project: two may name their stacks and deployments alike. Only what brings the files has it,
-    /// which is made before all else, for another label would replace nodes.
+    /// The Docker container label that holds the project's name, because two projects can use the same stack and deployment names. Only the container
+    /// that uploads the files, which is created first, has this label. Adding a label to the nodes would replace them.
     /// </summary>
     public const string ProjectLabel = "redisinfra.project";
 }

@@ -4,13 +4,11 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>
-/// A Redis deployment: one topology on one platform. All outputs wait until the deployment has formed.
-/// </summary>
+/// <summary>A Redis deployment: one topology on one platform. All outputs resolve only after the deployment has been bootstrapped.</summary>
 public sealed class Redis : ComponentResource
 {
     /// <summary>Registers the deployment's resources.</summary>
-    /// <exception cref="RunException">Settings that can't be accepted, all of them, each with its path.</exception>
+    /// <exception cref="RunException">The settings are invalid. The message lists every error with its path.</exception>
     public Redis(string name, RedisArgs args, ComponentResourceOptions? options = null)
         : this(name, options, Planned(name, args, options))
     {
@@ -70,8 +68,8 @@ public sealed class Redis : ComponentResource
     public Output<string> ConnectionString { get; private set; }
 
     /// <summary>
-    /// A <c>redis://</c> URI, <c>rediss://</c> with TLS: of the primary, or of a node to start from. With sentinels it names
-    /// the first primary, which a failover moves: clients that follow one use <see cref="Environment"/>'s SENTINEL_ADDRS. Secret.
+    /// The <c>redis://</c> URI (<c>rediss://</c> with TLS) of the primary or of a seed node. With sentinels it names the initial primary and does not
+    /// follow a failover, so clients should use SENTINEL_ADDRS from <see cref="Environment"/>. Secret.
     /// </summary>
     [Output("uri")]
     public Output<string> Uri { get; private set; }
@@ -80,36 +78,39 @@ public sealed class Redis : ComponentResource
     [Output("environment")]
     public Output<ImmutableDictionary<string, string>> Environment { get; private set; }
 
-    /// <summary>The variables of <see cref="Environment"/>, an output each: secret only where it holds a password.</summary>
+    /// <summary>The variables of <see cref="Environment"/> as separate outputs. Only those that can contain a password are secret.</summary>
     public ImmutableSortedDictionary<string, Output<string>> Variables { get; }
 
-    /// <summary>How the applications of <see cref="AuthSettings.Users"/> connect, by the user's name.</summary>
+    /// <summary>The connection details of each user in <see cref="AuthSettings.Users"/>, by user name.</summary>
     public ImmutableSortedDictionary<string, RedisUser> Users { get; }
 
-    /// <summary>The certificate, as PEM, of the authority that clients have to trust; null without TLS, and where it is known elsewhere.</summary>
+    /// <summary>The PEM certificate of the CA that clients must trust. Null without TLS, or if the certificates are managed elsewhere.</summary>
     public Output<string>? CertificateAuthority { get; }
 
-    /// <summary>A certificate for clients, as PEM; null where nodes ask for none, or it comes from elsewhere. Secret.</summary>
+    /// <summary>A PEM client certificate. Null if the nodes do not ask for one, or if the certificates are managed elsewhere. Secret.</summary>
     public Output<string>? ClientCertificate { get; }
 
-    /// <summary>Its private key, as PEM. Secret.</summary>
+    /// <summary>The PEM private key of the client certificate. Secret.</summary>
     public Output<string>? ClientKey { get; }
 
     /// <summary>The metrics exporter's <c>host:port</c>; null without monitoring.</summary>
     [Output("exporter")]
     public Output<string?> Exporter { get; private set; }
 
-    /// <summary>The nodes, none where a service runs them: <c>name</c>, planned <c>role</c>, <c>address</c>, and <c>control</c>, shell commands to disturb it.</summary>
+    /// <summary>
+    /// The nodes, each with <c>name</c>, planned <c>role</c>, <c>address</c> and <c>control</c> (shell commands that inject failures). Empty for a
+    /// managed service.
+    /// </summary>
     [Output("nodes")]
     public Output<ImmutableArray<ImmutableDictionary<string, object>>> Nodes { get; private set; }
 
-    /// <summary>What was planned.</summary>
+    /// <summary>The deployment's plan.</summary>
     public RedisPlan Plan { get; }
 
-    /// <summary>Whether <see cref="Password"/> will hold one.</summary>
+    /// <summary>Whether <see cref="Password"/> will have a value.</summary>
     public bool HasPassword { get; }
 
-    /// <summary>Everything that verification needs, with the operator's password. Secret; for programs, not for the state.</summary>
+    /// <summary>Everything that verification needs, including the operator's password. Secret. Use it in the program and do not store it in the state.</summary>
     public Output<RunningDeployment> Running { get; }
 
     internal Output<DateTimeOffset?> CertificatesEnd { get; }

@@ -4,25 +4,25 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>What a <see cref="Redis"/> deployment is.</summary>
+/// <summary>The arguments of a <see cref="Redis"/> deployment.</summary>
 public sealed class RedisArgs : ResourceArgs
 {
-    /// <summary>Which nodes there are and how they replace a lost primary.</summary>
+    /// <summary>Which nodes the deployment has, and how a failed primary is replaced.</summary>
     public required RedisTopology Topology { get; init; }
 
-    /// <summary>Where the nodes live.</summary>
+    /// <summary>Where the nodes run.</summary>
     public required RedisPlatform Platform { get; init; }
 
-    /// <summary>Memory, persistence, auth, networking, failover, monitoring; safe defaults.</summary>
+    /// <summary>Memory, persistence, auth, networking, failover and monitoring settings. All have safe defaults.</summary>
     public RedisSettings Settings { get; init; } = new();
 
     /// <summary>
-    /// The application's password. Default: generated, 32 letters and digits. No comma, quote, backslash or white space:
-    /// StackExchange.Redis' connection strings can't hold them.
+    /// The application's password. Default: generated, 32 letters and digits. It must not contain commas, quotes, backslashes or white space, which
+    /// StackExchange.Redis connection strings cannot hold.
     /// </summary>
     public Input<string>? Password { get; init; }
 
-    /// <summary>Passwords of <see cref="AuthSettings.Users"/>, by the user's name; generated where none is given. As <see cref="Password"/>.</summary>
+    /// <summary>Passwords for <see cref="AuthSettings.Users"/>, by user name, with the same rules as <see cref="Password"/>. Missing passwords are generated.</summary>
     public ImmutableSortedDictionary<string, Input<string>> UserPasswords { get; init; } =
         ImmutableSortedDictionary.Create<string, Input<string>>(StringComparer.Ordinal);
 

@@ -4,7 +4,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>How an application with a user of its own connects.</summary>
+/// <summary>The connection details for an application that has its own ACL user.</summary>
 public sealed class RedisUser
 {
     internal RedisUser(PlatformDeployment deployed, bool hasPassword, string name, Output<string>? authority)
@@ -14,15 +14,15 @@ public sealed class RedisUser
         (ConnectionString, Uri, Variables) = (clients.ConnectionString, clients.Uri, clients.Variables);
     }
 
-    /// <summary>Null where a secret of the platform holds it. Secret.</summary>
+    /// <summary>The user's password. Null if it is stored in an existing secret of the platform. Secret.</summary>
     public Output<string?> Password { get; }
 
     /// <summary>A connection string for StackExchange.Redis. Secret.</summary>
     public Output<string> ConnectionString { get; }
 
-    /// <summary>As <see cref="Redis.Uri"/>, with the user's name. Secret.</summary>
+    /// <summary>Like <see cref="Redis.Uri"/>, but with the user's name. Secret.</summary>
     public Output<string> Uri { get; }
 
-    /// <summary>As <see cref="Redis.Variables"/>, with REDIS_USERNAME.</summary>
+    /// <summary>Like <see cref="Redis.Variables"/>, plus REDIS_USERNAME.</summary>
     public ImmutableSortedDictionary<string, Output<string>> Variables { get; }
 }

@@ -5,20 +5,20 @@ using Pulumi.Testing;
 
 namespace RedisInfra.Testing;
 
-/// <summary>Registers everything, records it, and answers as the providers would: a test needs no engine, no cloud and no server.</summary>
-/// <param name="preview">Whether what only a provider can know stays unknown, as in a preview.</param>
+/// <summary>Pulumi mocks that record every resource and respond as the providers would, so that a test needs no engine, cloud or server.</summary>
+/// <param name="preview">Whether values that a provider computes stay unknown, as in a preview.</param>
 public sealed class RecordingMocks(bool preview = false) : IMocks
 {
     private readonly ConcurrentQueue<MockResourceArgs> _resources = new();
     private readonly ConcurrentQueue<MockRegisterResourceOutputsRequest> _outputs = new();
 
-    /// <summary>What was registered, in order.</summary>
+    /// <summary>The registered resources, in order.</summary>
     public IReadOnlyCollection<MockResourceArgs> Resources => _resources;
 
-    /// <summary>What components put out.</summary>
+    /// <summary>The outputs that components registered.</summary>
     public IReadOnlyCollection<MockRegisterResourceOutputsRequest> Outputs => _outputs;
 
-    /// <summary>Those of a type, such as <c>docker:index/container:Container</c>.</summary>
+    /// <summary>Returns the resources of one type, such as <c>docker:index/container:Container</c>.</summary>
     public IEnumerable<MockResourceArgs> OfType(string type) => _resources.Where(r => r.Type == type);
 
     public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)

@@ -26,7 +26,7 @@ internal sealed record StackFile(string Project, string Directory, string Config
                 return Read(at.FullName, name);
         }
 
-        throw new FileNotFoundException($"no {name} in {AppContext.BaseDirectory} or above it", name);
+        throw new FileNotFoundException($"cannot find {name} in {AppContext.BaseDirectory} or any parent directory", name);
     }
 
     private static StackFile Read(string directory, string name)

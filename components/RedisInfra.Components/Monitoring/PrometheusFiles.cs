@@ -5,14 +5,14 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>What a Prometheus reads to look at deployments.</summary>
+/// <summary>Builds the files that Prometheus needs to monitor deployments.</summary>
 public static class PrometheusFiles
 {
     private const string Alerts = "alerts.yml";
     private const string Configuration = "prometheus.yml";
     private const string Pages = "consoles";
 
-    /// <summary>A rule file's contents.</summary>
+    /// <summary>Returns the contents of a rule file with the deployments' alerts.</summary>
     public static JsonObject AlertsOf(IEnumerable<WatchedDeployment> deployments) => new()
     {
         ["groups"] = new JsonArray([.. deployments.Select(deployment => new JsonObject

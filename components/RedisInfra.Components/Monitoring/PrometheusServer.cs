@@ -5,13 +5,13 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A Prometheus that runs beside deployments, with their targets and alerts: one for all, so that they are seen side by side. Only this machine
-/// (on Docker, the engine's) reaches it, since it asks for no password.
+/// One Prometheus server that scrapes several deployments and evaluates their alerts. It has no authentication, so it is reachable only from this
+/// machine (on Docker, from the daemon's host).
 /// </summary>
 public sealed class PrometheusServer : ComponentResource
 {
     /// <summary>Registers the server's resources.</summary>
-    /// <exception cref="RunException">Deployments that it can't look at, all of them, each with its path.</exception>
+    /// <exception cref="RunException">The server cannot monitor the deployments. The message lists every error with its path.</exception>
     public PrometheusServer(string name, PrometheusServerArgs args, ComponentResourceOptions? options = null)
         : base("redisinfra:index:PrometheusServer", name, Checked(name, args, options), options)
     {
@@ -27,11 +27,11 @@ public sealed class PrometheusServer : ComponentResource
         RegisterOutputs();
     }
 
-    /// <summary>Where its pages and its API are, known once it answers.</summary>
+    /// <summary>The URL of the web UI and the API. It resolves once the server responds.</summary>
     [Output("address")]
     public Output<string> Address { get; private set; }
 
-    /// <summary>A page with the dashboard's panels, drawn as time goes by.</summary>
+    /// <summary>The URL of a page that shows the dashboard's panels and refreshes itself.</summary>
     [Output("dashboard")]
     public Output<string> Dashboard { get; private set; }
 
@@ -39,7 +39,7 @@ public sealed class PrometheusServer : ComponentResource
     {
         if (args.Deployments.IsDefaultOrEmpty)
         {
-            DeploymentRules.Refuse(name, [new("deployments", Found: null, "must have at least one") { Code = "missing" }]);
+            DeploymentRules.Refuse(name, [new("deployments", Found: null, "must contain at least one deployment") { Code = "missing" }]);
         }
 
         var first = args.Deployments[0];

@@ -3,12 +3,12 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>What a <see cref="PrometheusServer"/> looks at.</summary>
+/// <summary>The arguments of a <see cref="PrometheusServer"/>.</summary>
 public sealed class PrometheusServerArgs : ResourceArgs
 {
-    /// <summary>Deployments with monitoring: all on <c>local</c>, or all on one Docker engine, beside which the server runs.</summary>
+    /// <summary>The deployments to monitor, with monitoring enabled. All must run on <c>local</c> or on one Docker daemon. The server runs there too.</summary>
     public required ImmutableArray<Redis> Deployments { get; init; }
 
-    /// <summary>Its port on the loopback device. Default: 9090.</summary>
+    /// <summary>The loopback port that the server listens on. Default: 9090.</summary>
     public int Port { get; init; } = 9090;
 }

@@ -3,18 +3,18 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>Whether a <see cref="PrometheusServer"/> can look at deployments. Paths start at the deployment.</summary>
+/// <summary>Validates that a <see cref="PrometheusServer"/> can monitor deployments. Error paths are relative to the deployment.</summary>
 public static class WatchingRules
 {
     private const string Setting = "monitoring.prometheus.enabled";
 
-    /// <summary>What stands against a deployment by itself.</summary>
-    /// <param name="port">The server's.</param>
+    /// <summary>Validates one deployment's platform and monitoring settings.</summary>
+    /// <param name="port">The Prometheus server's port.</param>
     public static IEnumerable<SettingError> Validate(RedisPlatform platform, MonitoringSettings monitoring, int port)
     {
         if (port is < 1024 or > 65535)
         {
-            yield return new SettingError("monitoring.prometheus.port", port.ToString(CultureInfo.InvariantCulture), "must lie between 1024 and 65535; lower ones need root") { Code = "out-of-range" };
+            yield return new SettingError("monitoring.prometheus.port", port.ToString(CultureInfo.InvariantCulture), "must be between 1024 and 65535, because lower ports need root") { Code = "out-of-range" };
         }
 
         if (platform.InsteadOfPrometheus is { } instead)
@@ -23,17 +23,18 @@ public static class WatchingRules
         }
         else if (!monitoring.Enabled)
         {
-            yield return new SettingError(Setting, "true", "has nothing to ask without the exporter: write `monitoring.enabled: true`, too") { Code = "needs-other-setting" };
+            yield return new SettingError(Setting, "true", "needs the metrics exporter; also set `monitoring.enabled: true`") { Code = "needs-other-setting" };
         }
     }
 
-    /// <summary>What stands against a deployment beside the one with which the server runs.</summary>
+    /// <summary>Validates that a deployment runs in the same place as the first deployment, which is where the server runs.</summary>
     public static IEnumerable<SettingError> Validate(RedisPlatform platform, string first, RedisPlatform ofFirst)
     {
         if (PlaceOf(platform) != PlaceOf(ofFirst))
         {
             yield return new SettingError(Setting, "true",
-                $"one Prometheus looks at all, and it runs where {first} does, from where this deployment isn't reached: write false for one of them, and take what `redisinfra monitor` writes")
+                $"the stack's only Prometheus runs next to {first} and cannot reach this deployment; "
+                + "set this to false for one of the two, and monitor that deployment with the files from `redisinfra monitor`")
             { Code = "prometheus-out-of-reach" };
         }
     }

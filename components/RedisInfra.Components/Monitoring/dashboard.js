@@ -119,7 +119,7 @@ async function warn() {
     line.prepend(element('b', a.labels.alertname));
     return line;
   }));
-  if (!firing.length) place.textContent = 'No alert fires';
+  if (!firing.length) place.textContent = 'No alerts are firing';
 }
 
 function choice(id, key, values) {

@@ -5,14 +5,14 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>What stands against certificates that are given as files, before a server refuses to start with them.</summary>
+/// <summary>Validates the certificate files in <c>tls.files</c>, so that errors are reported before a server fails to start.</summary>
 public static class CertificateRules
 {
     private const UnixFileMode Others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
 
     private static readonly string[] s_bothSides = ["1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2"];
 
-    /// <param name="hosts">The names and addresses by which the nodes are reached.</param>
+    /// <param name="hosts">The host names and IP addresses at which the nodes are reached.</param>
     public static IEnumerable<SettingError> Validate(TlsSettings tls, IEnumerable<string> hosts, TimeProvider time)
     {
         if (tls is not { Enabled: true, Issuer: TlsIssuer.Files, Files: { } files })
@@ -41,7 +41,7 @@ public static class CertificateRules
 
         if (File.Exists(files.Key) && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(files.Key) & Others) != UnixFileMode.None)
         {
-            yield return new("tls.files.key", files.Key, $"may be read by others than its owner: `chmod 600 {files.Key}`") { Code = "key-file-permissions" };
+            yield return new("tls.files.key", files.Key, $"is accessible to users other than its owner; run `chmod 600 {files.Key}`") { Code = "key-file-permissions" };
         }
     }
 
@@ -54,11 +54,11 @@ public static class CertificateRules
         }
         catch (CryptographicException)
         {
-            return ("holds no certificate as PEM, the text that begins with -----BEGIN CERTIFICATE-----", "not-a-certificate");
+            return ("contains no PEM certificate; use a file that begins with -----BEGIN CERTIFICATE-----", "not-a-certificate");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            return ($"can't be read: {e.Message}", "file-unreadable");
+            return ($"cannot be read: {e.Message}", "file-unreadable");
         }
     }
 
@@ -72,7 +72,7 @@ public static class CertificateRules
         }
         catch (Exception e) when (e is CryptographicException or ArgumentException)
         {
-            mismatch = new("tls.files.key", files.Key, $"is not the private key of {files.Certificate}: name the one that the certificate was requested with") { Code = "key-mismatch" };
+            mismatch = new("tls.files.key", files.Key, $"is not the private key of {files.Certificate}; use the key that the certificate was requested with") { Code = "key-mismatch" };
             certificate = X509Certificate2.CreateFromPem(File.ReadAllText(files.Certificate));
         }
 
@@ -88,20 +88,20 @@ public static class CertificateRules
             if (now.UtcDateTime < certificate.NotBefore.ToUniversalTime() || now.UtcDateTime > certificate.NotAfter.ToUniversalTime())
             {
                 yield return new("tls.files.certificate", files.Certificate,
-                    $"is valid from {certificate.NotBefore:yyyy-MM-dd} to {certificate.NotAfter:yyyy-MM-dd}, and not today: have it renewed")
+                    $"is valid from {certificate.NotBefore:yyyy-MM-dd} to {certificate.NotAfter:yyyy-MM-dd}, which does not include the current time; renew the certificate")
                 { Code = "certificate-not-current" };
             }
             else if (!IsSignedBy(certificate, authority, files.Certificate, now))
             {
                 yield return new("tls.files.authority", files.Authority,
-                    $"didn't sign {files.Certificate} ({certificate.Issuer} did): name that authority's certificate, and put those between them behind the node's")
+                    $"did not sign {files.Certificate} (its issuer is {certificate.Issuer}); use that CA's certificate, and append any intermediates to the node's certificate")
                 { Code = "wrong-ca" };
             }
 
             if (!IsForBothSides(certificate))
             {
                 yield return new("tls.files.certificate", files.Certificate,
-                    "is for one side of a connection alone, and nodes are each other's clients: have it issued with the extended key usages serverAuth and clientAuth")
+                    "must allow both server and client use, because nodes connect to each other; reissue it with the extended key usages serverAuth and clientAuth")
                 { Code = "certificate-usage" };
             }
 
@@ -109,7 +109,7 @@ public static class CertificateRules
             if (missing.Count > 0)
             {
                 yield return new("tls.files.certificate", files.Certificate,
-                    $"isn't for {string.Join(", ", missing)}, where clients and nodes reach it: have it issued with each as a subject alternative name")
+                    $"is not valid for {string.Join(", ", missing)}, which clients and nodes connect to; reissue it with each as a subject alternative name")
                 { Code = "certificate-hosts" };
             }
         }

@@ -3,12 +3,12 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>Whose resources are registered.</summary>
-/// <param name="Name">With which their names begin.</param>
-/// <param name="Parent">The component that they belong to.</param>
+/// <summary>The component under which child resources are registered.</summary>
+/// <param name="Name">The prefix of the child resources' names.</param>
+/// <param name="Parent">The component that the child resources belong to.</param>
 public record ChildRequest(string Name, Resource Parent)
 {
-    /// <summary>Options of a child: always under the component.</summary>
+    /// <summary>Returns options that make a resource a child of the component.</summary>
     public CustomResourceOptions Child(params IEnumerable<Resource> dependsOn)
     {
         var options = new CustomResourceOptions { Parent = Parent };
@@ -20,7 +20,7 @@ public record ChildRequest(string Name, Resource Parent)
         return options;
     }
 
-    /// <summary>Options of a child whose name is fixed, so that a replacement can only come after the old one has gone.</summary>
+    /// <summary>Returns options for a child with a fixed name, which must be deleted before its replacement is created.</summary>
     public CustomResourceOptions Replaced(params IEnumerable<Resource> dependsOn)
     {
         var options = Child(dependsOn);

@@ -1,11 +1,11 @@
 namespace RedisInfra.Components;
 
-/// <summary>Something that only one part of a stack can have: an address, a network.</summary>
-/// <param name="Setting">The path, within the deployment, of the setting that says which.</param>
+/// <summary>Something that only one part of a stack can use, such as an address or a network.</summary>
+/// <param name="Setting">The path of the setting that selects it, relative to the deployment.</param>
 /// <param name="Thing">What is claimed.</param>
-/// <param name="Owner">Who claims it, in words.</param>
+/// <param name="Owner">The owner of the claim, as shown in error messages.</param>
 public sealed record Claim(string Setting, string Thing, string Owner)
 {
-    /// <summary>Whether it is claimed only where a provider leads, of which a program may have several.</summary>
+    /// <summary>Whether the claim applies only within one Pulumi provider, such as one Kubernetes cluster. A program can have several providers.</summary>
     public bool OfProvider { get; init; }
 }

@@ -5,7 +5,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>A platform that runs nodes, as opposed to a service that has none to show.</summary>
+/// <summary>A platform that runs the Redis nodes itself, unlike a managed service.</summary>
 public abstract record NodePlatform : RedisPlatform
 {
     public override ImmutableArray<TlsIssuer> Issuers => [TlsIssuer.SelfSigned, TlsIssuer.Files];
@@ -16,15 +16,15 @@ public abstract record NodePlatform : RedisPlatform
     private protected override IEnumerable<SettingError> Validate(BackupSettings backup)
     {
         if (backup.Schedule is { } schedule)
-            yield return new("backup.schedule", schedule, $"the platform `{Kind}` has no clock: leave it out, and have cron or a timer run `redisinfra backup` (docs/backups.md)") { Code = "unsupported-on-platform" };
+            yield return new("backup.schedule", schedule, $"the platform `{Kind}` cannot schedule backups; remove this setting and run `redisinfra backup` from cron or a timer (docs/backups.md)") { Code = "unsupported-on-platform" };
         if (backup.To?.Pvc is { } claim)
-            yield return new("backup.to.pvc", claim, $"the platform `{Kind}` has no claims: write `directory`") { Code = "unsupported-on-platform" };
+            yield return new("backup.to.pvc", claim, $"the platform `{Kind}` has no PersistentVolumeClaims; use `directory` instead") { Code = "unsupported-on-platform" };
     }
 
-    /// <summary>How Prometheus finds a deployment's metrics: an entry of <c>scrape_configs</c>.</summary>
+    /// <summary>Returns the Prometheus <c>scrape_configs</c> entry for a deployment.</summary>
     public virtual JsonObject ScrapeJobOf(WatchedDeployment deployment) => ScrapeJob.OfExporter(deployment);
 
-    /// <summary>Where nodes of a deployment are reached.</summary>
+    /// <summary>Returns the addressing of a deployment's nodes on this platform.</summary>
     protected abstract Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings);
 
     /// <summary>Registers the nodes and what forms them.</summary>
@@ -60,7 +60,7 @@ public abstract record NodePlatform : RedisPlatform
     /// <summary>Where a node's data is kept, for people.</summary>
     private protected virtual string? DataOf(RedisPlan plan, NodePlan node) => null;
 
-    /// <summary>The addresses that the nodes and the exporter listen on.</summary>
+    /// <summary>Returns the claims on the addresses that the nodes and the exporter listen on.</summary>
     public override IEnumerable<Claim> Claims(RedisPlan plan) => plan.Nodes
         .SelectMany(n => n.Ports.Select(port => new Claim(n.PortSetting, (n.Address with { Port = port }).ToString(), n.Name)))
         .Concat(plan.Exporter is { } exporter ? [new("monitoring.port", exporter.ToString(), $"{plan.Deployment}'s exporter")] : []);

@@ -4,45 +4,45 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>Where a deployment lives. A platform never names a topology: it lowers whatever was planned.</summary>
+/// <summary>Where a deployment runs. A platform translates any plan into resources and does not depend on a specific topology.</summary>
 public abstract record RedisPlatform
 {
     /// <summary>The name in stack files and outputs.</summary>
     public abstract string Kind { get; }
 
-    /// <summary>Whether it has secrets that deployments can take passwords from.</summary>
+    /// <summary>Whether deployments can read passwords from the platform's existing secrets.</summary>
     public virtual bool ReadsExistingSecrets => false;
 
-    /// <summary>Whether it can run a page that shows keys.</summary>
+    /// <summary>Whether the platform can run the web UI for browsing keys.</summary>
     public virtual bool HasUi => false;
 
-    /// <summary>Where nodes may have their certificates from; empty where a service has its own.</summary>
+    /// <summary>The supported certificate sources. Empty for a managed service that has its own certificates.</summary>
     public virtual ImmutableArray<TlsIssuer> Issuers => [];
 
-    /// <summary>Whether clients on the machine that deploys reach the nodes.</summary>
+    /// <summary>Whether clients on the machine that deploys can reach the nodes.</summary>
     public virtual bool ReachableFromHere => true;
 
-    /// <summary>Everything that stands against a deployment here.</summary>
+    /// <summary>Returns every error in a deployment's settings on this platform, including those from the rules that all platforms share.</summary>
     public IEnumerable<SettingError> Check(RedisTopology topology, RedisSettings settings)
     {
         if (settings.Auth.ExistingSecret is { } secret && !ReadsExistingSecrets)
         {
-            yield return new("auth.existingSecret", secret, $"the platform `{Kind}` has no secrets: write `password`, best as a `secure:` value") { Code = "unsupported-on-platform" };
+            yield return new("auth.existingSecret", secret, $"the platform `{Kind}` has no secret store; set `password` instead, preferably as a `secure:` value") { Code = "unsupported-on-platform" };
         }
 
         if (settings.Monitoring.Ui.Enabled && !HasUi)
         {
-            yield return new("monitoring.ui.enabled", "true", "there is one on Docker alone, for development: leave it out, and use redis-cli, or a page of your own") { Code = "unsupported-on-platform" };
+            yield return new("monitoring.ui.enabled", "true", "the web UI is available only on Docker, for development; remove this setting and use redis-cli or your own UI") { Code = "unsupported-on-platform" };
         }
 
         if (Issuers.IsEmpty && settings.Tls with { Enabled = true, Because = null } != new TlsSettings { Enabled = true })
         {
-            yield return new("tls", Found: null, "the service has certificates of its own: write nothing but `enabled`, or leave it out") { Code = "unsupported-on-platform" };
+            yield return new("tls", Found: null, "the managed service has its own certificates; set only `enabled`, or remove this section") { Code = "unsupported-on-platform" };
         }
         else if (!Issuers.IsEmpty && !Issuers.Contains(settings.Tls.Issuer))
         {
             yield return new("tls.issuer", WireName.Of(settings.Tls.Issuer),
-                $"the platform `{Kind}` can't take certificates from there: write {string.Join(" or ", Issuers.Select(issuer => WireName.Of(issuer)))}")
+                $"the platform `{Kind}` does not support this certificate source; use {string.Join(" or ", Issuers.Select(issuer => WireName.Of(issuer)))}")
             { Code = "unsupported-on-platform" };
         }
 
@@ -52,45 +52,42 @@ public abstract record RedisPlatform
         }
     }
 
-    /// <summary>What this platform can't do, or not with these settings.</summary>
+    /// <summary>Returns the errors that are specific to this platform, such as unsupported settings.</summary>
     public abstract IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings);
 
     /// <summary>Why backups can't be taken, or not there.</summary>
     private protected virtual IEnumerable<SettingError> Validate(BackupSettings backup) =>
-        [new("backup", Found: null, "the service keeps copies of its data itself: set that up there, and leave this out") { Code = "unsupported-on-platform" }];
+        [new("backup", Found: null, "the managed service has its own backups; configure them there, and remove this section") { Code = "unsupported-on-platform" }];
 
-    /// <summary>What of a plan can't be here: ports beyond the last one, certificates for other hosts.</summary>
+    /// <summary>Returns the errors in a plan, such as ports out of range or certificates that do not cover the nodes' hosts.</summary>
     public virtual IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) => PortRules.Validate(plan);
 
-    /// <summary>What is accepted and worth telling: a choice that was made, or something that may hurt.</summary>
+    /// <summary>Returns notes and warnings for valid settings, such as an automatic choice or a risky value.</summary>
     public virtual IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) => [];
 
-    /// <summary>Whether an application's password can be set; a service may make its own.</summary>
+    /// <summary>Whether the application's password can be set. A managed service may generate its own.</summary>
     public virtual bool TakesPassword => true;
 
     /// <summary>Whether applications get a password.</summary>
     public virtual bool GivesPassword(RedisSettings settings) =>
         settings.Auth is { Enabled: true, ExistingSecret: null };
 
-    /// <summary>
-    /// What of the host stands in the way, seen before anything is touched: missing programs, ports in use.
-    /// Empty where the platform's host isn't this machine.
-    /// </summary>
+    /// <summary>Checks this machine for missing programs and ports in use before anything is changed. Returns nothing if the platform runs elsewhere.</summary>
     public virtual IEnumerable<SettingError> CheckHost(RedisPlan plan) => [];
 
-    /// <summary>What it uses on this machine, and whether that is there.</summary>
+    /// <summary>The platform's prerequisites on this machine, and whether each was found.</summary>
     public virtual IEnumerable<HostNeed> Needs => [];
 
-    /// <summary>What to do instead where no Prometheus can run beside deployments; null where one can.</summary>
-    public virtual string? InsteadOfPrometheus => "the service has metrics of its own, and alerts with `monitoring.enabled`: leave it out, or write false";
+    /// <summary>The error message that names an alternative if the platform cannot run Prometheus, or null if it can.</summary>
+    public virtual string? InsteadOfPrometheus => "the managed service has its own metrics, and `monitoring.enabled` turns on its alerts; remove this setting or set it to false";
 
-    /// <summary>As <see cref="CheckHost"/>, for a Prometheus.</summary>
+    /// <summary>Like <see cref="CheckHost"/>, but for a Prometheus server.</summary>
     public virtual IEnumerable<SettingError> CheckPrometheus(string name, int port) => [];
 
-    /// <summary>What a deployment must have for itself, so that two of a stack don't meet.</summary>
+    /// <summary>Returns what a deployment needs exclusively, so that conflicts within a stack can be detected.</summary>
     public virtual IEnumerable<Claim> Claims(RedisPlan plan) => [];
 
-    /// <summary>This platform as a stack uses it: paths under the project's directory, apart from other stacks'.</summary>
+    /// <summary>Returns a copy of this platform for one stack, with paths resolved against the project's directory and kept separate from other stacks.</summary>
     public virtual RedisPlatform In(string rootDirectory, string stack) => this with { Stack = stack };
 
     /// <summary>Whose deployments these are, apart from other stacks'. Null where nobody said so: a component has it from its program.</summary>
@@ -111,7 +108,7 @@ public abstract record RedisPlatform
     /// <summary>What a component's options lack, given those that it has: a provider that nothing else names.</summary>
     internal virtual IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options) => [];
 
-    /// <summary>The plan with this platform's addresses.</summary>
+    /// <summary>Plans a deployment with this platform's addresses.</summary>
     public abstract RedisPlan Plan(string name, RedisArgs args);
 
     /// <summary>Registers the deployment's resources under its component.</summary>

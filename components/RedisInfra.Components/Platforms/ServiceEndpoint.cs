@@ -4,17 +4,17 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>Where a service answers.</summary>
-/// <param name="Address">Known once it does.</param>
-/// <param name="Password">What applications authenticate with, as the user <c>default</c>; null without. Make it a secret.</param>
+/// <summary>The endpoint of a managed service.</summary>
+/// <param name="Address">The address. It resolves once the service is available.</param>
+/// <param name="Password">The password of the user <c>default</c>, or null if there is none. Mark it as a secret.</param>
 public sealed record ServiceEndpoint(Output<NodeAddress> Address, Output<string?> Password)
 {
     /// <summary>The service's own name, for reports. Default: the deployment's.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Whether connections are encrypted, by a certificate that every machine trusts. Default: yes.</summary>
+    /// <summary>Whether connections use TLS with a publicly trusted certificate. Default: yes.</summary>
     public bool Tls { get; init; } = true;
 
-    /// <summary>How to ask the service about itself. Default: it can't be asked.</summary>
+    /// <summary>How to query the service for its own state. Default: it cannot be queried.</summary>
     public Output<RunningService> Service { get; init; } = Output.Create(new RunningService());
 }

@@ -5,14 +5,14 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A platform where somebody else runs the servers: a deployment is an address there. The base of a platform of your own, too, which stack files
-/// find by <c>redisinfra:assemblies</c>.
+/// A managed service, where a provider runs the servers and a deployment is one endpoint. Derive from this type to add your own platform, and list
+/// its assembly in <c>redisinfra:assemblies</c> so that stack files can use it.
 /// </summary>
 public abstract record ServicePlatform : RedisPlatform
 {
     public override bool TakesPassword => false;
 
-    /// <summary>What is planned: no nodes, since the service says itself where it is reached.</summary>
+    /// <summary>Returns a plan without nodes, because the service reports its own address.</summary>
     public override RedisPlan Plan(string name, RedisArgs args)
     {
         var asked = args.Topology.Shape(args.Settings);
@@ -27,7 +27,7 @@ public abstract record ServicePlatform : RedisPlatform
         };
     }
 
-    /// <summary>Registers what orders the service, each resource with the request's options of a child.</summary>
+    /// <summary>Registers the resources that create the service. Give each resource the child options from the request.</summary>
     protected abstract ServiceEndpoint Order(PlatformRequest request);
 
     internal sealed override PlatformDeployment Deploy(PlatformRequest request)

@@ -10,7 +10,7 @@ internal sealed class DockerHost(string? host)
     public IEnumerable<HostNeed> Needs =>
     [
         HostNeed.Program("nodes", "https://docs.docker.com/engine/install", "docker"),
-        new("engine", "nodes", "start Docker, or name another engine with `platform.host` or DOCKER_HOST", Information("{{.ServerVersion}}")),
+        new("engine", "nodes", "start Docker, or select another daemon with `platform.host` or DOCKER_HOST", Information("{{.ServerVersion}}")),
         PulumiCli.Need with { Optional = true },
     ];
 
@@ -20,8 +20,8 @@ internal sealed class DockerHost(string? host)
         if (platform.HostAddress is null && Information("{{.OperatingSystem}} {{.SecurityOptions}}") is { } information && Obstacle(information) is { } obstacle)
         {
             yield return new SettingError("platform.hostAddress", Found: null,
-                $"{obstacle}: containers' own addresses can't be reached from here; write `hostPorts: true` and as `hostAddress` "
-                + "an address of the engine's host that containers reach too, such as 192.168.1.20");
+                $"{obstacle}, so this machine cannot reach container addresses; set `hostPorts: true`, and set `hostAddress` to "
+                + "an address of the Docker host that containers can also reach, such as 192.168.1.20");
         }
     }
 
@@ -39,11 +39,11 @@ internal sealed class DockerHost(string? host)
         var engine = host ?? Environment.GetEnvironmentVariable("DOCKER_HOST");
         if (engine is not null && !engine.StartsWith("unix:", StringComparison.Ordinal))
         {
-            return $"the engine {engine} is remote";
+            return $"the Docker daemon {engine} is remote";
         }
 
         return information.Contains("Docker Desktop", StringComparison.Ordinal) ? "this is Docker Desktop"
-            : information.Contains("rootless", StringComparison.Ordinal) ? "this engine is rootless"
+            : information.Contains("rootless", StringComparison.Ordinal) ? "the Docker daemon is rootless"
             : null;
     }
 

@@ -2,17 +2,17 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Components;
 
-/// <summary>Where the output of containers goes.</summary>
+/// <summary>Where container logs are sent.</summary>
 public sealed record DockerLogging
 {
     private static readonly ImmutableSortedDictionary<string, string> s_rotated =
         ImmutableSortedDictionary<string, string>.Empty.Add("max-file", "3").Add("max-size", "10m");
 
-    /// <summary>One of the engine's logging drivers. Default <c>json-file</c>.</summary>
+    /// <summary>The Docker logging driver. Default <c>json-file</c>.</summary>
     /// <example>journald</example>
     public string Driver { get; init; } = "json-file";
 
-    /// <summary>The driver's own options. Default: for <c>json-file</c> and <c>local</c> three files of 10 MB, else none.</summary>
+    /// <summary>The driver's options. Default: three files of 10 MB for <c>json-file</c> and <c>local</c>, and none for other drivers.</summary>
     /// <example>{ "max-size": "50m", "max-file": "5" }</example>
     public ImmutableSortedDictionary<string, string> Options { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 

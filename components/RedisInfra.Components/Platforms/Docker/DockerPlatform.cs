@@ -9,68 +9,67 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Containers on a Docker engine, on a network of the deployment's own. Data lies in named volumes that outlive the
-/// containers. Needs the <c>docker</c> command: the deployment forms through it.
+/// Runs the nodes as Docker containers, with one network per deployment. Data is stored in named volumes that outlive the containers. Needs the
+/// <c>docker</c> command to bootstrap the deployment.
 /// </summary>
 public sealed record DockerPlatform : NodePlatform
 {
     private static readonly HostPorts s_ownPorts = new(Data: 6379, Sentinel: 26379, Exporter: 9121);
 
     /// <summary>
-    /// Redis 7.0 or later, or Valkey, with sh, coreutils and redis-cli (valkey-cli): the official images have them, on
-    /// Debian and on Alpine. Default <c>redis:8.8.3</c>.
+    /// The image of Redis 7.0 or later, or Valkey. It must contain sh, coreutils and redis-cli (or valkey-cli), as the official Debian and Alpine images
+    /// do. Default <c>redis:8.8.3</c>.
     /// </summary>
     public string Image { get; init; } = "redis:8.8.3";
 
     /// <summary>The metrics exporter's image, with the exporter as its entry point. Default <c>oliver006/redis_exporter:v1.91.1</c>.</summary>
     public string ExporterImage { get; init; } = "oliver006/redis_exporter:v1.91.1";
 
-    /// <summary>The image of Prometheus, with sh and promtool, as the official one has them. Default <c>prom/prometheus:v3.5.0</c>.</summary>
+    /// <summary>The Prometheus image. It must contain sh and promtool, as the official image does. Default <c>prom/prometheus:v3.5.0</c>.</summary>
     public string PrometheusImage { get; init; } = "prom/prometheus:v3.5.0";
 
-    /// <summary>The image of redis-commander, with node, and itself in /redis-commander. Default <c>ghcr.io/joeferner/redis-commander:latest</c>.</summary>
+    /// <summary>
+    /// The image of the web UI. It must contain node, and redis-commander in /redis-commander. Default <c>ghcr.io/joeferner/redis-commander:latest</c>.
+    /// </summary>
     public string UiImage { get; init; } = "ghcr.io/joeferner/redis-commander:latest";
 
-    /// <summary>
-    /// The IPv4 range, /8 to /24, of which each deployment takes a /24 by its name. Default <c>10.192.0.0/10</c>.
-    /// </summary>
+    /// <summary>The IPv4 range, /8 to /24. Each deployment gets a /24 from it, derived from the deployment's name. Default <c>10.192.0.0/10</c>.</summary>
     public string Subnet { get; init; } = "10.192.0.0/10";
 
     /// <summary>
-    /// The IPv6 range, /8 to /64, of which each deployment takes a /64 by its name: nodes then have an address of each kind, and go on announcing the
-    /// one of IPv4. Default: none, and IPv4 alone.
+    /// The IPv6 range, /8 to /64. Each deployment gets a /64 from it, derived from the deployment's name. Nodes then have both an IPv4 and an IPv6
+    /// address, and still announce the IPv4 address. Default: none (IPv4 only).
     /// </summary>
     /// <example>fd12:3456:789a::/48</example>
     public string? Ipv6Subnet { get; init; }
 
     /// <summary>
-    /// Whether each node listens on a port of its own that is published on the host: <c>networking.port</c> and the following,
-    /// on 127.0.0.1 or on <see cref="HostAddress"/>. Default false.
+    /// Whether each node publishes its own port on the host, on 127.0.0.1 or on <see cref="HostAddress"/>. Ports are numbered from
+    /// <c>networking.port</c>. Default false.
     /// </summary>
     public bool HostPorts { get; init; }
 
     /// <summary>
-    /// The address by which clients and the containers themselves reach the published ports, and which nodes announce.
-    /// Needed where containers' own addresses can't be reached: Docker Desktop, a rootless or a remote engine, clients on
-    /// other machines. Default: nodes announce their containers' addresses.
+    /// The address that nodes announce, and at which both clients and containers reach the published ports. Set it if container addresses are
+    /// unreachable: with Docker Desktop, a rootless or remote daemon, or clients on other machines. Default: nodes announce their container addresses.
     /// </summary>
     /// <example>192.168.1.20</example>
     public string? HostAddress { get; init; }
 
     /// <summary>
-    /// The engine, as <c>DOCKER_HOST</c> says it. Default: what the docker command uses. In a program of your own the component's options need a
-    /// <c>Pulumi.Docker.Provider</c> of the same host.
+    /// The Docker daemon, in the format of <c>DOCKER_HOST</c>. Default: the daemon that the docker command uses. In your own program, also pass a
+    /// <c>Pulumi.Docker.Provider</c> for the same host in the component's options.
     /// </summary>
     /// <example>ssh://deploy@redis-1</example>
     public string? Host { get; init; }
 
     public DockerLogging Logging { get; init; } = new();
 
-    /// <summary>Further labels of every container.</summary>
+    /// <summary>Additional labels for every container.</summary>
     /// <example>{ "team": "shop" }</example>
     public ImmutableSortedDictionary<string, string> Labels { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>What a container's processes may have at most, by the engine's names. Default: the engine's.</summary>
+    /// <summary>Resource limits for every container, by Docker's ulimit names. Default: the daemon's limits.</summary>
     /// <example>{ "nofile": 65536 }</example>
     public ImmutableSortedDictionary<string, int> Ulimits { get; init; } = ImmutableSortedDictionary<string, int>.Empty;
 
@@ -87,7 +86,7 @@ public sealed record DockerPlatform : NodePlatform
         if (Host is { } host && options is not ({ Parent: not null } or { Provider: Provider }) && options?.Providers.OfType<Provider>().Any() != true
             && host != new Pulumi.Config("docker").Get("host") && host != Environment.GetEnvironmentVariable("DOCKER_HOST"))
         {
-            yield return new("platform.host", host, $"needs the engine's provider in the component's options, or in the configuration `docker:host`: write `Providers = {{ new Pulumi.Docker.Provider(\"engine\", new() {{ Host = \"{host}\" }}) }}`") { Code = "missing-provider" };
+            yield return new("platform.host", host, $"needs a Docker provider for the same daemon; set `docker:host` in the stack configuration, or add to the component's options `Providers = {{ new Pulumi.Docker.Provider(\"engine\", new() {{ Host = \"{host}\" }}) }}`") { Code = "missing-provider" };
         }
     }
 
@@ -102,7 +101,7 @@ public sealed record DockerPlatform : NodePlatform
     public override IEnumerable<Claim> Claims(RedisPlan plan) =>
         (HostPorts ? base.Claims(plan) : [])
             .Select(claim => HostAddress is null ? claim with { Thing = $"127.0.0.1:{claim.Thing.Split(':')[^1]}" } : claim)
-            .Concat(plan.UiPort is { } port ? [new("monitoring.ui.port", string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}"), $"{plan.Deployment}'s page")] : [])
+            .Concat(plan.UiPort is { } port ? [new("monitoring.ui.port", string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}"), $"{plan.Deployment}'s web UI")] : [])
             .Append(new("platform.subnet", SubnetOf(plan.Deployment).ToString(), plan.Deployment))
             .Concat(Ipv6SubnetOf(plan.Deployment) is { } second ? [new("platform.ipv6Subnet", second.ToString(), plan.Deployment)] : []);
 

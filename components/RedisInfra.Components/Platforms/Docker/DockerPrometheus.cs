@@ -60,7 +60,7 @@ internal sealed class DockerPrometheus(PrometheusRequest request, DockerPlatform
             tries=60
             until {{platform.Command($"exec {_server} promtool query instant http://127.0.0.1:{Port} 1")}} 2>&1; do
               tries=$((tries - 1))
-              [ "$tries" -gt 0 ] || { echo "it doesn't answer: docker logs {{_server}} says why" >&2; exit 1; }
+              [ "$tries" -gt 0 ] || { echo "Prometheus does not respond; run docker logs {{_server}} to see why" >&2; exit 1; }
               sleep 0.5
             done
             {{platform.Command($"exec {_server} sh -c 'kill -HUP 1'")}} >&2

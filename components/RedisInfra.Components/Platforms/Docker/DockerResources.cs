@@ -148,7 +148,7 @@ internal sealed class DockerResources
             Update = Verb("form"),
             // Before its nodes go: the engine kills one that can't save, and its volume stays.
             Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_trials.Savable}) "
-                + $"|| {{ echo 'see to that, or give its data up: --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
+                + $"|| {{ echo 'fix the error above, or discard the data with --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
             Environment =
             {
                 [EngineHints.Probe] = Verb("formed"),

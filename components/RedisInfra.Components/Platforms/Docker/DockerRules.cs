@@ -25,19 +25,19 @@ internal static partial class DockerRules
     {
         if (!ImagePattern().IsMatch(image))
         {
-            yield return new SettingError(path, image, "must be an image's name, with a tag or a digest: redis:8.8.3");
+            yield return new SettingError(path, image, "must be an image name with a tag or a digest, such as redis:8.8.3");
         }
     }
 
     private static IEnumerable<SettingError> Containers(DockerPlatform platform) =>
     [
         .. platform.Labels.Where(l => l.Key.StartsWith("redisinfra.", StringComparison.Ordinal))
-            .Select(l => new SettingError($"platform.labels.{l.Key}", l.Value, "is set by redisinfra: leave it out")),
+            .Select(l => new SettingError($"platform.labels.{l.Key}", l.Value, "is reserved for redisinfra; remove this label")),
         .. platform.Labels.Keys.Select(key => (Path: "platform.labels", Key: key)).Concat(platform.Logging.Options.Keys.Select(key => (Path: "platform.logging.options", Key: key)))
             .Where(name => name.Key.Length == 0 || name.Key.Contains('=', StringComparison.Ordinal))
-            .Select(name => new SettingError(name.Path, name.Key, "can't be a name here: write one without `=`")),
+            .Select(name => new SettingError(name.Path, name.Key, "a key must not be empty or contain `=`")),
         .. platform.Ulimits.Where(u => !UlimitPattern().IsMatch(u.Key) || u.Value < 1)
-            .Select(u => new SettingError($"platform.ulimits.{u.Key}", u.Value.ToString(CultureInfo.InvariantCulture), "must be a limit of the engine's, and at least 1: nofile: 65536")),
+            .Select(u => new SettingError($"platform.ulimits.{u.Key}", u.Value.ToString(CultureInfo.InvariantCulture), "must be a Docker ulimit name with a value of at least 1, such as nofile: 65536")),
     ];
 
     private static IEnumerable<SettingError> Subnet(string range)
@@ -46,7 +46,7 @@ internal static partial class DockerRules
             || network.PrefixLength is < 8 or > DockerSubnet.Prefix)
         {
             yield return new SettingError("platform.subnet", range,
-                "must be an IPv4 network of /8 to /24, such as 10.192.0.0/10: each deployment takes a /24 of it");
+                "must be an IPv4 network of /8 to /24, such as 10.192.0.0/10; each deployment gets a /24 from it");
         }
     }
 
@@ -56,7 +56,7 @@ internal static partial class DockerRules
             || network.PrefixLength is < 8 or > DockerSubnet.PrefixOfIpv6))
         {
             yield return new SettingError("platform.ipv6Subnet", range,
-                "must be an IPv6 network of /8 to /64, such as fd12:3456:789a::/48: each deployment takes a /64 of it");
+                "must be an IPv6 network of /8 to /64, such as fd12:3456:789a::/48; each deployment gets a /64 from it");
         }
     }
 
@@ -70,20 +70,20 @@ internal static partial class DockerRules
         if (!platform.HostPorts)
         {
             yield return new SettingError("platform.hostAddress", host,
-                "is announced with published ports only; write `hostPorts: true` beside it, or leave it out")
+                "applies only to published ports; also set `hostPorts: true`, or remove this setting")
             { Code = "needs-other-setting" };
         }
 
         if (!IPAddress.TryParse(host, out var address) || address.AddressFamily != AddressFamily.InterNetwork || address.Equals(IPAddress.Any))
         {
             yield return new SettingError("platform.hostAddress", host,
-                "must be an IPv4 address of the host that containers and clients reach, such as 192.168.1.20")
+                "must be an IPv4 address of the host that both containers and clients can reach, such as 192.168.1.20")
             { Code = "invalid-value" };
         }
         else if (IPAddress.IsLoopback(address) && (topology.Shape(settings).DataNodes > 1 || settings.Monitoring.Enabled))
         {
             yield return new SettingError("platform.hostAddress", host,
-                "means each container itself: only a single node without monitoring can announce it; write another address "
+                "is a loopback address, which points each container at itself and works only for a single node without monitoring; use another address "
                 + "of the host, such as 192.168.1.20")
             { Code = "loopback-address" };
         }
@@ -94,15 +94,15 @@ internal static partial class DockerRules
         settings.Networking,
         [.. new[] { platform.Subnet, platform.Ipv6Subnet }.Where(range => IPNetwork.TryParse(range, out _)).Select(range => IPNetwork.Parse(range!))],
         platform.HostAddress is null
-            ? "can't get in: nodes are reached on the engine's own host alone; publish their ports with `platform.hostPorts: true` and `platform.hostAddress`"
-            : "can't be told from others: Docker lets everybody in who reaches a published port; leave it out, and have the host's firewall refuse the others (chain DOCKER-USER)");
+            ? "cannot connect, because the nodes are reachable only from the Docker host; publish their ports with `platform.hostPorts: true` and `platform.hostAddress`"
+            : "cannot be enforced, because Docker accepts any client on a published port; remove this setting and use the host's firewall (chain DOCKER-USER)");
 
     private static IEnumerable<SettingError> Size(ExpectedShape shape)
     {
         if (shape.Primaries > DockerSubnet.MostShards)
         {
             yield return new SettingError("topology.shards", shape.Primaries.ToString(CultureInfo.InvariantCulture),
-                $"a deployment's network has addresses for {DockerSubnet.MostShards} shards");
+                $"must be at most {DockerSubnet.MostShards}, because a deployment's Docker network has no addresses for more shards");
         }
     }
 

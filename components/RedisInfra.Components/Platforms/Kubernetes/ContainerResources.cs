@@ -2,14 +2,14 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>What a container gets beside the data nodes' servers, which have <c>memory.limit</c> and <c>cpu</c>.</summary>
+/// <summary>Memory and CPU for a container other than a data node's server, which uses <c>memory.limit</c> and <c>cpu</c>.</summary>
 public sealed record ContainerResources
 {
-    /// <summary>What it may use at most, and what is reserved: at least 32Mi, for Jobs 128Mi. Default: what it needs.</summary>
+    /// <summary>The memory request and limit: at least 32Mi, or 128Mi for Jobs. Default: depends on the container's role.</summary>
     /// <example>128Mi</example>
     public MemorySize? Memory { get; init; }
 
-    /// <summary>The CPU that is reserved. Default: what it needs.</summary>
+    /// <summary>The CPU request. Default: depends on the container's role.</summary>
     /// <example>50m</example>
     public string? Cpu { get; init; }
 }

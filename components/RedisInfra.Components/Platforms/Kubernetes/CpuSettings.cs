@@ -1,12 +1,12 @@
 namespace RedisInfra.Components;
 
-/// <summary>What CPU a data node gets, as Kubernetes quantities.</summary>
+/// <summary>A data node's CPU request and limit, as Kubernetes quantities.</summary>
 public sealed record CpuSettings
 {
-    /// <summary>What is reserved. Default 100m.</summary>
+    /// <summary>The CPU request. Default 100m.</summary>
     public string Request { get; init; } = "100m";
 
-    /// <summary>What it may use at most. Default: no limit, since throttling looks like a failure to those who watch.</summary>
+    /// <summary>The CPU limit. Default: no limit, because failure detection can mistake a throttled node for a failed one.</summary>
     /// <example>2</example>
     public string? Limit { get; init; }
 }

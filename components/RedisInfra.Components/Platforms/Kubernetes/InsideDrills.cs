@@ -31,27 +31,27 @@ internal static class InsideDrills
         {
             var disturbs = drills.Count > 0 || platform.DrillPods;
             yield return new SettingAdvice("platform.verificationImage",
-                (disturbs ? "no drill runs and nothing" : "nothing") + " is checked after an update, since pods can't be reached from outside: name an image "
-                + "of components/RedisInfra.Verification/Dockerfile", IsWarning: disturbs);
+                (disturbs ? "no drill runs and nothing" : "nothing") + " is checked after an update, because pods are unreachable from outside the cluster; "
+                + "set this to an image built from components/RedisInfra.Verification/Dockerfile", IsWarning: disturbs);
             yield break;
         }
 
         if (!platform.DrillPods && Words(drills.Intersect(s_byDeletion)) is { Length: > 0 } refused)
         {
             yield return new SettingAdvice("platform.drillPods",
-                $"{refused} can't be drilled without it: that deletes pods, which takes a right on the cluster; write true, or leave it out of the drills", IsWarning: true);
+                $"{refused} cannot run without permission to delete pods; set this to true, or remove {refused} from the drills", IsWarning: true);
         }
 
         if (platform.DrillPods && !drills.Intersect(s_byDeletion).Any())
         {
             yield return new SettingAdvice("platform.drillPods",
-                $"the right to delete pods is given and no drill uses it: write false, or name {Words(s_byDeletion)} in `redisinfra:verification.drills`", IsWarning: true);
+                $"grants permission to delete pods, but no drill uses it; set this to false, or add {Words(s_byDeletion)} to `redisinfra:verification.drills`", IsWarning: true);
         }
 
         if (Words(drills.Except(s_byDeletion).Except([DrillKind.Graceful])) is { Length: > 0 } impossible)
         {
             yield return new SettingAdvice("platform.kind",
-                $"{impossible} can't be drilled: a pod can be deleted, but neither stopped and let go on, nor cut off, nor have its data taken away", IsWarning: false);
+                $"{impossible} cannot run on Kubernetes: a drill can delete a pod, but cannot pause it, partition it or erase its data", IsWarning: false);
         }
     }
 

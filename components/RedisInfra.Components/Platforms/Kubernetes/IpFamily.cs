@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Components;
 
-/// <summary>Addresses of one kind.</summary>
+/// <summary>The IP family of a Service.</summary>
 public enum IpFamily
 {
     [JsonStringEnumMemberName("IPv4")]

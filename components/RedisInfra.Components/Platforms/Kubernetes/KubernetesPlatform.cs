@@ -7,24 +7,25 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>
-/// Pods of a Kubernetes cluster, AKS included: a StatefulSet for each group of nodes.
-/// </summary>
-/// <remarks>Its provider is the stack's: the component takes it from its options.</remarks>
+/// <summary>Runs the nodes as pods on a Kubernetes cluster, including AKS, with one StatefulSet per group of nodes.</summary>
+/// <remarks>The component takes the Kubernetes provider from its resource options.</remarks>
 public sealed record KubernetesPlatform : NodePlatform
 {
     /// <summary>The namespace. Default <c>redis</c>.</summary>
     public string Namespace { get; init; } = "redis";
 
-    /// <summary>Whether the stack makes the namespace, with the restricted Pod Security Standard enforced. Default: yes.</summary>
+    /// <summary>Whether the stack creates the namespace, with the restricted Pod Security Standard enforced. Default: yes.</summary>
     public bool CreateNamespace { get; init; } = true;
 
-    /// <summary>The cluster's DNS domain, in which the names end that nodes know each other by: it can't be changed later. Default <c>cluster.local</c>.</summary>
+    /// <summary>
+    /// The cluster's DNS domain. It is part of the host names by which nodes know each other, so it cannot be changed later. Default
+    /// <c>cluster.local</c>.
+    /// </summary>
     public string ClusterDomain { get; init; } = "cluster.local";
 
     /// <summary>
-    /// The image of Redis 7 or later, or Valkey, with a tag other than <c>latest</c>, or a digest. Any user may run it: pods
-    /// set their own.
+    /// The image of Redis 7 or later, or Valkey, with a digest or a tag other than <c>latest</c>. The image's default user does not matter, because the
+    /// pods set their own.
     /// </summary>
     public string Image { get; init; } = "docker.io/library/redis:8.8.3";
 
@@ -32,64 +33,64 @@ public sealed record KubernetesPlatform : NodePlatform
     public string ExporterImage { get; init; } = "docker.io/oliver006/redis_exporter:v1.91.1";
 
     /// <summary>
-    /// The image of the verifier (components/RedisInfra.Verification/Dockerfile), which checks the deployment from inside.
-    /// Default: none, nothing is checked.
+    /// The verifier image, built from components/RedisInfra.Verification/Dockerfile. It checks the deployment from inside the cluster. Default: none, so
+    /// nothing is checked.
     /// </summary>
     /// <example>registry.example.com/redis-verifier:1.0.0</example>
     public string? VerificationImage { get; init; }
 
     /// <summary>
-    /// Whether the verification also has a primary hand over while a client writes, and fails when a write is lost or the gap is
-    /// too long. Default: no, since it disturbs.
+    /// Whether verification also runs a switchover while a client writes, and fails if a write is lost or writes are interrupted for too long. Default:
+    /// no, because it disrupts clients.
     /// </summary>
     public bool DrillHandover { get; init; }
 
     /// <summary>
-    /// Whether the verification's pod, and no other, may delete this deployment's pods, by which it runs the drills <c>crash</c> and
-    /// <c>restart</c> where <see cref="VerificationSettings.Drills"/> names them. Default: no, since it is a right on the cluster.
+    /// Whether the verification pod, and no other pod, may delete this deployment's pods. It needs this permission for the <c>crash</c> and
+    /// <c>restart</c> drills in <see cref="VerificationSettings.Drills"/>. Default: no, because it grants an RBAC permission.
     /// </summary>
     public bool DrillPods { get; init; }
 
-    /// <summary>Secrets with which images are pulled.</summary>
+    /// <summary>The names of the Secrets used to pull images.</summary>
     /// <example>["registry"]</example>
     public ImmutableArray<string> ImagePullSecrets { get; init; } = [];
 
-    /// <summary>When hosts pull images. Default: where they have none of that name.</summary>
+    /// <summary>When Kubernetes pulls images. Default: only if the image is not already present.</summary>
     public PullPolicy ImagePullPolicy { get; init; } = PullPolicy.IfNotPresent;
 
-    /// <summary>Containers of yours beside each data node.</summary>
+    /// <summary>Additional containers in each data node's pod.</summary>
     /// <example>[{ "name": "logs", "image": "docker.io/fluent/fluent-bit:4.0.1" }]</example>
     public ImmutableArray<Sidecar> Sidecars { get; init; } = [];
 
-    /// <summary>Files of yours in each data node's pod.</summary>
+    /// <summary>Additional read-only volumes in each data node's pod.</summary>
     /// <example>[{ "name": "logs", "path": "/etc/logs", "configMap": "fluent-bit" }]</example>
     public ImmutableArray<PodVolume> Volumes { get; init; } = [];
 
-    /// <summary>One more Service of this name for the primary, such as <c>redis-master</c>, for applications that expect it.</summary>
+    /// <summary>The name of an additional Service for the primary, such as <c>redis-master</c>, for applications that expect that name.</summary>
     /// <example>redis-master</example>
     public string? Alias { get; init; }
 
     /// <summary>
-    /// The addresses of Services: one kind, or both, what clients use by default first. Each needs a cluster that has it, and the first can't change
-    /// later. Default: the cluster's first.
+    /// The IP families of the Services: one or both, with the primary family first. The cluster must support each family, and the first cannot be
+    /// changed later. Default: the cluster's primary family.
     /// </summary>
     /// <example>["IPv6", "IPv4"]</example>
     public ImmutableArray<IpFamily> IpFamilies { get; init; } = [];
 
-    /// <summary>How the deployment is reached from outside the cluster. Default: not at all.</summary>
+    /// <summary>How the deployment is exposed outside the cluster. Default: not exposed.</summary>
     public ServiceSettings Service { get; init; } = new();
 
     public StorageSettings Storage { get; init; } = new();
 
     public CpuSettings Cpu { get; init; } = new();
 
-    /// <summary>Memory and CPU of what runs beside the servers, by its role.</summary>
+    /// <summary>Memory and CPU for sentinels, exporters and Jobs.</summary>
     public RoleResources Resources { get; init; } = new();
 
-    /// <summary>When pods take a change that needs their restart. Default: at once, one after the other.</summary>
+    /// <summary>When pods restart to apply a change that needs a restart. Default: immediately, one at a time.</summary>
     public UpdateStrategy UpdateStrategy { get; init; } = UpdateStrategy.RollingUpdate;
 
-    /// <summary>How strictly the nodes of a shard stay on different hosts and zones. Default: where it can be had.</summary>
+    /// <summary>How strictly a shard's pods are spread over Kubernetes nodes and zones. Default: best effort.</summary>
     public Spread Spread { get; init; } = Spread.Preferred;
 
     public NetworkPolicySettings NetworkPolicy { get; init; } = new();
@@ -101,31 +102,31 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <example>high</example>
     public string? PriorityClass { get; init; }
 
-    /// <summary>Labels that a host must have.</summary>
+    /// <summary>Labels that a Kubernetes node must have to run the pods.</summary>
     /// <example>{ "pool": "redis" }</example>
     public ImmutableSortedDictionary<string, string> NodeSelector { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>Taints of hosts that pods may run on all the same.</summary>
+    /// <summary>Taints of Kubernetes nodes that the pods tolerate.</summary>
     /// <example>[{ "key": "redis", "operator": "Exists" }]</example>
     public ImmutableArray<Toleration> Tolerations { get; init; } = [];
 
-    /// <summary>Further labels of every resource and pod.</summary>
+    /// <summary>Additional labels for every resource and pod.</summary>
     /// <example>{ "team": "shop" }</example>
     public ImmutableSortedDictionary<string, string> Labels { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>Further annotations of every resource and pod.</summary>
+    /// <summary>Additional annotations for every resource and pod.</summary>
     /// <example>{ "example.com/owner": "shop" }</example>
     public ImmutableSortedDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
     /// <summary>
-    /// Shards beyond the topology's that still run while their slots move to the others: removing a shard takes two
-    /// deployments, one that drains it and one without it. Default 0.
+    /// The number of removed shards that keep running while their slots move to the remaining shards. Removing a shard takes two updates: the first
+    /// drains it, and the second deletes it. Default 0.
     /// </summary>
     public int DrainingShards { get; init; }
 
     /// <summary>
-    /// Whether Pulumi refuses to delete or replace a StatefulSet: it shows a program nothing of what exists, so nothing else can
-    /// refuse a change that takes a shard's slots along. Default: yes. Deleting one keeps its volumes.
+    /// Whether Pulumi refuses to delete or replace a StatefulSet. A Pulumi program cannot see the existing resources, so this is the only guard against
+    /// deleting a shard that still owns slots. Default: yes. Deleting a StatefulSet keeps its volumes.
     /// </summary>
     public bool Protect { get; init; } = true;
 
@@ -146,7 +147,7 @@ public sealed record KubernetesPlatform : NodePlatform
     public override IEnumerable<HostNeed> Needs =>
     [
         HostNeed.Pulumi,
-        HostNeed.Program("what `redisinfra render` writes", "https://kubernetes.io/docs/tasks/tools", "kubectl") with { Optional = true },
+        HostNeed.Program("applying `redisinfra render` output", "https://kubernetes.io/docs/tasks/tools", "kubectl") with { Optional = true },
     ];
 
     public override IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings) =>
@@ -155,13 +156,13 @@ public sealed record KubernetesPlatform : NodePlatform
     private protected override IEnumerable<SettingError> Validate(BackupSettings backup)
     {
         if (backup.To?.Directory is { } directory)
-            yield return new("backup.to.directory", directory, "a pod's own directory ends with it: write `{ pvc: NAME }`, `{ s3: bucket/path }` or `{ azureBlob: https://… }`");
+            yield return new("backup.to.directory", directory, "would be deleted with the backup pod; use `{ pvc: NAME }`, `{ s3: bucket/path }` or `{ azureBlob: https://… }`");
         if (backup is { To: not null, Schedule: null })
-            yield return new("backup.schedule", Found: null, "is missing, and pods are only backed up from inside, by a CronJob: write `0 3 * * *` for three o'clock each night");
+            yield return new("backup.schedule", Found: null, "is required, because a CronJob takes the backups on Kubernetes; for example, set `0 3 * * *` for 03:00 UTC every day");
         if (backup.To is { S3: not null, Region: null, Endpoint: null })
-            yield return new("backup.to.region", Found: null, "is missing, and a pod has no environment that says it: write the bucket's, such as eu-central-1");
+            yield return new("backup.to.region", Found: null, "is required, because the backup pod has no default region; set the bucket's region, such as eu-central-1");
         if (VerificationImage is null)
-            yield return new("platform.verificationImage", Found: null, "is missing: its program takes the backups; name an image of components/RedisInfra.Verification/Dockerfile");
+            yield return new("platform.verificationImage", Found: null, "is required for backups; set it to an image built from components/RedisInfra.Verification/Dockerfile");
     }
 
     public override IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) =>
@@ -172,7 +173,7 @@ public sealed record KubernetesPlatform : NodePlatform
 
     public override JsonObject ScrapeJobOf(WatchedDeployment deployment) => ScrapeJob.OfPods(deployment, Namespace);
 
-    /// <summary>The nodes' addresses, and the alias: of one cluster.</summary>
+    /// <summary>Returns the claims on the nodes' addresses and the alias. They apply within one Kubernetes cluster.</summary>
     public override IEnumerable<Claim> Claims(RedisPlan plan) => base.Claims(plan)
         .Concat(Alias is null ? [] : [new("platform.alias", $"Service {Alias} in namespace {Namespace}", plan.Deployment)])
         .Select(claim => claim with { OfProvider = true });

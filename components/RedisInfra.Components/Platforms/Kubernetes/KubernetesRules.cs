@@ -21,7 +21,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         if (!settings.Networking.Allow.IsEmpty && !platform.NetworkPolicy.Enabled)
         {
             yield return new SettingError("networking.allow", string.Join(", ", settings.Networking.Allow),
-                "means nothing while `platform.networkPolicy.enabled` is false, for then everybody may connect: leave one of them out");
+                "has no effect while `platform.networkPolicy.enabled` is false, because any client can then connect; remove one of the two settings");
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         ]
         where setting.Image is not null && !IsPinned(setting.Image)
         select new SettingError(setting.Path, setting.Image,
-            "must name one version: write a tag other than `latest`, best with a digest, as in `redis:8.8.3@sha256:…`");
+            "must be pinned to a version; use a tag other than `latest`, preferably with a digest, as in `redis:8.8.3@sha256:…`");
 
     private static bool IsPinned(string image)
     {
@@ -74,8 +74,8 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         if (settings.Persistence.Mode != PersistenceMode.None && platform.Storage.Size.Bytes < 2 * data.Bytes)
         {
             yield return Error("platform.storage.size", platform.Storage.Size,
-                $"must be at least {new MemorySize(2 * data.Bytes)}, twice `maxmemory`: files are rewritten beside the old ones; "
-                + "it can't be changed later");
+                $"must be at least {new MemorySize(2 * data.Bytes)} (twice `maxmemory`), because Redis writes new data files before it deletes the old ones; "
+                + "an update cannot change the size later");
         }
     }
 
@@ -86,9 +86,9 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         if (platform.Alias is { } alias && OutsideRules.NodesDirectClients(shape))
         {
             yield return new SettingError("platform.alias", alias,
-                "can't be had where a failover moves the primary: clients ask "
+                "is not supported with automatic failover, because a Service cannot follow the primary; clients find the primary through "
                 + (shape.Failover == FailoverMode.Sentinel ? "the sentinels (SENTINEL_ADDRS)" : "the cluster's nodes")
-                + "; leave it out, or choose `standalone` or `replication`");
+                + ". Remove this setting, or use `standalone` or `replication`");
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
     {
         if (platform.IpFamilies.Distinct().Count() < platform.IpFamilies.Length)
         {
-            yield return Error("platform.ipFamilies", string.Join(", ", platform.IpFamilies), "names one twice: write [IPv6] alone, or both");
+            yield return Error("platform.ipFamilies", string.Join(", ", platform.IpFamilies), "lists a family twice; list one family, such as [IPv6], or each family once");
         }
     }
 
@@ -110,14 +110,14 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
     private IEnumerable<SettingError> Own() =>
         from label in platform.Labels
         where label.Key.StartsWith(OwnPrefix, StringComparison.Ordinal) || label.Key.StartsWith("redisinfra.io/", StringComparison.Ordinal)
-        select new SettingError($"platform.labels.{label.Key}", label.Value, "is set by redisinfra: leave it out");
+        select new SettingError($"platform.labels.{label.Key}", label.Value, "is reserved for redisinfra; remove this label");
 
     private static IEnumerable<SettingError> Syntax(string path, IEnumerable<KeyValuePair<string, string>> pairs, bool values) =>
         from pair in pairs
         where !KeyPattern().IsMatch(pair.Key) || (values && !ValuePattern().IsMatch(pair.Value))
         select new SettingError($"{path}.{pair.Key}", pair.Value,
-            "a key is up to 63 letters, digits, `-`, `_` and `.` after an optional domain and `/`; "
-            + (values ? "a value the same, or empty" : "a value any text"));
+            "a key must be up to 63 letters, digits, `-`, `_` and `.`, after an optional domain and `/`; "
+            + (values ? "a value must be up to 63 of the same characters, or empty" : "a value can be any text"));
 
     private IEnumerable<SettingError> Tolerations() =>
         platform.Tolerations.SelectMany((toleration, i) => Errors(toleration).Select(error => error.Under($"platform.tolerations[{i}]")));
@@ -128,11 +128,11 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         if (!any && toleration.Operator != "Equal")
             yield return new("operator", toleration.Operator, "must be Equal or Exists");
         else if (toleration.Key is { Length: > 0 } key ? !KeyPattern().IsMatch(key) : !any)
-            yield return new("key", toleration.Key, "must be a taint's key, such as example.com/pool; for every taint write `operator: Exists` alone");
+            yield return new("key", toleration.Key, "must be a taint's key, such as example.com/pool; to tolerate every taint, set only `operator: Exists`");
         if (toleration.Value is { Length: > 0 } value && (any || !ValuePattern().IsMatch(value)))
-            yield return new("value", value, any ? "is for `operator: Equal`: leave one of them out" : "must be up to 63 letters, digits, `-`, `_` and `.`") { Code = any ? "conflicting-settings" : "invalid-value" };
+            yield return new("value", value, any ? "needs `operator: Equal`; remove the value or the operator" : "must be up to 63 letters, digits, `-`, `_` and `.`") { Code = any ? "conflicting-settings" : "invalid-value" };
         if (toleration.Effect is not (null or "" or "NoSchedule" or "PreferNoSchedule" or "NoExecute"))
-            yield return new("effect", toleration.Effect, "must be NoSchedule, PreferNoSchedule or NoExecute; leave it out for all of them");
+            yield return new("effect", toleration.Effect, "must be NoSchedule, PreferNoSchedule or NoExecute; omit it to match every effect");
     }
 
     private IEnumerable<SettingError> Draining()
@@ -141,7 +141,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         if (platform.DrainingShards < 0 || (platform.DrainingShards > 0 && !sharded))
         {
             yield return Error("platform.drainingShards", platform.DrainingShards,
-                sharded ? "must be 0 or more" : "only a cluster has shards: leave it out");
+                sharded ? "must be 0 or more" : "applies only to the cluster topology; remove this setting");
         }
     }
 

@@ -3,18 +3,18 @@ using System.Collections.Immutable;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Who may connect. Always: the deployment's own pods, and pods of its namespace with the label
+/// Which pods may connect. The deployment's own pods always may, and so may pods in its namespace that have the label
 /// <c>redisinfra.io/client: NAME</c>.
 /// </summary>
 public sealed record NetworkPolicySettings
 {
-    /// <summary>Whether there is a policy. On by default.</summary>
+    /// <summary>Whether a NetworkPolicy is created. On by default.</summary>
     public bool Enabled { get; init; } = true;
 
     /// <summary>Namespaces whose pods may all connect.</summary>
     /// <example>["shop"]</example>
     public ImmutableArray<string> ClientNamespaces { get; init; } = [];
 
-    /// <summary>The namespace of Prometheus, which may read the exporters. Default <c>monitoring</c>.</summary>
+    /// <summary>The namespace of Prometheus, whose pods may scrape the exporters. Default <c>monitoring</c>.</summary>
     public string MonitoringNamespace { get; init; } = "monitoring";
 }

@@ -17,8 +17,8 @@ internal sealed class OutsideRules(KubernetesPlatform platform, ExpectedShape sh
         if (Service.Type != ServiceAccess.LoadBalancer || !NodesDirectClients(shape))
             yield break;
         yield return new("platform.service.type",
-            $"gives each pod a load balancer; clients outside have to find them by the pods' names, in a DNS zone {platform.Namespace}.svc.{platform.ClusterDomain} "
-            + "that external-dns fills, or you: see docs/kubernetes.md", IsWarning: false);
+            $"creates a load balancer for each pod. External clients must resolve the pods' names to them in the DNS zone {platform.Namespace}.svc.{platform.ClusterDomain} "
+            + "(maintained by external-dns or by you); see docs/kubernetes.md#from-outside-the-cluster", IsWarning: false);
     }
 
     private IEnumerable<SettingError> Allowed()
@@ -26,18 +26,18 @@ internal sealed class OutsideRules(KubernetesPlatform platform, ExpectedShape sh
         if (Service.Type != ServiceAccess.ClusterIp && platform.NetworkPolicy.Enabled && networking.Allow.IsEmpty)
         {
             yield return new("networking.allow", Found: null,
-                "is missing, and `platform.service.type` lets nobody in by itself: write the networks of clients outside the cluster, such as [10.0.0.0/8]")
+                "is required with this `platform.service.type`, because the network policy blocks external clients; list their networks, such as [10.0.0.0/8]")
             { Code = "missing" };
         }
     }
 
     private IEnumerable<SettingError> OfEachPod()
     {
-        const string Named = "can't be had where nodes tell clients each other's names: leave it out; they end in `platform.clusterDomain`";
+        const string Named = "is not supported with sentinel or cluster, where nodes announce their own names under `platform.clusterDomain`; remove this setting";
         if (Service.Type == ServiceAccess.NodePort)
-            yield return new("platform.service.type", WireName.Of(Service.Type), "can't be had where nodes tell clients each other's ports: write loadBalancer, which keeps them");
+            yield return new("platform.service.type", WireName.Of(Service.Type), "is not supported with sentinel or cluster, where nodes announce their own ports; use loadBalancer, which keeps the ports");
         if (Service is { Type: ServiceAccess.ClusterIp, Annotations.IsEmpty: false })
-            yield return new("platform.service.annotations", string.Join(", ", Service.Annotations.Keys), "are for the pods' load balancers: write `type: loadBalancer`, or `platform.annotations`");
+            yield return new("platform.service.annotations", string.Join(", ", Service.Annotations.Keys), "apply only to the pods' load balancers; set `type: loadBalancer`, or use `platform.annotations`");
         if (Service.Host is { } host)
             yield return new("platform.service.host", host, Named);
         if (Service.Annotations.TryGetValue(KubernetesNames.HostAnnotation, out var name))

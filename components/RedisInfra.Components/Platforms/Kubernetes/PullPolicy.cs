@@ -2,16 +2,16 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Components;
 
-/// <summary>When a host pulls an image.</summary>
+/// <summary>When a Kubernetes node pulls an image.</summary>
 public enum PullPolicy
 {
-    /// <summary>Where it has none of that name.</summary>
+    /// <summary>Pulls the image only if it is not already present.</summary>
     [JsonStringEnumMemberName("ifNotPresent")]
     IfNotPresent,
 
-    /// <summary>Asks the registry each time, so that nobody starts what another namespace was allowed to pull.</summary>
+    /// <summary>Contacts the registry at every start, so that a pod cannot use a cached image that only another namespace may pull.</summary>
     Always,
 
-    /// <summary>Never: the image was put there.</summary>
+    /// <summary>Never pulls. The image must already be on the Kubernetes node.</summary>
     Never,
 }

@@ -24,9 +24,9 @@ internal static partial class ResourceRules
         return
         [
             .. cpus.Where(c => c.Cpu is not null && !CpuPattern().IsMatch(c.Cpu))
-                .Select(c => new SettingError(c.Path, c.Cpu, "must be CPUs, or thousandths of one, as Kubernetes writes them: 2, 0.5 or 500m")),
+                .Select(c => new SettingError(c.Path, c.Cpu, "must be a Kubernetes CPU quantity, such as 2, 0.5 or 500m")),
             .. roles.Where(r => r.Asked.Memory < r.Least)
-                .Select(r => new SettingError($"platform.resources.{r.Role}.memory", r.Asked.Memory.ToString(), $"must be at least {r.Least}: with less it would be killed")),
+                .Select(r => new SettingError($"platform.resources.{r.Role}.memory", r.Asked.Memory.ToString(), $"must be at least {r.Least}, or the container would run out of memory")),
             .. platform.Cpu is { Limit: { } limit, Request: { } request } && CpuPattern().IsMatch(limit) && CpuPattern().IsMatch(request) && Thousandths(limit) < Thousandths(request)
                 ? [new("platform.cpu.limit", limit, $"must be at least `platform.cpu.request`, {request}")]
                 : Array.Empty<SettingError>(),

@@ -12,7 +12,7 @@ public enum ScrapeBy
     [JsonStringEnumMemberName("podMonitor")]
     PodMonitor,
 
-    /// <summary>A ServiceMonitor of the Prometheus operator, for one that selects no PodMonitors.</summary>
+    /// <summary>A ServiceMonitor of the Prometheus operator, for a Prometheus that selects no PodMonitors.</summary>
     [JsonStringEnumMemberName("serviceMonitor")]
     ServiceMonitor,
 }

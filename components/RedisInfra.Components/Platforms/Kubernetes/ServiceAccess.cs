@@ -2,18 +2,18 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Components;
 
-/// <summary>From where a Service is reached.</summary>
+/// <summary>The type of a Kubernetes Service.</summary>
 public enum ServiceAccess
 {
-    /// <summary>From within the cluster.</summary>
+    /// <summary>Reachable only inside the cluster.</summary>
     [JsonStringEnumMemberName("clusterIp")]
     ClusterIp,
 
-    /// <summary>By a load balancer of the cloud's.</summary>
+    /// <summary>Exposed through a cloud load balancer.</summary>
     [JsonStringEnumMemberName("loadBalancer")]
     LoadBalancer,
 
-    /// <summary>By a port of each host.</summary>
+    /// <summary>Exposed on a port of every Kubernetes node.</summary>
     [JsonStringEnumMemberName("nodePort")]
     NodePort,
 }

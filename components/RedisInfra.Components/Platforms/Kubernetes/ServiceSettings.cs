@@ -3,18 +3,22 @@ using System.Collections.Immutable;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// How clients outside the cluster get in: by the Service <c>NAME-primary</c>; with sentinels or a cluster by a load balancer for each pod.
+/// How clients outside the cluster connect: through the Service <c>NAME-primary</c>, or, with the sentinel and cluster topologies, through one load
+/// balancer per pod.
 /// </summary>
 public sealed record ServiceSettings
 {
-    /// <summary>Default: only the cluster reaches it. The others need <c>networking.allow</c>, which says who may connect.</summary>
+    /// <summary>The Service type. Default: reachable only inside the cluster. The other types need <c>networking.allow</c>, which lists the allowed networks.</summary>
     public ServiceAccess Type { get; init; } = ServiceAccess.ClusterIp;
 
-    /// <summary>The name by which clients outside reach the primary of <c>standalone</c> or <c>replication</c>: the certificate has it, too. Default: none.</summary>
+    /// <summary>
+    /// The host name at which external clients reach the primary of <c>standalone</c> or <c>replication</c>. It is added to the certificate. Default:
+    /// none.
+    /// </summary>
     /// <example>redis.example.com</example>
     public string? Host { get; init; }
 
-    /// <summary>For whoever makes the load balancer, or the name.</summary>
+    /// <summary>Service annotations, such as those for the load balancer controller or external-dns.</summary>
     /// <example>{ "service.beta.kubernetes.io/azure-load-balancer-internal": "true" }</example>
     public ImmutableSortedDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 }

@@ -3,10 +3,13 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>A container of yours beside each data node, with the same restrictions: no root, no capabilities, a file system that is only read.</summary>
+/// <summary>
+/// An additional container in each data node's pod. It has the same restrictions as the server: non-root, no capabilities and a read-only root file
+/// system.
+/// </summary>
 public sealed record Sidecar
 {
-    /// <summary>Its name in the pod.</summary>
+    /// <summary>The container's name.</summary>
     /// <example>logs</example>
     public required string Name { get; init; }
 
@@ -14,20 +17,20 @@ public sealed record Sidecar
     /// <example>docker.io/fluent/fluent-bit:4.0.1</example>
     public required string Image { get; init; }
 
-    /// <summary>What it runs. Default: what the image does.</summary>
+    /// <summary>The command to run. Default: the image's entry point.</summary>
     /// <example>["fluent-bit", "-c", "/etc/logs/fluent-bit.conf"]</example>
     public ImmutableArray<string> Command { get; init; } = [];
 
-    /// <summary>Its environment. Nothing secret: who may read pods reads it. Mount a Secret instead.</summary>
+    /// <summary>Environment variables. Anyone who can read the pod can read them, so mount a Secret for secret values.</summary>
     /// <example>{ "LEVEL": "info" }</example>
     public ImmutableSortedDictionary<string, string> Environment { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>What it may use at most, and what is reserved. Default 64Mi.</summary>
+    /// <summary>The memory request and limit. Default 64Mi.</summary>
     public MemorySize Memory { get; init; } = MemorySize.Mebibytes(64);
 
-    /// <summary>The CPU that is reserved. Default 20m.</summary>
+    /// <summary>The CPU request. Default 20m.</summary>
     public string Cpu { get; init; } = "20m";
 
-    /// <summary>Whether it sees the node's data, under <c>/data</c>, only to read. Default: no.</summary>
+    /// <summary>Whether the node's data volume is mounted read-only at <c>/data</c>. Default: no.</summary>
     public bool ReadsData { get; init; }
 }

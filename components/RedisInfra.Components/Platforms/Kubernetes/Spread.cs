@@ -1,11 +1,11 @@
 namespace RedisInfra.Components;
 
-/// <summary>How strictly nodes that replace each other stay apart.</summary>
+/// <summary>How strictly the pods of a shard are kept on different Kubernetes nodes.</summary>
 public enum Spread
 {
-    /// <summary>Where it can be had: a cluster with too few hosts still runs everything.</summary>
+    /// <summary>Best effort. If there are too few Kubernetes nodes, pods share them.</summary>
     Preferred,
 
-    /// <summary>Always: a pod waits rather than share a host with another of its shard.</summary>
+    /// <summary>Strict. A pod stays pending rather than share a Kubernetes node with another pod of its shard.</summary>
     Required,
 }

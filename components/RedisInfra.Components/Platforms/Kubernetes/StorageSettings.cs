@@ -2,20 +2,26 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>The nodes' volumes. They outlive pods and StatefulSets, and can't be changed by a deployment.</summary>
+/// <summary>The nodes' volumes. They outlive pods and StatefulSets, and an update cannot change them.</summary>
 public sealed record StorageSettings
 {
-    /// <summary>A data node's volume. Default 8Gi; at least twice <c>maxmemory</c> with persistence, since files are rewritten beside the old ones.</summary>
+    /// <summary>
+    /// The size of a data node's volume. Default 8Gi. With persistence it must be at least twice <c>maxmemory</c>, because Redis writes new data files
+    /// before it deletes the old ones.
+    /// </summary>
     public MemorySize Size { get; init; } = MemorySize.Mebibytes(8 * 1024);
 
-    /// <summary>A sentinel's volume: it keeps who leads and whom it voted for. Default 1Gi, the least that most providers have.</summary>
+    /// <summary>The size of a sentinel's volume, which stores the current primary and the sentinel's votes. Default 1Gi, the minimum of most providers.</summary>
     public MemorySize SentinelSize { get; init; } = MemorySize.Mebibytes(1024);
 
     /// <summary>The storage class. Default: the cluster's.</summary>
     /// <example>managed-csi-premium</example>
     public string? Class { get; init; }
 
-    /// <summary>A PersistentVolumeClaim that is there already, for the only node of a <c>standalone</c>: it starts with the data in it. Default: one is made.</summary>
+    /// <summary>
+    /// An existing PersistentVolumeClaim for the single node of a <c>standalone</c> deployment. The node starts with the data in it. Default: a new
+    /// claim is created.
+    /// </summary>
     /// <example>redis-data-of-before</example>
     public string? ExistingClaim { get; init; }
 }

@@ -2,14 +2,14 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Components;
 
-/// <summary>When pods take what only a restart brings into force.</summary>
+/// <summary>When pods restart to apply a change that needs a restart.</summary>
 public enum UpdateStrategy
 {
-    /// <summary>At once, one after the other; a primary hands over before.</summary>
+    /// <summary>Immediately, one at a time. A primary switches over before it restarts.</summary>
     [JsonStringEnumMemberName("rollingUpdate")]
     RollingUpdate,
 
-    /// <summary>When somebody deletes them. What a running server takes is in force at once all the same.</summary>
+    /// <summary>Only when you delete them. Changes that need no restart still apply immediately.</summary>
     [JsonStringEnumMemberName("onDelete")]
     OnDelete,
 }

@@ -22,11 +22,11 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
     [
         Server,
         HostNeed.Program("node scripts", "apt-get install redis-tools", "redis-cli", "valkey-cli"),
-        HostNeed.Program("one process a node", "apt-get install util-linux; macOS has none", "flock"),
-        HostNeed.Program("processes that outlive the command", "apt-get install util-linux; macOS has none", "setsid"),
+        HostNeed.Program("node lock files", "apt-get install util-linux; macOS has none", "flock"),
+        HostNeed.Program("background processes", "apt-get install util-linux; macOS has none", "setsid"),
         Exporter with { Optional = true },
         .. Prometheus,
-        HostNeed.Program("the drill partition, as root", "apt-get install iptables", "iptables") with { Optional = true },
+        HostNeed.Program("partition drill, as root", "apt-get install iptables", "iptables") with { Optional = true },
         PulumiCli.Need with { Optional = true },
     ];
 
@@ -35,7 +35,7 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
         if (server is not null)
         {
             if (!File.Exists(server))
-                yield return new(LocalPlatform.ServerSetting, server, "isn't there; leave it out to run the redis-server on the PATH") { Code = "file-not-found" };
+                yield return new(LocalPlatform.ServerSetting, server, "does not exist; correct the path, or remove this setting to use redis-server from the PATH") { Code = "file-not-found" };
         }
         else if (Server.Found is null)
         {
@@ -51,7 +51,7 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
 
         foreach (var module in plan.DataNodes.First().Directives.Where(d => d.Name == "loadmodule").Select(d => d.Value.Split(' ')[0]).Where(path => !File.Exists(path)))
         {
-            yield return new SettingError("modules", module, "isn't there; write the path of a module on this machine") { Code = "file-not-found" };
+            yield return new SettingError("modules", module, "does not exist; use the path of a module on this machine") { Code = "file-not-found" };
         }
 
         foreach (var error in plan.Nodes.SelectMany(Ports).Concat(ExporterPort(plan)))
@@ -72,10 +72,10 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
             return [];
         return holder is null
             ? further.Prepend(port).Where(InUse).Select(used => new SettingError(path, Text(used),
-                $"the port for {name} is in use by another process; end that one or set `{path}` to a free first port")
+                $"the port for {name} is in use by another process; stop that process, or set `{path}` to a free first port")
             { Code = "port-in-use" })
             // Nodes that exchange ports while they run take each other for those who were there before.
-            : [new(path, Text(port), $"the port for {name} is that of {holder} now; set `{path}` so that no node gets another's port") { Code = "port-of-other-node" }];
+            : [new(path, Text(port), $"the port for {name} is currently used by {holder}; set `{path}` so that no node takes over another node's port") { Code = "port-of-other-node" }];
     }
 
     private static string Text(int port) => port.ToString(CultureInfo.InvariantCulture);

@@ -4,15 +4,13 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>
-/// redis-server processes on this machine: for development, and for proving the node scripts.
-/// </summary>
+/// <summary>Runs the nodes as redis-server processes on this machine, for development and for testing the node scripts.</summary>
 /// <remarks>
 /// Each node is a Command that applies changes in place. Replacing one, as <c>pulumi up --replace</c> does, keeps the process and its data.
 /// </remarks>
 public sealed record LocalPlatform : NodePlatform
 {
-    /// <summary>The setting whose change has all nodes start again, each in its turn.</summary>
+    /// <summary>The path of the setting that selects the server program. Changing that setting restarts all nodes, one at a time.</summary>
     public const string ServerSetting = "platform.server";
 
     private const string LoopbackHost = "127.0.0.1";
@@ -21,8 +19,8 @@ public sealed record LocalPlatform : NodePlatform
     public string Directory { get; init; } = ".redisinfra/nodes";
 
     /// <summary>
-    /// The server that nodes run, by its path from the project's directory; its other programs lie beside it, or on the PATH. Default: <c>redis-server</c>
-    /// on the PATH, or <c>valkey-server</c>.
+    /// The path of the server program, relative to the project's directory. Its tools must be in the same directory or on the PATH. Default:
+    /// <c>redis-server</c> on the PATH, or <c>valkey-server</c>.
     /// </summary>
     /// <example>/opt/valkey/bin/valkey-server</example>
     public string? Server { get; init; }
@@ -33,11 +31,11 @@ public sealed record LocalPlatform : NodePlatform
     [
         .. Directory.Length > 0 && !Directory.Contains('\0', StringComparison.Ordinal)
             ? Array.Empty<SettingError>()
-            : [new("platform.directory", Directory, "must be the path of a directory; leave it out to get `.redisinfra/nodes`")],
+            : [new("platform.directory", Directory, "must be the path of a directory; remove this setting to use `.redisinfra/nodes`")],
         .. Server is null || (Path.GetFileName(Server).EndsWith("-server", StringComparison.Ordinal) && Server.IndexOfAny(['\'', '\n', '\0']) < 0)
             ? Array.Empty<SettingError>()
-            : [new(ServerSetting, Server, "must be the path of redis-server or valkey-server, without a quote in it") { Code = "invalid-value" }],
-        .. NetworkRules.Within(settings.Networking, [], "can't get in: local nodes listen on this machine's loopback device alone; leave it out, or deploy on another platform"),
+            : [new(ServerSetting, Server, "must be the path of redis-server or valkey-server, and must not contain a single quote") { Code = "invalid-value" }],
+        .. NetworkRules.Within(settings.Networking, [], "cannot connect, because local nodes listen only on the loopback interface; remove this setting, or deploy on another platform"),
     ];
 
     public override IEnumerable<SettingError> CheckHost(RedisPlan plan) =>

@@ -35,7 +35,7 @@ internal sealed class LocalPrometheus(string home)
         if (!Listens(port) && LocalHost.InUse(port))
         {
             yield return new SettingError("monitoring.prometheus.port", port.ToString(CultureInfo.InvariantCulture),
-                "is in use by another process; end that one, or write a free port, best under `redisinfra:defaults`")
+                "is in use by another process; stop that process, or set a free port, preferably under `redisinfra:defaults`")
             { Code = "port-in-use" };
         }
     }
