@@ -3,13 +3,13 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>Whether clients authenticate, and as whom.</summary>
+/// <summary>Authentication: passwords and ACL users.</summary>
 public sealed record AuthConfig
 {
     /// <inheritdoc cref="AuthSettings.Enabled"/>
     public bool Enabled { get; init; } = true;
 
-    /// <summary>The application's password, best as a <c>secure:</c> value. Default: generated.</summary>
+    /// <summary>The application's password. Store it as a <c>secure:</c> value. Default: generated.</summary>
     [Secret]
     public string? Password { get; init; }
 
@@ -29,11 +29,11 @@ public sealed record AuthConfig
     /// <inheritdoc cref="AuthSettings.DisabledCommands"/>
     public ImmutableArray<string> DisabledCommands { get; init; } = [];
 
-    /// <summary>The passwords that are written here, by user.</summary>
+    /// <summary>The passwords that the stack file sets, by user name.</summary>
     public IEnumerable<KeyValuePair<string, string>> UserPasswords =>
         from user in Users where user.Value.Password is not null select KeyValuePair.Create(user.Key, user.Value.Password!);
 
-    /// <summary>The component's settings.</summary>
+    /// <summary>Converts this configuration to the component's settings.</summary>
     public AuthSettings ToSettings() => new()
     {
         Enabled = Enabled,

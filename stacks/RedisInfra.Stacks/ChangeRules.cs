@@ -18,7 +18,7 @@ internal static class ChangeRules
     private static IEnumerable<SettingAdvice> GivenUp(DeploymentConfig deployment, RunningDeployment now)
     {
         if (deployment.Settings.Persistence.Mode == PersistenceMode.None && now.DataNodes.Any(IsKept))
-            yield return new("persistence.mode", "gives up what is on disk: from now on data is lost with the last process that holds it", IsWarning: true);
+            yield return new("persistence.mode", "the data on disk is discarded. After this change, the data is lost if all nodes that hold it stop", IsWarning: true);
     }
 
     /// <summary>Processes that are known differently from now on can't reach those that are still to change.</summary>
@@ -30,9 +30,9 @@ internal static class ChangeRules
                 path,
                 path switch
                 {
-                    "tls.enabled" => "the nodes restart with no handover between them: clients wait until all have, and connect anew in the other way",
-                    "networking.port" => "the nodes restart elsewhere with no handover between them: clients wait until all have",
-                    _ => "the nodes restart with no handover between them: clients wait until all have",
+                    "tls.enabled" => "the nodes restart without a switchover. Clients must wait until all nodes have restarted, then reconnect with the new TLS setting",
+                    "networking.port" => "the nodes restart at new addresses without a switchover. Clients must wait until all nodes have restarted",
+                    _ => "the nodes restart without a switchover. Clients must wait until all nodes have restarted",
                 },
                 IsWarning: false);
         }

@@ -3,41 +3,41 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>Which Kubernetes cluster a stack deploys to: never whatever a machine's kubeconfig happens to name.</summary>
+/// <summary>The Kubernetes cluster to deploy to. It must be named: the current context of this machine's kubeconfig is never used implicitly.</summary>
 public sealed record ClusterConfig
 {
     private const string Path = "redisinfra:cluster";
 
-    /// <summary>The text of a kubeconfig, best as a <c>secure:</c> value.</summary>
+    /// <summary>The contents of a kubeconfig file. Store it as a <c>secure:</c> value.</summary>
     [Secret]
     public string? Kubeconfig { get; init; }
 
-    /// <summary>A context: of <see cref="Kubeconfig"/>, or of this machine's kubeconfig where that is left out.</summary>
+    /// <summary>The name of a context in <see cref="Kubeconfig"/>, or in this machine's kubeconfig if that setting is omitted.</summary>
     /// <example>staging</example>
     public string? Context { get; init; }
 
-    /// <summary>A stack that has a kubeconfig as an output, as <c>organization/project/stack</c>.</summary>
+    /// <summary>Another Pulumi stack that exports the kubeconfig as an output, written as <c>organization/project/stack</c>.</summary>
     /// <example>acme/clusters/prod</example>
     public string? Stack { get; init; }
 
-    /// <summary>The name of the output of <see cref="Stack"/> that is the kubeconfig. Default <c>kubeconfig</c>.</summary>
+    /// <summary>The output of <see cref="Stack"/> that holds the kubeconfig. Default <c>kubeconfig</c>.</summary>
     public string Output { get; init; } = "kubeconfig";
 
-    /// <summary>An AKS cluster that this stack makes, or one that exists.</summary>
+    /// <summary>An AKS cluster, either created by this stack or existing.</summary>
     public AksSettings? Aks { get; init; }
 
-    /// <summary>What can't be meant.</summary>
+    /// <summary>Returns the errors in these settings.</summary>
     public IEnumerable<SettingError> Errors()
     {
         var told = Kubeconfig is not null || Context is not null;
         if (Stack is not null && told)
         {
-            yield return new SettingError($"{Path}.stack", Stack, "names the cluster a second time: write either `stack`, or `kubeconfig` and `context`") { Code = "conflicting-settings" };
+            yield return new SettingError($"{Path}.stack", Stack, "the cluster is named twice. Set either `stack`, or `kubeconfig` and `context`") { Code = "conflicting-settings" };
         }
 
         if (Aks is not null && (told || Stack is not null))
         {
-            yield return new SettingError($"{Path}.aks", Aks.Name, "names the cluster a second time: write `aks` alone") { Code = "conflicting-settings" };
+            yield return new SettingError($"{Path}.aks", Aks.Name, "the cluster is named twice. With `aks`, remove `kubeconfig`, `context` and `stack`") { Code = "conflicting-settings" };
         }
 
         foreach (var error in Aks is null ? [] : AksClusterArgs.Errors(Aks))
@@ -46,16 +46,16 @@ public sealed record ClusterConfig
         }
     }
 
-    /// <summary>What is accepted and worth telling.</summary>
+    /// <summary>Returns warnings and notes about settings that are valid.</summary>
     public IEnumerable<SettingAdvice> Advice() => Aks is null
         ? []
         : AksClusterArgs.Advice(Aks).Select(a => a with { Path = $"{Path}.aks.{a.Path}" });
 
-    /// <summary>What is missing where somebody deploys.</summary>
+    /// <summary>Returns an error if a deployment uses Kubernetes and no cluster is named.</summary>
     public IEnumerable<SettingError> Missing(IEnumerable<DeploymentConfig> deployments) =>
         Kubeconfig is null && Context is null && Stack is null && Aks is null && deployments.Any(d => d.Platform is KubernetesPlatform)
-            ? [new SettingError(Path, Found: null, "is missing: write `kubeconfig` (as a `secure:` value), `context` (of this machine's "
-                + "kubeconfig), `stack` (one whose output `kubeconfig` it is) or `aks`")
+            ? [new SettingError(Path, Found: null, "is required for Kubernetes. Set `kubeconfig` (as a `secure:` value), `context` (from this machine's "
+                + "kubeconfig), `stack` (a stack with a `kubeconfig` output) or `aks`")
             { Code = "missing" }]
             : [];
 }

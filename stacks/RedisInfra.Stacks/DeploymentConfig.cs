@@ -4,19 +4,19 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>One deployment of a stack, read and found sound.</summary>
+/// <summary>The validated configuration of one deployment in a stack.</summary>
 public sealed record DeploymentConfig(string Name, RedisTopology Topology, RedisPlatform Platform, DeploymentSettings Settings)
 {
-    /// <summary>How it is verified: as the whole stack.</summary>
+    /// <summary>The verification settings, which are the same for the whole stack.</summary>
     public VerificationSettings Verification { get; init; } = new();
 
-    /// <summary>What the stack file says of it, defaults included, by path.</summary>
+    /// <summary>The values that the stack file sets for this deployment, including those under <c>redisinfra:defaults</c>, by path.</summary>
     public ImmutableSortedDictionary<string, WrittenSetting> Written { get; init; } = ImmutableSortedDictionary<string, WrittenSetting>.Empty;
 
-    /// <summary>What the platform plans for it.</summary>
+    /// <summary>Returns the platform's plan for this deployment.</summary>
     public RedisPlan Plan() => Platform.Plan(Name, ToArgs());
 
-    /// <summary>The setting whose change keeps nodes that have changed from reaching those that are still to; null without one.</summary>
+    /// <summary>Returns the path of a changed setting that stops updated nodes from reaching the nodes not yet updated, or null if there is none.</summary>
     public string? PartedBy(RunningDeployment now)
     {
         if ((now.Password is not null) != Settings.Auth.Enabled)
@@ -40,7 +40,7 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
         return [.. Written.Where(setting => setting.Value.IsHidden(encrypted)).Select(setting => setting.Key)];
     }
 
-    /// <summary>The component's arguments.</summary>
+    /// <summary>Converts this configuration to the component's arguments.</summary>
     public RedisArgs ToArgs() => new()
     {
         Topology = Topology,

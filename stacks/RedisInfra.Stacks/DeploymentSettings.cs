@@ -4,7 +4,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>What a deployment says besides topology and platform.</summary>
+/// <summary>A deployment's settings other than its topology and platform.</summary>
 public sealed record DeploymentSettings
 {
     public MemorySettings Memory { get; init; } = new();
@@ -31,7 +31,7 @@ public sealed record DeploymentSettings
     /// <inheritdoc cref="RedisSettings.Modules"/>
     public ImmutableArray<string> Modules { get; init; } = [];
 
-    /// <summary>With paths that start at the project's directory.</summary>
+    /// <summary>Returns a copy whose relative file paths are resolved against the project directory.</summary>
     public DeploymentSettings In(string rootDirectory) =>
         Tls.Files is { } files ? this with { Tls = Tls with { Files = files.In(rootDirectory) } } : this;
 

@@ -3,11 +3,11 @@ using System.Text.Json;
 namespace RedisInfra.Stacks;
 
 /// <summary>
-/// Which settings were encrypted, as the engine tells the program: redisinfra by their paths, the Pulumi CLI by the keys that hold some somewhere.
+/// The settings that are encrypted in the stack file. The embedded engine passes their paths. The Pulumi CLI passes the top-level keys that contain them.
 /// </summary>
 public static class EncryptedSettings
 {
-    /// <summary>The environment variable by which redisinfra tells them, as JSON.</summary>
+    /// <summary>The environment variable in which the embedded engine passes the paths, as a JSON array.</summary>
     public const string Variable = "REDISINFRA_SECRET_SETTINGS";
 
     internal static string[] Read() => JsonSerializer.Deserialize<string[]>(

@@ -3,16 +3,16 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>What a production stack must have. Each refusal says what to write.</summary>
+/// <summary>The rules that a production stack must meet.</summary>
 public static class EnvironmentRules
 {
-    /// <summary>What a stack is, where its file doesn't say: by its name, so that production isn't forgotten.</summary>
+    /// <summary>Infers the environment from the stack's name, for a stack file that does not set it.</summary>
     public static StackEnvironment Of(string stack) =>
         stack.StartsWith("prod", StringComparison.OrdinalIgnoreCase) ? StackEnvironment.Production
         : stack.StartsWith("stag", StringComparison.OrdinalIgnoreCase) ? StackEnvironment.Staging
         : StackEnvironment.Development;
 
-    /// <summary>The drills that an environment can't afford, since they may lose writes.</summary>
+    /// <summary>Returns the drills that the environment forbids because they may lose writes.</summary>
     public static IEnumerable<DrillKind> Refused(StackEnvironment environment, IEnumerable<DrillKind> drills) =>
         drills.Where(drill => environment == StackEnvironment.Production && drill is not (DrillKind.Graceful or DrillKind.Restore));
 
@@ -26,56 +26,56 @@ public static class EnvironmentRules
         var settings = deployment.Settings;
         if (!settings.Auth.Enabled)
         {
-            yield return Error(deployment, "auth.enabled", "false", "production needs a password: leave it out, or write true");
+            yield return Error(deployment, "auth.enabled", "false", "production requires authentication. Remove this setting or set it to true");
         }
 
         if (deployment.Platform is NodePlatform && !settings.Tls.Enabled && string.IsNullOrWhiteSpace(settings.Tls.Because))
         {
             yield return Error(deployment, "tls.enabled", "false",
-                "production's connections are encrypted: write true, or say in `tls.because` why not");
+                "production requires TLS. Set it to true, or give the reason for running without TLS in `tls.because`");
         }
 
         // What another region holds needs no disk, and can't have one.
         if (settings.Persistence.Mode == PersistenceMode.None
             && deployment.Platform is not (ManagedRedisPlatform { Geo: not null } or CachePlatform { Geo: not null }))
         {
-            yield return Error(deployment, "persistence.mode", "none", "production keeps its data: write aof, rdb or both");
+            yield return Error(deployment, "persistence.mode", "none", "production requires persistence. Set it to aof, rdb or both");
         }
 
         if (deployment.Topology.Shape(settings.ToRedisSettings()).ReplicasPerPrimary < 1)
         {
             yield return Error(deployment, "topology", deployment.Topology.Kind,
-                "production needs a replica of each primary: write `kind: sentinel`, `kind: replication`, or a cluster with `replicasPerShard: 1`");
+                "production requires a replica of each primary. Use `kind: sentinel`, `kind: replication`, or a cluster with `replicasPerShard: 1`");
         }
 
         // A managed service brings its own.
         if (deployment.Platform is NodePlatform && !settings.Monitoring.Enabled)
         {
-            yield return Error(deployment, "monitoring.enabled", "false", "production is watched: write true");
+            yield return Error(deployment, "monitoring.enabled", "false", "production requires monitoring. Set it to true");
         }
 
         if (settings.Monitoring.Ui.Enabled)
         {
-            yield return Error(deployment, "monitoring.ui.enabled", "true", "production's keys aren't for a browser: leave it out, or write false");
+            yield return Error(deployment, "monitoring.ui.enabled", "true", "production forbids the web UI, which can edit keys. Remove this setting or set it to false");
         }
 
         if (deployment.Platform is KubernetesPlatform { Protect: false })
         {
             yield return Error(deployment, "platform.protect", "false",
-                "production's StatefulSets must not be replaced by an update: write true");
+                "production requires protection, so that an update cannot replace a StatefulSet. Set it to true");
         }
 
         if (deployment.Platform is KubernetesPlatform { DrillPods: true })
         {
             yield return Error(deployment, "platform.drillPods", "true",
-                "production's pods must not be deleted by a drill: leave it out, or write false");
+                "production does not allow drills to delete pods. Remove this setting or set it to false");
         }
     }
 
     private static IEnumerable<SettingError> Drills(IEnumerable<DrillKind> refused) =>
         from drill in refused
         select new SettingError("redisinfra:verification.drills", WireName.Of(drill),
-            "may lose writes, which production can't afford: write only graceful and restore")
+            "this drill may lose writes, so production does not allow it. List only graceful and restore")
         { Code = "production-rule" };
 
     private static SettingError Error(DeploymentConfig deployment, string setting, string found, string message) =>

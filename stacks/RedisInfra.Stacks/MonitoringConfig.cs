@@ -2,9 +2,9 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>Monitoring as a stack file has it: one Prometheus can look at several of its deployments.</summary>
+/// <summary>Monitoring: metrics, alerts and the bundled Prometheus, which the deployments of a stack share.</summary>
 public sealed record MonitoringConfig : MonitoringSettings
 {
-    /// <summary>Whether the stack's Prometheus looks at the deployment. Default: there is none.</summary>
+    /// <summary>Whether the stack's bundled Prometheus scrapes this deployment. Default: no Prometheus runs.</summary>
     public PrometheusConfig Prometheus { get; init; } = new();
 }

@@ -1,11 +1,11 @@
 namespace RedisInfra.Stacks;
 
-/// <summary>The Prometheus that runs with a stack's deployments.</summary>
+/// <summary>The bundled Prometheus, which runs beside a stack's deployments.</summary>
 public sealed record PrometheusConfig
 {
-    /// <summary>Off by default.</summary>
+    /// <summary>Runs the bundled Prometheus and has it scrape this deployment. Off by default.</summary>
     public bool Enabled { get; init; }
 
-    /// <summary>Its port on the loopback device, one for the whole stack. Default: 9090.</summary>
+    /// <summary>The loopback port of Prometheus. It must be the same for the whole stack. Default: 9090.</summary>
     public int Port { get; init; } = 9090;
 }

@@ -4,7 +4,7 @@ using RedisInfra.Components;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>The deployments that a stack file describes: for a program that has resources of its own beside them.</summary>
+/// <summary>The deployments that a stack file describes. Use this class in a program that adds its own resources.</summary>
 public sealed class RedisDeployments
 {
     private RedisDeployments(ImmutableSortedDictionary<string, Redis> deployments, IDictionary<string, object?> outputs) =>
@@ -14,14 +14,14 @@ public sealed class RedisDeployments
     public ImmutableSortedDictionary<string, Redis> ByName { get; }
 
     /// <summary>
-    /// Stack outputs: <c>deployments</c>, see docs/outputs.md; <c>settings</c>, what the stack file says of each; <c>targets</c>, secrets by
-    /// deployment that verification needs; with an AKS cluster of its own also <c>kubeconfig</c>, secret; with a Prometheus <c>prometheus</c> and
-    /// <c>dashboard</c>, where they are. Add your own.
+    /// The stack outputs, to which you can add your own. <c>deployments</c> is described in docs/outputs.md. <c>settings</c> holds the stack file's
+    /// values for each deployment. <c>targets</c> (secret) holds what verification needs. With an AKS cluster there is also <c>kubeconfig</c> (secret).
+    /// With the bundled Prometheus there are also the URLs <c>prometheus</c> and <c>dashboard</c>.
     /// </summary>
     public IDictionary<string, object?> Outputs { get; }
 
-    /// <summary>Registers what the stack's configuration says.</summary>
-    /// <exception cref="RunException">Settings that can't be accepted, all of them, each with its path.</exception>
+    /// <summary>Registers the deployments in the current stack's configuration.</summary>
+    /// <exception cref="RunException">The configuration is invalid. The message lists every error with its path.</exception>
     public static RedisDeployments OfStack() => Register(DeploymentEngine.Pulumi);
 
     /// <inheritdoc cref="OfStack"/>

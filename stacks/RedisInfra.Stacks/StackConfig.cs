@@ -10,10 +10,10 @@ namespace RedisInfra.Stacks;
 public sealed record StackConfig(
     ImmutableArray<DeploymentConfig> Deployments, VerificationConfig Verification, ClusterConfig Cluster)
 {
-    /// <summary>What the stack is for.</summary>
+    /// <summary>The stack's environment: development, staging or production.</summary>
     public StackEnvironment Environment { get; init; }
 
-    /// <summary>What is accepted and worth telling, with full paths.</summary>
+    /// <summary>Warnings and notes about settings that are valid, with full paths.</summary>
     public ImmutableArray<SettingAdvice> Advice { get; init; } = [];
 
     private const string Namespace = "redisinfra:";
@@ -23,11 +23,11 @@ public sealed record StackConfig(
     /// <summary>The keys that a stack file may have under <c>redisinfra:</c>.</summary>
     public static ImmutableArray<string> Keys { get; } = [OwnKinds.Key, "cluster", "defaults", "deployments", "environment", "verification"];
 
-    /// <summary>Reads and validates everything before anything is touched.</summary>
+    /// <summary>Reads and validates the whole configuration. Changes nothing.</summary>
     /// <param name="config">Values by full key (<c>redisinfra:defaults</c>), structured ones as JSON.</param>
     /// <param name="rootDirectory">The project's directory.</param>
     /// <param name="stack">The stack's name.</param>
-    /// <exception cref="SettingsException">Everything that can't be accepted.</exception>
+    /// <exception cref="SettingsException">The configuration is invalid. The exception lists every error.</exception>
     public static StackConfig Read(IReadOnlyDictionary<string, string> config, string rootDirectory, string stack)
     {
         var binder = new SettingsBinder();
@@ -62,8 +62,8 @@ public sealed record StackConfig(
             : throw new SettingsException(errors);
     }
 
-    /// <summary>Looks whether it is known where to deploy.</summary>
-    /// <exception cref="SettingsException">What is missing.</exception>
+    /// <summary>Checks that a Kubernetes cluster is named if a deployment needs one.</summary>
+    /// <exception cref="SettingsException">No cluster is named.</exception>
     public void CheckCluster()
     {
         var errors = Cluster.Missing(Deployments).ToList();
@@ -73,8 +73,8 @@ public sealed record StackConfig(
         }
     }
 
-    /// <summary>Looks whether what the deployments hold now has room in them.</summary>
-    /// <exception cref="SettingsException">Every limit that would be too small.</exception>
+    /// <summary>Checks that the data now in the deployments fits the configured memory limits and number of databases.</summary>
+    /// <exception cref="SettingsException">A limit is too small. The exception lists every such limit.</exception>
     public void CheckRoom(IReadOnlyDictionary<string, KeyCensus> counts)
     {
         var errors = StackRules.Room(Deployments, counts).Concat(StackRules.Databases(Deployments, counts)).ToList();
@@ -84,11 +84,11 @@ public sealed record StackConfig(
         }
     }
 
-    /// <summary>What becoming this means for the data and the clients of what runs.</summary>
+    /// <summary>Returns warnings and notes about how this configuration would affect the data and clients of the running deployments.</summary>
     public ImmutableArray<SettingAdvice> AdviseChange(IEnumerable<RunningDeployment> running) => [.. ChangeRules.Advice(Deployments, running)];
 
-    /// <summary>Looks at the hosts: missing programs, ports in use.</summary>
-    /// <exception cref="SettingsException">Everything that stands in the way.</exception>
+    /// <summary>Checks the hosts for missing programs and ports in use.</summary>
+    /// <exception cref="SettingsException">A host is not ready. The exception lists every problem.</exception>
     public void CheckHosts()
     {
         var errors = StackRules.Host(Deployments).ToList();
@@ -109,7 +109,7 @@ public sealed record StackConfig(
             }
             catch (Exception e) when (e is JsonException or InvalidOperationException)
             {
-                binder.Add([new SettingError(Namespace + key, Found: null, $"can't be read: {e.Message}")]);
+                binder.Add([new SettingError(Namespace + key, Found: null, $"cannot be parsed: {e.Message}")]);
             }
         }
 

@@ -1,11 +1,11 @@
 namespace RedisInfra.Stacks;
 
-/// <summary>What a stack is for, and so what it may leave out.</summary>
+/// <summary>A stack's environment, which decides the rules that its settings must meet.</summary>
 public enum StackEnvironment
 {
     Development,
     Staging,
 
-    /// <summary>What data and users depend on: it needs auth, TLS, persistence, replicas and monitoring.</summary>
+    /// <summary>Requires auth, TLS, persistence, replicas and monitoring.</summary>
     Production,
 }

@@ -6,20 +6,20 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>The program of a stack: what `pulumi up` runs.</summary>
+/// <summary>The Pulumi program that <c>pulumi up</c> runs for a stack file.</summary>
 public static class StackProgram
 {
     /// <summary>
     /// Checks the hosts, registers the resources of <paramref name="define"/>, and verifies the deployments. A deployment that changed also gets the
     /// configured drills and workloads. A failure fails the update. The outputs <c>verification</c> and <c>verifiedDrills</c> hold the results.
     /// </summary>
-    /// <param name="define"><see cref="RedisDeployments.OfStack"/>, or a method that calls it and has resources of its own.</param>
-    /// <returns>The process' exit code.</returns>
+    /// <param name="define"><see cref="RedisDeployments.OfStack"/>, or a method that calls it and adds its own resources.</param>
+    /// <returns>The process exit code.</returns>
     public static Task<int> RunAsync(Func<RedisDeployments> define) => Deployment.RunAsync(() => Run(define));
 
-    /// <summary>As <see cref="RunAsync"/>, within a deployment that runs already.</summary>
+    /// <summary>Does the same as <see cref="RunAsync"/>, inside a Pulumi deployment that is already running.</summary>
     /// <returns>The stack's outputs.</returns>
-    /// <exception cref="RunException">Settings that can't be accepted, or hosts that lack something.</exception>
+    /// <exception cref="RunException">The configuration is invalid, or a host lacks a prerequisite.</exception>
     public static IDictionary<string, object?> Run(Func<RedisDeployments> define)
     {
         var config = Load();
@@ -33,7 +33,7 @@ public static class StackProgram
         return stack.Outputs;
     }
 
-    /// <summary>What `targets` holds.</summary>
+    /// <summary>Parses the JSON of the stack output <c>targets</c>.</summary>
     public static ImmutableArray<RunningDeployment> ReadTargets(string targets) =>
         [.. JsonSerializer.Deserialize<Dictionary<string, string>>(targets)!.Values.Select(RunningDeployment.FromJson)];
 

@@ -47,7 +47,7 @@ internal sealed class StackPrometheus(IEnumerable<DeploymentConfig> deployments)
         if (port != Port)
         {
             yield return new SettingError("monitoring.prometheus.port", port.ToString(CultureInfo.InvariantCulture), string.Create(
-                CultureInfo.InvariantCulture, $"a stack has one Prometheus, and {_watched[0].Name} has it on {Port}: write the port once, under `redisinfra:defaults`"))
+                CultureInfo.InvariantCulture, $"a stack has one Prometheus, and {_watched[0].Name} sets its port to {Port}. Set the port once, under `redisinfra:defaults`"))
             { Code = "prometheus-port-differs" };
         }
     }

@@ -58,7 +58,7 @@ internal static class StackRules
         let planned = written is null ? DefaultDatabases : int.Parse(written, CultureInfo.InvariantCulture)
         where last.LastDatabase >= planned
         select new SettingError($"{PathOf(deployment)}.redis.databases", written, string.Create(
-            CultureInfo.InvariantCulture, $"{last.Node} has keys in database {last.LastDatabase}: write at least {last.LastDatabase + 1}, or delete them first"))
+            CultureInfo.InvariantCulture, $"{last.Node} has keys in database {last.LastDatabase}. Set at least {last.LastDatabase + 1}, or delete those keys first"))
         { Code = "databases-in-use" };
 
     private static SettingError RoomError(DeploymentConfig deployment, RedisSettings settings, long planned, KeyCount fullest)
@@ -68,7 +68,7 @@ internal static class StackRules
             : ("memory.limit", settings.Memory.Limit, EnoughFor(deployment, settings, fullest.Memory));
         return new($"{PathOf(deployment)}.{setting}", found.ToString(), string.Create(
             CultureInfo.InvariantCulture,
-            $"leaves maxmemory {Mebibytes(planned)}, and {fullest.Node} has {Mebibytes(fullest.Memory)} in use; write at least {enough}, or delete data first"))
+            $"results in a maxmemory of {Mebibytes(planned)}, but {fullest.Node} already uses {Mebibytes(fullest.Memory)}. Set at least {enough}, or delete data first"))
         { Code = "memory-in-use" };
     }
 

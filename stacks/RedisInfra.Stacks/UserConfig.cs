@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>What an application with a user of its own may do, and its password.</summary>
+/// <summary>An application's ACL user: its permissions and its password.</summary>
 public sealed record UserConfig
 {
     /// <inheritdoc cref="UserSettings.Keys"/>
@@ -22,10 +22,10 @@ public sealed record UserConfig
     /// <inheritdoc cref="UserSettings.AcceptFormer"/>
     public bool? AcceptFormer { get; init; }
 
-    /// <summary>Its password, best as a <c>secure:</c> value. Default: generated.</summary>
+    /// <summary>The user's password. Store it as a <c>secure:</c> value. Default: generated.</summary>
     [Secret]
     public string? Password { get; init; }
 
-    /// <summary>The component's settings.</summary>
+    /// <summary>Converts this configuration to the component's settings.</summary>
     public UserSettings ToSettings() => new() { Keys = Keys, Channels = Channels, Commands = Commands, Rotation = Rotation, AcceptFormer = AcceptFormer };
 }

@@ -3,16 +3,16 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>What follows an `up` that changed something, besides the checks that always do.</summary>
+/// <summary>The drills and workloads that run after an update that changed something. The checks always run.</summary>
 public sealed record VerificationConfig
 {
-    /// <summary>Drills to run: they disturb the deployment, so the default is none.</summary>
+    /// <summary>The failure drills to run. The default is none, because drills disturb clients.</summary>
     public ImmutableArray<DrillKind> Drills { get; init; } = [];
 
-    /// <summary>What drills may cost here, those of <c>verify --drill</c> too.</summary>
+    /// <summary>Upper limits on what drills measure. They also apply to <c>verify --drill</c>.</summary>
     public DrillBudgets Budgets { get; internal init; } = new();
 
-    /// <summary>What the deployments are used for: a change is followed by these workloads, while the drills run if there are any. Default: none.</summary>
+    /// <summary>Application workloads that run after a change, during the drills if there are any. Default: none.</summary>
     public ImmutableSortedDictionary<WorkloadKind, WorkloadSettings> Workloads { get; internal init; } = ImmutableSortedDictionary<WorkloadKind, WorkloadSettings>.Empty;
 
     /// <param name="deployments">The names of those that there are.</param>

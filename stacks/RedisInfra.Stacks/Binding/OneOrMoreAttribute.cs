@@ -1,5 +1,5 @@
 namespace RedisInfra.Stacks;
 
-/// <summary>Of a list that may be written as its only item.</summary>
+/// <summary>Marks a list setting that also accepts a single item without brackets.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class OneOrMoreAttribute : Attribute;

@@ -6,17 +6,17 @@ using RedisInfra.Topology;
 namespace RedisInfra.Stacks;
 
 /// <summary>
-/// Topologies and platforms of a team's own, which <c>redisinfra:assemblies</c> names. Once loaded they are there for the whole process, as assemblies are.
+/// Loads custom topologies and platforms from the assemblies in <c>redisinfra:assemblies</c>. They stay loaded until the process exits.
 /// </summary>
 public static class OwnKinds
 {
-    /// <summary>The key of a stack file, or of <c>Pulumi.yaml</c>.</summary>
+    /// <summary>The configuration key, in a stack file or in <c>Pulumi.yaml</c>.</summary>
     public const string Key = "assemblies";
 
-    /// <summary>Loads what isn't there yet.</summary>
-    /// <param name="paths">Of assemblies, relative to the project's directory.</param>
-    /// <param name="rootDirectory">That directory.</param>
-    /// <returns>What can't be used, and why.</returns>
+    /// <summary>Loads the assemblies that are not loaded yet.</summary>
+    /// <param name="paths">The paths of the assemblies, relative to the project directory.</param>
+    /// <param name="rootDirectory">The project directory.</param>
+    /// <returns>An error for each assembly that cannot be used.</returns>
     public static ImmutableArray<SettingError> Load(IReadOnlyCollection<string> paths, string rootDirectory)
     {
         var errors = ImmutableArray.CreateBuilder<SettingError>();
@@ -34,7 +34,7 @@ public static class OwnKinds
     private static (string Message, string Code)? Refusal(string file)
     {
         if (!File.Exists(file))
-            return ("isn't there: build it first; the path is relative to the project's directory", "file-not-found");
+            return ("file not found. Build the assembly first, and give its path relative to the project directory", "file-not-found");
         try
         {
             var assembly = Open(file);
@@ -46,11 +46,11 @@ public static class OwnKinds
         }
         catch (ArgumentException e)
         {
-            return ($"has a kind that is there already: {e.Message}", "duplicate-kind");
+            return ($"defines a topology or platform kind that already exists: {e.Message}", "duplicate-kind");
         }
         catch (Exception e) when (e is BadImageFormatException or IOException or TypeLoadException or ReflectionTypeLoadException or MissingMethodException or TargetInvocationException)
         {
-            return ($"can't be used: {e.Message}", "assembly-unusable");
+            return ($"cannot be loaded: {e.Message}", "assembly-unusable");
         }
     }
 

@@ -6,6 +6,6 @@ namespace RedisInfra.Stacks;
 /// <summary>The platforms that a stack file can name.</summary>
 public static class Platforms
 {
-    /// <summary>Each with the settings that hold by default.</summary>
+    /// <summary>Every platform, with its default settings.</summary>
     public static ImmutableArray<RedisPlatform> All => [.. Kinds<RedisPlatform>.All.Values.Select(kind => (RedisPlatform)Activator.CreateInstance(kind)!)];
 }

@@ -21,7 +21,7 @@ internal static class Scalar
             _ when type == typeof(bool) => (
                 json.ValueKind is JsonValueKind.True or JsonValueKind.False ? json.GetBoolean() : null,
                 "must be true or false, without quotes"),
-            _ when type == typeof(string) => (text, "must be a text"),
+            _ when type == typeof(string) => (text, "must be a string"),
             _ when type == typeof(DirectiveValue) => (
                 json.ValueKind switch
                 {
@@ -30,7 +30,7 @@ internal static class Scalar
                     JsonValueKind.True or JsonValueKind.False => (DirectiveValue)json.GetBoolean(),
                     _ => (object?)null,
                 },
-                "must be a text, a number, yes or no"),
+                "must be a string, a number, yes or no"),
             _ when type == typeof(MemorySize) => (
                 MemorySize.TryParse(text ?? json.GetRawText(), out var size) ? size : null,
                 "must be a quantity: a whole number with Ki, Mi, Gi, Ti, k, M, G or T, such as 256Mi"),

@@ -40,7 +40,7 @@ internal sealed class SettingsBinder
         if (!kind.IsSet)
         {
             _errors.Add(new SettingError($"{(node.IsSet ? node.Path : path)}.kind", Found: null,
-                $"is missing; write one of {string.Join(", ", kinds.Keys)}")
+                $"is missing. Set it to one of {string.Join(", ", kinds.Keys)}")
             { Code = "missing" });
             return null;
         }
@@ -167,7 +167,7 @@ internal sealed class SettingsBinder
 
         foreach (var (path, value) in node.Layers.Where(l => l.Value.ValueKind != JsonValueKind.Object))
         {
-            _errors.Add(new SettingError(path, Shown(value), $"must be an object of {(typeof(T) == typeof(string) ? "texts" : "settings by name")}") { Code = "wrong-type" });
+            _errors.Add(new SettingError(path, Shown(value), $"must be an object of {(typeof(T) == typeof(string) ? "strings" : "settings by name")}") { Code = "wrong-type" });
         }
 
         return map.ToImmutable();

@@ -4,12 +4,12 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>The words that <c>kind</c> takes in a stack file. Without what <see cref="StackSettings"/> says of each, which takes a while to read.</summary>
+/// <summary>The values that <c>kind</c> accepts in a stack file. Faster than <see cref="StackSettings"/>, because it loads no descriptions.</summary>
 public static class StackKinds
 {
-    /// <summary>Of <c>topology</c>.</summary>
+    /// <summary>The values of <c>topology.kind</c>.</summary>
     public static ImmutableArray<string> Topologies => [.. Kinds<RedisTopology>.All.Keys];
 
-    /// <summary>Of <c>platform</c>.</summary>
+    /// <summary>The values of <c>platform.kind</c>.</summary>
     public static ImmutableArray<string> Platforms => [.. Kinds<RedisPlatform>.All.Keys];
 }

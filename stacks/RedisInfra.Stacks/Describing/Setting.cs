@@ -4,34 +4,34 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>A setting of a stack file: what it is, and what it may be.</summary>
-/// <param name="Name">Its key; of a <see cref="SettingType.Kinds"/>' group the kind; <see cref="AnyName"/> where the user gives it.</param>
+/// <summary>Describes one setting of a stack file: its meaning and its allowed values.</summary>
+/// <param name="Name">The key. For a group under <see cref="SettingType.Kinds"/>, the kind. <see cref="AnyName"/> if the user chooses the key.</param>
 public sealed record Setting(string Name, SettingType Type)
 {
-    /// <summary>Stands for a name that the user gives.</summary>
+    /// <summary>The placeholder for a name that the user chooses.</summary>
     public const string AnyName = "NAME";
 
-    /// <summary>In words for whoever writes a stack file.</summary>
+    /// <summary>The description shown to the author of a stack file.</summary>
     public string Description { get; init; } = "";
 
-    /// <summary>What holds where it is left out, as a stack file would write it. Null where that is nothing, or derived from others.</summary>
+    /// <summary>The default, in stack file notation. Null if there is none, or if it is derived from other settings.</summary>
     public JsonNode? Default { get; init; }
 
-    /// <summary>The least and the most that it may be.</summary>
+    /// <summary>The minimum and maximum values.</summary>
     public BetweenAttribute? Limits { get; init; }
 
-    /// <summary>The words of a <see cref="SettingType.Choice"/>, and what each means.</summary>
+    /// <summary>The allowed values of a <see cref="SettingType.Choice"/>, each with its meaning.</summary>
     public ImmutableArray<(string Word, string Meaning)> Choices { get; init; } = [];
 
-    /// <summary>The settings of a group, the groups of a <see cref="SettingType.Kinds"/>; of a map or list what each value is.</summary>
+    /// <summary>The children: the settings of a group, the groups of a <see cref="SettingType.Kinds"/>, or the element of a map or list.</summary>
     public ImmutableArray<Setting> Below { get; init; } = [];
 
-    /// <summary>Whether nobody else may read it.</summary>
+    /// <summary>Whether the value is a secret.</summary>
     public bool IsSecret { get; init; }
 
-    /// <summary>Whether a list of one may be written without brackets.</summary>
+    /// <summary>Whether a list with one item may be written without brackets.</summary>
     public bool OrOne { get; init; }
 
-    /// <summary>A value as somebody may write it.</summary>
+    /// <summary>An example value.</summary>
     public JsonNode? Example { get; init; }
 }

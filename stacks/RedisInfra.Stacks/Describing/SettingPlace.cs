@@ -2,20 +2,20 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>A setting, and where a stack file has it.</summary>
-/// <param name="Keys">After <c>redisinfra:</c>, or after the deployment for what deployments say.</param>
+/// <summary>A setting and its position in a stack file.</summary>
+/// <param name="Keys">The path's keys, starting after <c>redisinfra:</c>, or after the deployment's name for a deployment setting.</param>
 public sealed record SettingPlace(ImmutableArray<string> Keys, Setting Setting)
 {
-    /// <summary>Whether a deployment says it.</summary>
+    /// <summary>Whether this is a setting of a deployment, not of the whole stack.</summary>
     public bool OfDeployment { get; init; }
 
-    /// <summary>The kind of topology or platform that has it; null where all have.</summary>
+    /// <summary>The topology or platform kind that has this setting. Null if all kinds have it.</summary>
     public string? Kind { get; init; }
 
-    /// <summary>As people write it, such as <c>memory.limit</c>.</summary>
+    /// <summary>The dotted path, such as <c>memory.limit</c>.</summary>
     public string Path => string.Join('.', Keys);
 
-    /// <summary>Everything below, with a name in the place of those that the user gives.</summary>
+    /// <summary>All settings below this one, with a placeholder for each name that the user chooses.</summary>
     public IEnumerable<SettingPlace> All => Setting.Type switch
     {
         SettingType.Group => Setting.Below.SelectMany(s => Of(s).All.Prepend(Of(s))),
@@ -24,7 +24,7 @@ public sealed record SettingPlace(ImmutableArray<string> Keys, Setting Setting)
         _ => [],
     };
 
-    /// <summary>What stands under a key: several where kinds differ.</summary>
+    /// <summary>Returns the settings under a key. There are several if more than one kind has that key.</summary>
     public IEnumerable<SettingPlace> At(string key) => Setting.Type switch
     {
         SettingType.Group => Setting.Below.Where(s => s.Name == key).Select(Of),

@@ -2,12 +2,12 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>A setting as a stack file may have it, and what each platform says to that.</summary>
+/// <summary>Builds example values for settings, and tests which platforms accept them.</summary>
 public static class SettingSample
 {
     private const string Deployment = "example";
 
-    /// <summary>A value that changes something where that can be told; null for a group.</summary>
+    /// <summary>Returns an example value, if possible one that differs from the default. Returns null for a group.</summary>
     public static JsonNode? ValueOf(Setting setting) => setting.Example?.DeepClone() ?? setting.Type switch
     {
         SettingType.Flag => JsonValue.Create(setting.Default?.GetValue<bool>() != true),
@@ -20,7 +20,7 @@ public static class SettingSample
         _ => null,
     };
 
-    /// <summary>The setting with that value, from the deployment or from <c>redisinfra:</c> on, its kind beside it.</summary>
+    /// <summary>Nests the value under the setting's keys, starting at the deployment or at <c>redisinfra:</c>. Adds <c>kind</c> if the setting belongs to one.</summary>
     public static JsonObject Written(SettingPlace place, JsonNode value)
     {
         var written = value.DeepClone();
@@ -33,7 +33,7 @@ public static class SettingSample
         return (JsonObject)written;
     }
 
-    /// <summary>Which platforms take what a deployment says with that value, and why others don't.</summary>
+    /// <summary>Validates a deployment setting with this value on each platform. The refusal is null for a platform that accepts it.</summary>
     public static IEnumerable<(string Platform, string? Refusal)> Try(SettingPlace place, JsonNode value) =>
         from platform in Kinds<Components.RedisPlatform>.All.Keys
         let named = place with { Keys = [.. place.Keys.Select(key => key == Setting.AnyName ? "name" : key)] }

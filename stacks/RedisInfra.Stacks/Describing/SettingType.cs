@@ -1,21 +1,21 @@
 namespace RedisInfra.Stacks;
 
-/// <summary>What a setting's value is.</summary>
+/// <summary>The type of a setting's value.</summary>
 public enum SettingType
 {
-    /// <summary>Settings by their keys.</summary>
+    /// <summary>A fixed set of settings, each under its key.</summary>
     Group,
 
     /// <summary>One of several groups, chosen by its key <c>kind</c>.</summary>
     Kinds,
 
-    /// <summary>Values of one sort, by names that the user gives.</summary>
+    /// <summary>Values of one type, under names that the user chooses.</summary>
     Map,
 
-    /// <summary>Values of one sort.</summary>
+    /// <summary>A list of values of one type.</summary>
     List,
 
-    /// <summary>One of a few words.</summary>
+    /// <summary>One of a fixed set of values.</summary>
     Choice,
 
     Text,

@@ -3,16 +3,16 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>The JSON Schema of a stack file, by which editors complete, explain and mark what is written there.</summary>
+/// <summary>The JSON Schema of a stack file, which editors use for completion, hover text and validation.</summary>
 public static class StackSchema
 {
     private const string Namespace = "redisinfra:";
 
-    /// <summary>Of <c>Pulumi.STACK.yaml</c>, and of what <c>Pulumi.yaml</c> gives all stacks.</summary>
+    /// <summary>Creates the schema for <c>Pulumi.STACK.yaml</c>, and for the configuration that <c>Pulumi.yaml</c> gives all stacks.</summary>
     public static JsonObject Create() => new()
     {
         ["$schema"] = "http://json-schema.org/draft-07/schema#",
-        ["title"] = "Stack file of RedisInfra",
+        ["title"] = "RedisInfra stack file",
         ["type"] = "object",
         ["if"] = new JsonObject { ["required"] = new JsonArray("name") },
         ["then"] = new JsonObject { ["properties"] = new JsonObject { ["config"] = Config(Declared) } },
@@ -21,10 +21,10 @@ public static class StackSchema
             ["properties"] = new JsonObject
             {
                 ["config"] = Config(setting => Key(setting)),
-                ["encryptionsalt"] = Plain("By which the passphrase opens `secure:` values. Pulumi and `redisinfra config set --secret` write it."),
-                ["encryptedkey"] = Plain("The key of `secure:` values, encrypted by the secrets provider."),
-                ["secretsprovider"] = Plain("What opens `secure:` values. Default: the passphrase."),
-                ["environment"] = new JsonObject { ["description"] = "Environments of Pulumi ESC, which only the Pulumi CLI reads." },
+                ["encryptionsalt"] = Plain("The salt that, with the passphrase, decrypts `secure:` values. Pulumi and `redisinfra config set --secret` write it."),
+                ["encryptedkey"] = Plain("The key that decrypts `secure:` values, itself encrypted by the secrets provider."),
+                ["secretsprovider"] = Plain("The secrets provider that decrypts `secure:` values. Default: the passphrase."),
+                ["environment"] = new JsonObject { ["description"] = "Pulumi ESC environments. Only the Pulumi CLI reads them." },
             },
             ["additionalProperties"] = false,
         },
@@ -38,7 +38,7 @@ public static class StackSchema
     // Whose keys aren't ours, we don't judge.
     private static JsonObject Config(Func<Setting, JsonNode> schemaOf) => new()
     {
-        ["description"] = "Configuration by key. Keys of other namespaces, such as `pulumi:`, are others'.",
+        ["description"] = "Configuration by key. Keys in other namespaces, such as `pulumi:`, are not validated.",
         ["type"] = "object",
         ["properties"] = new JsonObject(StackSettings.All.Select(s => KeyValuePair.Create(Namespace + s.Name, (JsonNode?)schemaOf(s)))),
         ["patternProperties"] = new JsonObject { [$"^(?!{Namespace})"] = new JsonObject() },

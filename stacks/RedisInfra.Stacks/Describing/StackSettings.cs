@@ -5,7 +5,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>All settings of a stack file, found in the records that it is read into: a new one is here by itself.</summary>
+/// <summary>All settings of a stack file. They are discovered from the configuration records, so a new setting appears here automatically.</summary>
 public static class StackSettings
 {
     private static SettingPlace s_deployment = null!;
@@ -13,10 +13,10 @@ public static class StackSettings
 
     static StackSettings() => Describe();
 
-    /// <summary>What a deployment says, and the defaults too.</summary>
+    /// <summary>The settings of a deployment, which <c>redisinfra:defaults</c> also accepts.</summary>
     public static ImmutableArray<Setting> Deployment { get; private set; }
 
-    /// <summary>What stands under <c>redisinfra:</c>.</summary>
+    /// <summary>The top-level keys under <c>redisinfra:</c>.</summary>
     public static ImmutableArray<Setting> All { get; private set; }
 
     /// <summary>Anew, when there are more kinds.</summary>
@@ -30,42 +30,42 @@ public static class StackSettings
 
     private static ImmutableArray<Setting> OfDeployment() =>
     [
-        RecordSettings.OfKinds<RedisTopology>("topology", "Which nodes there are, and how they replace a lost primary.", "sentinel"),
-        RecordSettings.OfKinds<RedisPlatform>("platform", "Where the deployment lives.", "docker"),
+        RecordSettings.OfKinds<RedisTopology>("topology", "Which nodes exist, and how a failed primary is replaced.", "sentinel"),
+        RecordSettings.OfKinds<RedisPlatform>("platform", "Where the deployment runs.", "docker"),
         .. RecordSettings.Of(typeof(DeploymentSettings)),
     ];
 
     private static ImmutableArray<Setting> OfStack() =>
     [
-        new("defaults", SettingType.Group) { Description = "Settings merged under each deployment, object by object.", Below = Deployment },
+        new("defaults", SettingType.Group) { Description = "Settings for all deployments. They are merged key by key, and a deployment's own value wins.", Below = Deployment },
         new("deployments", SettingType.Map)
         {
             Description = "Deployments by name: 1 to 40 lower-case letters, digits and hyphens, starting with a letter.",
-            Below = [new(Setting.AnyName, SettingType.Group) { Description = "A deployment. What it leaves out is taken from the defaults.", Below = Deployment }],
+            Below = [new(Setting.AnyName, SettingType.Group) { Description = "A deployment. Settings that it omits come from `redisinfra:defaults`.", Below = Deployment }],
         },
         RecordSettings.Of("environment", typeof(StackEnvironment)) with
         {
-            Description = "What the stack is for. Production demands more. Default: by the stack's name (`prod…`, `stag…`), else development.",
+            Description = "The stack's environment. Production has stricter rules. Default: inferred from the stack's name (`prod…`, `stag…`), otherwise development.",
         },
         RecordSettings.Of("cluster", typeof(ClusterConfig)),
         RecordSettings.Of(OwnKinds.Key, typeof(ImmutableArray<string>)) with
         {
-            Description = "Assemblies with topologies and platforms of your own, by their paths from the project's directory (docs/extending.md).",
+            Description = "Assemblies that contain custom topologies and platforms, as paths relative to the project directory (docs/extending.md).",
             OrOne = true,
             Example = new JsonArray("House/bin/Release/net10.0/House.dll"),
         },
         Verification(),
     ];
 
-    /// <summary>Every setting, where a stack file has it; what a deployment says once.</summary>
+    /// <summary>Every setting with its position in a stack file. Each deployment setting is listed once.</summary>
     public static IEnumerable<SettingPlace> Places => s_deployment.All.Concat(All.Where(key => key.Name != "defaults" && key.Type != SettingType.Map).SelectMany(key => s_stack.At(key.Name)).SelectMany(place => place.All.Prepend(place)));
 
-    /// <summary>The places of a setting, by its path from the deployment or from <c>redisinfra:</c> on; a kind may stand in it: <c>topology.sentinel.quorum</c>.</summary>
-    /// <exception cref="FormatException">There is none; the message says what there is.</exception>
+    /// <summary>Finds a setting by its path from the deployment or from <c>redisinfra:</c>. The path may include a kind: <c>topology.sentinel.quorum</c>.</summary>
+    /// <exception cref="FormatException">No such setting exists. The message suggests valid names.</exception>
     public static ImmutableArray<SettingPlace> Find(string path) => Find(path.Replace("redisinfra:", "", StringComparison.Ordinal).Split('.'));
 
     /// <inheritdoc cref="Find(string)"/>
-    /// <param name="keys">The path's steps.</param>
+    /// <param name="keys">The keys of the path.</param>
     public static ImmutableArray<SettingPlace> Find(IReadOnlyList<string> keys)
     {
         ImmutableArray<SettingPlace> found = [s_deployment, s_stack];
@@ -95,10 +95,10 @@ public static class StackSettings
         var verification = RecordSettings.Of("verification", typeof(VerificationConfig));
         var budget = RecordSettings.Of(BudgetSettings.Key, typeof(DrillBudget));
         var drills = from kind in Enum.GetValues<DrillKind>()
-                     select budget with { Name = WireName.Of(kind), Description = $"What the drill `{WireName.Of(kind)}` may cost, before what holds for all." };
+                     select budget with { Name = WireName.Of(kind), Description = $"Limits for the `{WireName.Of(kind)}` drill. They override the limits for all drills." };
         var budgets = budget with
         {
-            Description = "What drills may cost before they fail: for every drill, and under a drill's name for that one.",
+            Description = "Upper limits on what drills measure. A drill that exceeds one fails. Set them here for all drills, or under a drill's name for that drill.",
             Below = [.. budget.Below, .. drills],
         };
         return verification with { Below = verification.Below.Add(budgets).Add(Workloads()) };
@@ -109,7 +109,7 @@ public static class StackSettings
         var targets = RecordSettings.Of("", typeof(WorkloadSettings));
         return new(UseSettings.Key, SettingType.Group)
         {
-            Description = "What the deployments are used for, and what has to come of it.",
+            Description = "Application workloads to run after a change, and the targets that they must meet.",
             Below =
             [
                 .. from kind in Enum.GetValues<WorkloadKind>()

@@ -120,7 +120,7 @@ internal sealed class VerificationRun(
         narrator.Doing(deployment.Name, "workloads");
         var results = await use(deployment, workloads, UntilEnoughAsync, narrator.Say);
         foreach (var result in results)
-            narrator.Say($"used {deployment.Name}: {result.Name}: {ResultText.Of(result.Status)}");
+            narrator.Say($"ran workload on {deployment.Name}: {result.Name}: {ResultText.Of(result.Status)}");
         return results;
 
         async Task<bool> UntilEnoughAsync()
