@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=redisinfra.schema.json
-# Azure Managed Redis: a cluster behind a private endpoint. Write your own subnet, then `pulumi up --stack azure`, or
-# `redisinfra render --stack azure --out DIR` for an ARM template.
+# Azure Managed Redis: a cluster behind a private endpoint. Set your own subnet below, then run `pulumi up --stack azure`.
+# For an ARM template, run `redisinfra render --stack azure --out DIR`.
 config:
   pulumi:disable-default-providers: [kubernetes, docker]
   redisinfra:defaults:

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=redisinfra.schema.json
-# Four topologies as containers on this machine's Docker engine: ./redisinfra up --stack dev
+# Four topologies as containers on this machine's Docker daemon: ./redisinfra up --stack dev
 config:
   redisinfra:defaults:
     platform: { kind: docker }
-    # Room to work with, and writes that fail rather than evict: a missing key in development is then a bug.
+    # When memory is full, writes fail instead of evicting keys. A missing key in development therefore points to a bug.
     memory: { limit: 256Mi, policy: noeviction }
     persistence: { mode: both }
     auth: { enabled: true }
-    # Engines on a laptop stall for longer than processes do.
+    # Docker on a laptop can stall for longer than plain processes do. Raise these timeouts if that causes failovers.
     failover: { downAfter: 2s, nodeTimeout: 1500ms }
     monitoring: { enabled: true }
   redisinfra:deployments:

@@ -6,7 +6,7 @@ config:
     memory: { limit: 128Mi, policy: allkeys-lru }
     persistence: { mode: aof }
     auth: { enabled: true }
-    # Processes on one machine answer in microseconds: silence of this length means that one is gone.
+    # Short timeouts are safe here, because processes on one machine answer in microseconds.
     failover: { downAfter: 2s, nodeTimeout: 1500ms }
     monitoring: { enabled: false }
   redisinfra:deployments:

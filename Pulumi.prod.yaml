@@ -1,16 +1,16 @@
 # yaml-language-server: $schema=redisinfra.schema.json
-# Production on AKS: every primary has replicas in other zones, data on premium disks, an exporter beside each node.
-# The stack makes the cluster, with nodes of Redis' own over three zones; `cluster: { stack: ORGANIZATION/PROJECT/STACK }`
-# takes the one of another stack, whose output `kubeconfig` it is.
+# Production on AKS. Every primary has replicas in other zones, data is on premium disks, and each pod has an exporter.
+# This stack creates the AKS cluster, with a node pool for Redis across three zones. To use the `kubeconfig` output
+# of another stack instead, set `redisinfra:cluster: { stack: ORGANIZATION/PROJECT/STACK }`.
 config:
-  # No cluster is deployed to because a machine's kubeconfig happens to name it.
+  # Prevents an accidental deployment to the current context of this machine's kubeconfig.
   pulumi:disable-default-providers: [kubernetes, docker]
   redisinfra:environment: production
   redisinfra:cluster:
     aks:
       name: redis-prod
       location: westeurope
-      # Addresses from which Pulumi and people reach the API server.
+      # The addresses from which Pulumi and operators may reach the API server.
       authorizedRanges: [203.0.113.0/24]
       user: { vmSize: Standard_E4ds_v5, min: 3, max: 9 }
       tags: { environment: production }
@@ -24,7 +24,7 @@ config:
       nodeSelector: { redisinfra/pool: redis }
       networkPolicy: { clientNamespaces: [shop], monitoringNamespace: monitoring }
       scrape: podMonitor
-      # Checks and drills from inside, by an image of components/RedisInfra.Verification/Dockerfile in a registry of yours:
+      # To run checks and drills in the cluster, build components/RedisInfra.Verification/Dockerfile, push the image, and set:
       # verificationImage: registry.example.com/redis-verifier:1.0.0
     memory: { limit: 4Gi }
     tls: { enabled: true }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=redisinfra.schema.json
-# Kubernetes, small: sentinel and cluster in one namespace. `pulumi up --stack staging`, or
+# A small Sentinel deployment and a small Redis Cluster in one Kubernetes namespace. Run `pulumi up --stack staging`, or
 # `redisinfra render --stack staging --out DIR` and `kubectl apply -f DIR`.
 config:
-  # No cluster is deployed to because a machine's kubeconfig happens to name it.
+  # Prevents an accidental deployment to the current context of this machine's kubeconfig.
   pulumi:disable-default-providers: [kubernetes, docker, azure-native]
   redisinfra:cluster: { context: staging }
   redisinfra:defaults:
@@ -10,11 +10,11 @@ config:
       kind: kubernetes
       namespace: redis-staging
       storage: { size: 1Gi }
-      # May be thrown away: `pulumi destroy` isn't refused.
+      # Staging is disposable, so allow `pulumi destroy`.
       protect: false
-      # Checks from inside, by an image of components/RedisInfra.Verification/Dockerfile in a registry of yours:
+      # To run checks in the cluster, build components/RedisInfra.Verification/Dockerfile, push the image, and set:
       # verificationImage: registry.example.com/redis-verifier:1.0.0
-      # which may also delete the deployments' own pods, for `redisinfra:verification: { drills: [crash, restart] }`:
+      # For `redisinfra:verification: { drills: [crash, restart] }`, also let the verification Job delete the deployments' pods:
       # drillPods: true
     memory: { limit: 128Mi }
     tls: { enabled: true }

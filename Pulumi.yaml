@@ -3,10 +3,10 @@ description: Production-grade Redis - standalone, replication, sentinel, cluster
 runtime: dotnet
 main: stacks/RedisInfra.Stacks
 
-# Configuration of a stack, in Pulumi.<stack>.yaml. Pulumi declares scalars only, so the program itself checks these
-# structured values: unknown keys, types and limits, all errors at once, before anything starts.
+# Each stack is configured in Pulumi.<stack>.yaml. Pulumi cannot declare structured values, so the program validates
+# their keys, types and limits itself. It reports all errors together, before anything starts.
 #
-#   redisinfra:defaults        settings merged under each deployment, object by object
+#   redisinfra:defaults        settings for all deployments; a deployment's own value wins
 #   redisinfra:deployments     name -> settings:
 #     platform:     { kind: local, directory }
 #                   { kind: docker, image, exporterImage, subnet, hostPorts: false, hostAddress, host }
@@ -18,13 +18,14 @@ main: stacks/RedisInfra.Stacks
 #                   { kind: cluster, shards: 3, replicasPerShard: 1 }
 #     memory:       { limit: 128Mi, maxmemory, policy: noeviction }
 #     persistence:  { mode: aof, fsync: everysec }         mode: none, rdb, aof, both
-#     auth:         { enabled: true, password }            password: best a `secure:` value; default: generated
+#     auth:         { enabled: true, password }            password: use a `secure:` value; default: generated
 #     tls:          { enabled: false, issuer: selfSigned }   docs/security.md
-#     networking:   { port, sentinelPort }                 first ports; nodes take those that follow
+#     networking:   { port, sentinelPort }                 the first node's port; the other nodes use the next ports
 #     failover:     { downAfter: 5s, timeout, nodeTimeout: 5s, handoverTimeout: 10s }
 #     monitoring:   { enabled: false, port, prometheus: { enabled: false } }   docs/monitoring.md
-#   redisinfra:cluster         { kubeconfig } or { context } or { stack, output }    where kubernetes deploys to
-#   redisinfra:environment     production demands more; default: by the stack's name
-#   redisinfra:verification    { drills: [graceful, crash, restart, freeze, rebirth], budgets }    after an up that changed something; default: none
+#   redisinfra:cluster         { kubeconfig } or { context } or { stack, output } or { aks }    the Kubernetes cluster to deploy to
+#   redisinfra:environment     development, staging or production (stricter rules); default: inferred from the stack's name
+#   redisinfra:verification    { drills: [graceful, crash, restart, freeze, rebirth, partition, restore], budgets, workloads }
+#                              run after an update that changed something; default: none
 #
-# docs/configuration.md says what each one means, its limits and its default.
+# docs/configuration.md gives the meaning, limits and default of every setting.

@@ -1,14 +1,14 @@
-# Redis from a pull request to production: copy this to azure-pipelines.yml. What it needs: docs/pipelines.md.
+# Takes a Redis change from a pull request to production. Copy this file to azure-pipelines.yml. For the setup, see docs/pipelines.md.
 trigger: [main]
-pr: [main] # of Azure Repos a branch policy asks for it instead
+pr: [main] # Azure Repos ignores this trigger and needs a branch policy instead
 
 schedules:
   - cron: "17 3 * * *"
-    displayName: Looks for what somebody changed by hand
+    displayName: Nightly drift check
     branches: { include: [main] }
     always: true
 
-# One after the other, and none is cut off half way: with an exclusive lock on both environments.
+# One run at a time, and none is cancelled. This needs an exclusive lock on both environments.
 lockBehavior: sequential
 
 pool: redis
@@ -23,7 +23,7 @@ stages:
       - job: preview
         steps:
           - checkout: self
-            clean: false # what is deployed is known by .redisinfra, beside the files
+            clean: false # keeps the stack state in .redisinfra
           - bash: |
               ./redisinfra preview --stack dev --markdown preview-dev.md
               ./redisinfra preview --stack prod --markdown preview-prod.md
@@ -36,12 +36,12 @@ stages:
               jq --null-input --rawfile text preview.md '{ comments: [{ content: $text, commentType: "text" }], status: "closed" }' |
                 curl --fail --silent --show-error --output /dev/null --header "Authorization: Bearer $TOKEN" --json @- \
                   "$SYSTEM_COLLECTIONURI$SYSTEM_TEAMPROJECTID/_apis/git/repositories/$BUILD_REPOSITORY_ID/pullRequests/$SYSTEM_PULLREQUEST_PULLREQUESTID/threads?api-version=7.1"
-            displayName: Tell the pull request
+            displayName: Comment on the pull request
             condition: and(succeeded(), eq(variables['Build.Repository.Provider'], 'TfsGit'))
             env:
               TOKEN: $(System.AccessToken)
 
-  - stage: review # what is asked for, small and for as long as it takes to prove it
+  - stage: review # tests the pull request on a small, temporary stack
     dependsOn: []
     condition: eq(variables['Build.Reason'], 'PullRequest')
     jobs:
@@ -56,7 +56,7 @@ stages:
             env:
               PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)
           - bash: ./redisinfra destroy --stack review --yes --delete-data
-            displayName: Leave nothing of it
+            displayName: Destroy the review stack
             condition: always()
             env:
               PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)
@@ -80,7 +80,7 @@ stages:
                 - bash: |
                     ./redisinfra verify --stack dev --drill graceful --drill crash --proof proof.json --markdown summary.md
                     echo "##vso[task.uploadsummary]$PWD/summary.md"
-                  displayName: Prove that it fails over
+                  displayName: Run failover drills and write the proof
                   env:
                     PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)
                     REDISINFRA_PROOF_KEY: $(REDISINFRA_PROOF_KEY)
@@ -91,7 +91,7 @@ stages:
     dependsOn: dev
     jobs:
       - deployment: prod
-        environment: prod # who has to approve is a check of the environment
+        environment: prod # add an approval check to this environment
         strategy:
           runOnce:
             deploy:
@@ -101,7 +101,7 @@ stages:
                 - task: DownloadPipelineArtifact@2
                   inputs: { artifact: proof, path: $(Build.SourcesDirectory) }
                 - bash: ./redisinfra promote --from dev --to prod --proof proof.json
-                  displayName: Is this what dev proved?
+                  displayName: Check prod against the proof from dev
                   env:
                     PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)
                     REDISINFRA_PROOF_KEY: $(REDISINFRA_PROOF_KEY)
@@ -125,6 +125,6 @@ stages:
           - checkout: self
             clean: false
           - bash: ./redisinfra drift --stack "$STACK"
-            displayName: Has somebody changed it?
+            displayName: Check for drift
             env:
               PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)

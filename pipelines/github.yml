@@ -1,4 +1,4 @@
-# Redis from a pull request to production: copy this to .github/workflows/redis.yml. What it needs: docs/pipelines.md.
+# Takes a Redis change from a pull request to production. Copy this file to .github/workflows/redis.yml. For the setup, see docs/pipelines.md.
 name: redis
 
 on:
@@ -6,12 +6,12 @@ on:
   push:
     branches: [main]
   schedule:
-    - cron: "17 3 * * *" # looks for what somebody changed by hand
+    - cron: "17 3 * * *" # nightly drift check
 
 permissions:
   contents: read
 
-# One after the other, and none is cut off half way.
+# One run at a time. A run in progress is never cancelled.
 concurrency: redis
 
 env:
@@ -20,7 +20,7 @@ env:
 
 jobs:
   preview:
-    # Not of a fork, whose code would run beside the secrets.
+    # Skips pull requests from forks, because their code could read the secrets.
     if: github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository
     runs-on: self-hosted
     permissions:
@@ -29,20 +29,20 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          clean: false # what is deployed is known by .redisinfra, beside the files
+          clean: false # keeps the stack state in .redisinfra
       - name: Preview every environment
         run: |
           ./redisinfra preview --stack dev --markdown preview-dev.md
           ./redisinfra preview --stack prod --markdown preview-prod.md
           cat preview-dev.md preview-prod.md | tee preview.md >>"$GITHUB_STEP_SUMMARY"
-      - name: Tell the pull request
+      - name: Comment on the pull request
         run: gh pr comment "$PULL_REQUEST" --body-file preview.md --edit-last --create-if-none
         env:
           GH_TOKEN: ${{ github.token }}
           PULL_REQUEST: ${{ github.event.pull_request.html_url }}
 
   review:
-    # What is asked for, small and for as long as it takes to prove it.
+    # Tests the pull request on a small, temporary stack.
     if: github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository
     runs-on: self-hosted
     steps:
@@ -51,7 +51,7 @@ jobs:
           clean: false
       - name: Deploy and drill
         run: ./redisinfra up --stack review --markdown "$GITHUB_STEP_SUMMARY"
-      - name: Leave nothing of it
+      - name: Destroy the review stack
         if: always()
         run: ./redisinfra destroy --stack review --yes --delete-data
 
@@ -65,7 +65,7 @@ jobs:
           clean: false
       - name: Deploy
         run: ./redisinfra up --stack dev --skip-drills
-      - name: Prove that it fails over
+      - name: Run failover drills and write the proof
         run: ./redisinfra verify --stack dev --drill graceful --drill crash --proof proof.json --markdown "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         with:
@@ -74,7 +74,7 @@ jobs:
 
   prod:
     needs: dev
-    environment: prod # who has to approve is a setting of the environment
+    environment: prod # set the required reviewers on this environment
     runs-on: self-hosted
     steps:
       - uses: actions/checkout@v4
@@ -83,7 +83,7 @@ jobs:
       - uses: actions/download-artifact@v4
         with:
           name: proof
-      - name: Is this what dev proved?
+      - name: Check prod against the proof from dev
         run: ./redisinfra promote --from dev --to prod --proof proof.json
       - name: Deploy
         run: ./redisinfra up --stack prod --markdown "$GITHUB_STEP_SUMMARY"
@@ -99,7 +99,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           clean: false
-      - name: Has somebody changed it?
+      - name: Check for drift
         run: ./redisinfra drift --stack "$STACK"
         env:
           STACK: ${{ matrix.stack }}

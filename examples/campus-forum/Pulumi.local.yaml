@@ -7,7 +7,7 @@ config:
       memory: { limit: 800Mi, maxmemory: 512Mi, policy: allkeys-lru }
       persistence: { mode: rdb }
       redis: { databases: 3 }
-      # A database keeps nobody out: whoever may log in may SELECT any. Patterns do.
+      # Any user can SELECT any database, so key patterns are what separates the environments.
       auth:
         users:
           production: { keys: ["production:*"] }

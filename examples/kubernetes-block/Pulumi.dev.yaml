@@ -4,6 +4,6 @@ config:
   redisinfra:deployments:
     redis:
       topology: { kind: standalone }
-      # Applications go on with the name that they know: redis-master.cache.svc.cluster.local.
+      # The alias lets applications keep their existing host name, redis-master.cache.svc.cluster.local.
       platform: { kind: kubernetes, namespace: cache, alias: redis-master, protect: false }
       auth: { existingSecret: redis-password }

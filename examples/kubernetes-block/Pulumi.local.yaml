@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../redisinfra.schema.json
-# What production does, to be tried without Kubernetes.
+# The production topology on this machine, so that you can try it without Kubernetes.
 config:
   redisinfra:deployments:
     redis:

@@ -8,7 +8,7 @@ config:
       user: { vmSize: Standard_E4ds_v5, min: 3, max: 9 }
   redisinfra:deployments:
     redis:
-      # Six nodes; with `shards: 6` twelve, and the slots move while clients go on.
+      # Six nodes. `shards: 6` scales to twelve, and clients keep working while the slots move.
       topology: { kind: cluster, shards: 3, replicasPerShard: 1 }
       platform:
         kind: kubernetes
@@ -16,7 +16,7 @@ config:
         storage: { size: 32Gi, class: managed-csi-premium }
         spread: required
         scrape: serviceMonitor
-      # Virtual machines in the same network; all else comes from the cluster's own pods.
+      # Admits virtual machines in the same network. All other clients are pods in the Kubernetes cluster.
       networking: { allow: [10.20.0.0/16] }
       memory: { limit: 4Gi }
       auth: { existingSecret: redis-password }

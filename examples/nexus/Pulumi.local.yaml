@@ -4,7 +4,7 @@ config:
     nexus:
       topology: { kind: sentinel, master: nexus-redis }
       platform: { kind: local }
-      # Six uses share it. What is full forgets what nobody asked for lately: locks and limits are short, sessions are asked for.
+      # Six workloads share this memory. LRU eviction suits them, because locks and rate limits are short-lived and sessions are read often.
       memory: { limit: 256Mi, policy: allkeys-lru }
       persistence: { mode: both }
       failover: { downAfter: 2s }

@@ -4,7 +4,7 @@ config:
     nodes:
       topology: { kind: standalone }
       platform: { kind: local }
-      # Everything here can be asked for again: the least recently used goes, and nothing is kept on disk.
+      # Every value can be fetched again, so the cache evicts the least recently used keys and writes nothing to disk.
       memory: { limit: 128Mi, policy: allkeys-lru }
       persistence: { mode: none }
   redisinfra:verification:

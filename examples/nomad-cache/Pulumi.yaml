@@ -1,4 +1,4 @@
 name: nomad-cache
-description: Lists of nodes that an orchestrator is slow to tell, cached
+description: A cache for node lists from a slow orchestrator API
 runtime: dotnet
 main: ../../stacks/RedisInfra.Stacks

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../redisinfra.schema.json
-# The profile with a cluster: six nodes, three of which lead.
+# The cluster profile: three primaries and three replicas.
 config:
   redisinfra:defaults:
     platform: { kind: local }

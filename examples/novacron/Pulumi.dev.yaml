@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../redisinfra.schema.json
-# The first profile as containers, encrypted, watched, and with a page that shows keys.
+# The Sentinel profile as containers, with TLS, monitoring and a web UI for browsing keys.
 config:
   redisinfra:defaults:
     platform: { kind: docker }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../redisinfra.schema.json
-# The profile with sentinels: who leads is found by asking 26379 to 26381.
+# The Sentinel profile. Clients find the primary by asking the sentinels on ports 26379 to 26381.
 config:
   redisinfra:defaults:
     platform: { kind: local }

@@ -1,4 +1,4 @@
 name: novacron
-description: Jobs of a scheduler, in two shapes
+description: A scheduler's job queue, on Sentinel or on a cluster
 runtime: dotnet
 main: ../../stacks/RedisInfra.Stacks

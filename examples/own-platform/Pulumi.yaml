@@ -1,5 +1,5 @@
 name: own-platform
-description: A topology and a platform of a team's own, in an assembly that stack files name
+description: A custom topology and a custom platform, loaded from an assembly
 runtime: dotnet
 main: ../../stacks/RedisInfra.Stacks
 config:

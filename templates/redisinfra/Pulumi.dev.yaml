@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=redisinfra.schema.json
-# Processes on this machine: ./redisinfra up --stack dev. What can be set, and what it means: ./redisinfra explain
+# Runs Redis as processes on this machine: ./redisinfra up --stack dev
+# To list and explain the settings: ./redisinfra explain
 config:
   redisinfra:defaults:
     platform: { kind: local }

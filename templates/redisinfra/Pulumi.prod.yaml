@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=redisinfra.schema.json
-# Containers on a Docker engine: ./redisinfra up --stack prod. For a cluster write `platform: { kind: kubernetes }`, and deploy with `pulumi up`.
+# Runs Redis as Docker containers: ./redisinfra up --stack prod
+# For Kubernetes, set `platform: { kind: kubernetes }`, name the cluster in `redisinfra:cluster`, and deploy with `pulumi up`.
 config:
   redisinfra:environment: production
   redisinfra:defaults:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=redisinfra.schema.json
-# What a pull request asks for, deployed, drilled and destroyed by .github/workflows/redis.yml: beside dev, so on other ports.
+# A temporary stack that .github/workflows/redis.yml deploys, verifies and destroys for each pull request.
+# It runs on the same machine as dev, so it uses other ports.
 config:
   redisinfra:defaults:
     platform: { kind: local }

@@ -2,14 +2,14 @@ using RedisInfra.Stacks;
 
 namespace Infra;
 
-/// <summary>What `pulumi up` deploys; `./redisinfra up` deploys the stack file's part of it.</summary>
+/// <summary>The resources that `pulumi up` deploys. `./redisinfra up` deploys only those in the stack file.</summary>
 public static class Project
 {
     public static RedisDeployments Define()
     {
         var redis = RedisDeployments.OfStack();
 
-        // Resources of your own come here. What they connect with, a secret, is known once Redis serves:
+        // Add your own resources here. The connection string is a secret output that resolves when Redis is ready:
         // redis.ByName["sessions"].ConnectionString
         return redis;
     }
