@@ -1,14 +1,14 @@
 namespace RedisInfra.Topology;
 
-/// <summary>How soon somebody has to look.</summary>
+/// <summary>How urgently an alert needs attention.</summary>
 public enum AlertSeverity
 {
-    /// <summary>Worth knowing.</summary>
+    /// <summary>For information only.</summary>
     Info,
 
-    /// <summary>In working hours.</summary>
+    /// <summary>Needs attention during working hours.</summary>
     Warning,
 
-    /// <summary>Now: clients are or will soon be without service, or data without protection.</summary>
+    /// <summary>Needs attention now, because an outage or a risk of data loss exists or is imminent.</summary>
     Critical,
 }

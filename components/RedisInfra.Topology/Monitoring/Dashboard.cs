@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Topology;
 
-/// <summary>A Grafana dashboard for any deployment, whatever its topology: what a topology lacks stays empty.</summary>
+/// <summary>A Grafana dashboard for any deployment. Panels that do not apply to its topology stay empty.</summary>
 public static class Dashboard
 {
     private const int Columns = 24;
@@ -12,27 +12,27 @@ public static class Dashboard
 
     internal static ImmutableArray<DashboardPanel> Panels { get; } =
     [
-        new("Nodes that answer", "none", 4, ("sum(redis_up{$s})", "")) { IsStat = true },
+        new("Nodes up", "none", 4, ("sum(redis_up{$s})", "")) { IsStat = true },
         new("Primaries", "none", 4, ("count(redis_instance_info{role=\"master\",$s})", "")) { IsStat = true },
-        new("Replicas that follow", "none", 4, ("sum(redis_master_link_up{$s})", "")) { IsStat = true },
+        new("Connected replicas", "none", 4, ("sum(redis_master_link_up{$s})", "")) { IsStat = true },
         new("Keys", "short", 4, ("sum(redis_db_keys{$s} and on (node) redis_instance_info{role=\"master\",$s})", "")) { IsStat = true },
         new("Memory used", "percent", 4, ("100 * max(redis_memory_used_bytes{$s} / (redis_memory_max_bytes{$s} > 0))", "")) { IsStat = true },
         new("Slots served", "none", 4, ("min(redis_cluster_slots_ok{$s})", "")) { IsStat = true },
-        new("Commands a second", "ops", 12, ("sum by (node) (rate(redis_commands_total{$s}[$__rate_interval]))", Node)),
-        new("Mean time of a command", "s", 12, ("topk(10, sum by (cmd) (rate(redis_commands_duration_seconds_total{$s}[$__rate_interval])) / sum by (cmd) (rate(redis_commands_total{$s}[$__rate_interval])))", "{{cmd}}")),
+        new("Commands per second", "ops", 12, ("sum by (node) (rate(redis_commands_total{$s}[$__rate_interval]))", Node)),
+        new("Mean command latency", "s", 12, ("topk(10, sum by (cmd) (rate(redis_commands_duration_seconds_total{$s}[$__rate_interval])) / sum by (cmd) (rate(redis_commands_total{$s}[$__rate_interval])))", "{{cmd}}")),
         new("Memory", "bytes", 12, ("redis_memory_used_bytes{$s}", Node), ("max(redis_memory_max_bytes{$s})", "maxmemory"), ("redis_memory_used_rss_bytes{$s}", Node + " resident")),
-        new("Reads that find their key", "percent", 12, ("100 * rate(redis_keyspace_hits_total{$s}[$__rate_interval]) / (rate(redis_keyspace_hits_total{$s}[$__rate_interval]) + rate(redis_keyspace_misses_total{$s}[$__rate_interval]))", Node)),
-        new("Keys evicted and expired a second", "ops", 12, ("rate(redis_evicted_keys_total{$s}[$__rate_interval])", Node + " evicted"), ("rate(redis_expired_keys_total{$s}[$__rate_interval])", Node + " expired")),
+        new("Hit rate", "percent", 12, ("100 * rate(redis_keyspace_hits_total{$s}[$__rate_interval]) / (rate(redis_keyspace_hits_total{$s}[$__rate_interval]) + rate(redis_keyspace_misses_total{$s}[$__rate_interval]))", Node)),
+        new("Keys evicted and expired per second", "ops", 12, ("rate(redis_evicted_keys_total{$s}[$__rate_interval])", Node + " evicted"), ("rate(redis_expired_keys_total{$s}[$__rate_interval])", Node + " expired")),
         new("Clients", "short", 12, ("redis_connected_clients{$s}", Node), ("redis_blocked_clients{$s}", Node + " blocked")),
-        new("Replicas behind", "s", 12, ("redis_connected_slave_lag_seconds{$s}", "{{slave_ip}}:{{slave_port}}")),
-        new("Who leads", "none", 12, ("redis_instance_info{role=\"master\",$s}", Node)),
-        new("Changes that aren't saved", "short", 12, ("redis_rdb_changes_since_last_save{$s}", Node)),
-        new("Time of the last fork", "s", 12, ("redis_latest_fork_seconds{$s}", Node)),
+        new("Replication lag", "s", 12, ("redis_connected_slave_lag_seconds{$s}", "{{slave_ip}}:{{slave_port}}")),
+        new("Primary nodes", "none", 12, ("redis_instance_info{role=\"master\",$s}", Node)),
+        new("Changes since last snapshot", "short", 12, ("redis_rdb_changes_since_last_save{$s}", Node)),
+        new("Last fork duration", "s", 12, ("redis_latest_fork_seconds{$s}", Node)),
         new("Network", "Bps", 12, ("rate(redis_net_input_bytes_total{$s}[$__rate_interval])", Node + " in"), ("rate(redis_net_output_bytes_total{$s}[$__rate_interval])", Node + " out")),
-        new("Commands that fail a second", "ops", 12, ("sum by (node) (rate(redis_commands_failed_calls_total{$s}[$__rate_interval]) + rate(redis_commands_rejected_calls_total{cmd!=\"slowlog|get\",$s}[$__rate_interval]))", Node)),
+        new("Failed commands per second", "ops", 12, ("sum by (node) (rate(redis_commands_failed_calls_total{$s}[$__rate_interval]) + rate(redis_commands_rejected_calls_total{cmd!=\"slowlog|get\",$s}[$__rate_interval]))", Node)),
     ];
 
-    /// <summary>As Grafana imports it.</summary>
+    /// <summary>Returns the dashboard as JSON that Grafana can import.</summary>
     public static JsonObject ToJson()
     {
         var (panels, x, y) = (new JsonArray(), 0, 0);

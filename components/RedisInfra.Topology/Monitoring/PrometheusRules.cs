@@ -3,15 +3,15 @@ using System.Globalization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>A deployment's alerts as Prometheus reads them.</summary>
+/// <summary>Generates a deployment's Prometheus alerting rules.</summary>
 public static class PrometheusRules
 {
     private const string Runbooks = "docs/runbooks.md";
 
-    /// <summary>What its group of rules is called.</summary>
+    /// <summary>Returns the name of the deployment's rule group.</summary>
     public static string GroupOf(WatchedDeployment deployment) => $"redis {deployment.Plan.Deployment}";
 
-    /// <summary>Its rules; none without monitoring.</summary>
+    /// <summary>Returns the deployment's rules, or none if monitoring is off.</summary>
     public static IEnumerable<PrometheusAlert> Of(WatchedDeployment deployment) =>
         from rule in AlertRules.Of(deployment)
         let threshold = deployment.Settings.Monitoring.Alerts.Thresholds.GetValueOrDefault(rule.Name, rule.Threshold)

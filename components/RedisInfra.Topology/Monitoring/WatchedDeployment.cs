@@ -5,7 +5,7 @@ namespace RedisInfra.Topology;
 /// <summary>A deployment as Prometheus knows it: every series has the labels <c>stack</c>, <c>deployment</c> and <c>node</c>.</summary>
 public sealed record WatchedDeployment(string Stack, RedisPlan Plan, RedisSettings Settings)
 {
-    /// <summary>When the first of its certificates ends; null where it has none, or they come from elsewhere.</summary>
+    /// <summary>When the deployment's first certificate expires. Null if it has no certificates, or they are managed elsewhere.</summary>
     public DateTimeOffset? CertificatesEnd { get; init; }
 
     internal ExpectedShape Shape => Plan.Shape;
