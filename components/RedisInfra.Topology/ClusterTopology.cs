@@ -1,15 +1,17 @@
 namespace RedisInfra.Topology;
 
-/// <summary>Shards of one primary and its replicas; the primaries promote a lost one's replica by majority.</summary>
+/// <summary>
+/// Redis Cluster: shards that each have one primary and its replicas. If a primary fails, a majority of the primaries promotes one of its replicas.
+/// </summary>
 public sealed record ClusterTopology : RedisTopology
 {
     internal const int MostReplicas = 5;
 
-    /// <summary>Shards, 3 to 100. Default 3: fewer primaries have no majority when one is lost.</summary>
-    [Between(3, 100, Because = "a cluster needs three primaries for a majority; for one write another `kind`")]
+    /// <summary>The number of shards, 3 to 100. Default 3, because fewer primaries have no majority after one fails.</summary>
+    [Between(3, 100, Because = "a cluster needs three primaries for a majority; for a single primary, use another `kind`")]
     public int Shards { get; init; } = 3;
 
-    /// <summary>Replicas of each primary, 0 to 5. Default 1; without one a lost shard stays lost.</summary>
+    /// <summary>The number of replicas in each shard, 0 to 5. Default 1. A shard without a replica cannot fail over.</summary>
     [Between(0, MostReplicas, Because = "the default is 1")]
     public int ReplicasPerShard { get; init; } = 1;
 

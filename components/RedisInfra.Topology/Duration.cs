@@ -10,7 +10,7 @@ public static class Duration
         ("ms", TimeSpan.FromMilliseconds(1)), ("s", TimeSpan.FromSeconds(1)), ("m", TimeSpan.FromMinutes(1)),
     ];
 
-    /// <summary>Reads a whole number with one of ms, s, m; at most 24 hours.</summary>
+    /// <summary>Parses a whole number followed by ms, s or m. The maximum is 24 hours.</summary>
     public static bool TryParse(string? text, out TimeSpan duration)
     {
         duration = default;
@@ -28,7 +28,7 @@ public static class Duration
         return false;
     }
 
-    /// <summary>The largest unit that leaves a whole number.</summary>
+    /// <summary>Formats a duration in the largest unit that gives a whole number.</summary>
     public static string Format(TimeSpan duration)
     {
         var (suffix, unit) = s_units.Reverse().First(u => duration.Ticks % u.Unit.Ticks == 0 || u.Unit.Ticks == TimeSpan.TicksPerMillisecond);

@@ -3,9 +3,8 @@ using System.Globalization;
 namespace RedisInfra.Topology;
 
 /// <summary>
-/// How a data node's memory limit is spent. <c>maxmemory</c> is what is left after everything that Redis holds besides
-/// the data set; a limit spent on data alone ends in an out-of-memory kill at the first fork
-/// (OT-CONTAINER-KIT/redis-operator#769, bitnami/charts#8592).
+/// How a data node's memory limit is divided. <c>maxmemory</c> is what remains after Redis' own overhead. If the data set could use the whole limit,
+/// the first fork would get the node OOM-killed (OT-CONTAINER-KIT/redis-operator#769, bitnami/charts#8592).
 /// </summary>
 public sealed record MemoryBudget
 {
@@ -26,19 +25,19 @@ public sealed record MemoryBudget
         MaxMemory = memory.MaxMemory ?? Fits;
     }
 
-    /// <summary>The process itself, before any data.</summary>
+    /// <summary>The memory of the empty Redis process.</summary>
     public static MemorySize Base { get; } = MemorySize.Mebibytes(8);
 
-    /// <summary>The least <c>maxmemory</c> worth deploying.</summary>
+    /// <summary>The smallest allowed <c>maxmemory</c>.</summary>
     public static MemorySize Least { get; } = MemorySize.Mebibytes(4);
 
     /// <summary>Redis' <c>repl-backlog-size</c>.</summary>
     public MemorySize Backlog { get; }
 
-    /// <summary>The most that output to one lagging replica may hold.</summary>
+    /// <summary>The output buffer limit for one lagging replica.</summary>
     public MemorySize ReplicaBuffer { get; }
 
-    /// <summary>Set aside for clients' buffers.</summary>
+    /// <summary>The memory reserved for client buffers.</summary>
     public MemorySize ClientBuffers { get; }
 
     /// <summary>How much of the data set a fork may have to copy.</summary>
@@ -47,13 +46,13 @@ public sealed record MemoryBudget
     /// <summary>The largest <c>maxmemory</c> that fits the limit.</summary>
     public MemorySize Fits { get; }
 
-    /// <summary>Redis' <c>maxmemory</c>: as set, else all that fits.</summary>
+    /// <summary>Redis' <c>maxmemory</c>: the configured value, or else the largest value that fits.</summary>
     public MemorySize MaxMemory { get; }
 
     public static MemoryBudget For(RedisSettings settings, ExpectedShape shape) =>
         new(settings.Memory, settings.Persistence, shape.ReplicasPerPrimary);
 
-    /// <summary>Where the limit goes, for error messages.</summary>
+    /// <summary>Returns a breakdown of the overhead, for error messages.</summary>
     public string Explain() => string.Create(
         CultureInfo.InvariantCulture,
         $"process {Base}, backlog {Round(Backlog)}, replica buffer {Round(ReplicaBuffer)}, "

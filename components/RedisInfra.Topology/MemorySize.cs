@@ -13,7 +13,7 @@ public readonly record struct MemorySize(long Bytes) : IComparable<MemorySize>
 
     public static MemorySize Mebibytes(double count) => new((long)(count * (1 << 20)));
 
-    /// <summary>Reads a quantity: a whole number with one of Ki, Mi, Gi, Ti, k, M, G, T, or of bytes without.</summary>
+    /// <summary>Parses a whole number followed by Ki, Mi, Gi, Ti, k, M, G or T. A number without a suffix is in bytes.</summary>
     public static bool TryParse(string? text, out MemorySize size)
     {
         size = default;
@@ -33,7 +33,7 @@ public readonly record struct MemorySize(long Bytes) : IComparable<MemorySize>
         return true;
     }
 
-    /// <summary>The largest binary unit that leaves a whole number.</summary>
+    /// <summary>Formats the size in the largest binary unit that gives a whole number.</summary>
     public override string ToString()
     {
         var bytes = Bytes;

@@ -1,30 +1,30 @@
 namespace RedisInfra.Topology;
 
 /// <summary>
-/// Which nodes a deployment has and how they replace a lost primary. Plain data: the same value is planned for any
-/// platform. A new topology is one more of these records; nothing else lists them.
+/// Defines a deployment's nodes and how a failed primary is replaced. A topology is plain data that can be planned for any platform. To add a
+/// topology, derive a record from this one. It needs no entry in a list.
 /// </summary>
 public abstract record RedisTopology
 {
     /// <summary>The name in stack files and outputs.</summary>
     public abstract string Kind { get; }
 
-    /// <summary>Ports where all nodes share a host and the settings name none.</summary>
+    /// <summary>The default ports when all nodes share a host.</summary>
     public abstract HostPorts HostPorts { get; }
 
     /// <summary>The name by which sentinels know the primary; empty without sentinels.</summary>
     public virtual string MasterName => "";
 
-    /// <summary>What a healthy deployment looks like.</summary>
+    /// <summary>Returns the shape of a healthy deployment.</summary>
     public abstract ExpectedShape Shape(RedisSettings settings);
 
-    /// <summary>The nodes, without addresses.</summary>
+    /// <summary>Returns the nodes, without addresses.</summary>
     public abstract Layout Layout();
 
-    /// <summary>What clients connect to.</summary>
+    /// <summary>Returns the endpoints that clients connect to.</summary>
     public abstract IEnumerable<(string Purpose, NodeAddress Address)> Endpoints(IReadOnlyCollection<NodePlan> nodes);
 
-    /// <summary>What is wrong with this topology's own settings; paths start at <c>topology</c>.</summary>
+    /// <summary>Validates this topology's own settings. Error paths start at <c>topology</c>.</summary>
     public virtual IEnumerable<SettingError> Validate() => Limits.Validate("topology", this);
 
     /// <summary>Plans a deployment. The settings must have passed <see cref="SettingsRules"/>.</summary>

@@ -1,10 +1,10 @@
 namespace RedisInfra.Topology;
 
-/// <summary>One primary with replicas. Nobody promotes a replica by itself: an operator or a planned stop does.</summary>
+/// <summary>One primary with replicas and no automatic failover. A replica is promoted only by an operator or by a planned stop of the primary.</summary>
 public sealed record ReplicationTopology : RedisTopology
 {
-    /// <summary>Replicas of the primary, 1 to 10. Default 2.</summary>
-    [Between(1, 10, Because = "for no replica write `kind: standalone`")]
+    /// <summary>The number of replicas, 1 to 10. Default 2.</summary>
+    [Between(1, 10, Because = "to run without replicas, use `kind: standalone`")]
     public int Replicas { get; init; } = 2;
 
     public override string Kind => "replication";

@@ -2,24 +2,22 @@ using System.Globalization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>One primary with replicas, watched by sentinels that promote a replica when it is lost.</summary>
+/// <summary>One primary with replicas, and sentinels that promote a replica if the primary fails.</summary>
 public sealed record SentinelTopology : RedisTopology
 {
-    /// <summary>Replicas of the primary, 1 to 10. Default 2.</summary>
-    [Between(1, 10, Because = "sentinels have nobody to promote without a replica")]
+    /// <summary>The number of replicas, 1 to 10. Default 2.</summary>
+    [Between(1, 10, Because = "sentinels need a replica to promote")]
     public int Replicas { get; init; } = 2;
 
-    /// <summary>Sentinels: odd, 3 to 9, so that a majority survives the loss of one. Default 3.</summary>
-    [Between(3, 9, Because = "fewer can't outvote the loss of one")]
+    /// <summary>The number of sentinels: odd, 3 to 9, so that a majority survives the loss of one. Default 3.</summary>
+    [Between(3, 9, Because = "with fewer sentinels, the loss of one leaves no majority")]
     public int Sentinels { get; init; } = 3;
 
-    /// <summary>
-    /// Sentinels that must agree that the primary is down: at least a majority, at most all. Default: the majority.
-    /// </summary>
+    /// <summary>How many sentinels must agree that the primary is down: at least a majority, at most all. Default: a majority.</summary>
     /// <example>3</example>
     public int? Quorum { get; init; }
 
-    /// <summary>The name by which sentinels know the primary. Default <c>mymaster</c>, as clients expect.</summary>
+    /// <summary>The name under which clients ask the sentinels for the primary. Default <c>mymaster</c>, which clients expect.</summary>
     public string Master { get; init; } = "mymaster";
 
     public override string Kind => "sentinel";
@@ -60,15 +58,15 @@ public sealed record SentinelTopology : RedisTopology
         {
             yield return TopologyRules.Error("topology.sentinels", Sentinels, string.Create(
                 CultureInfo.InvariantCulture,
-                $"must be odd: an even number tolerates no more losses than one less; write {Sentinels - 1} or {Sentinels + 1}")) with { Code = "even-sentinels" };
+                $"must be odd, because an even number tolerates no more failures than the odd number below it; use {Sentinels - 1} or {Sentinels + 1}")) with { Code = "even-sentinels" };
         }
 
         if (Quorum is { } quorum && (quorum < Majority || quorum > Sentinels))
         {
             yield return TopologyRules.Error("topology.quorum", quorum, string.Create(
                 CultureInfo.InvariantCulture,
-                $"must lie between {Majority} (the majority of {Sentinels} sentinels) and {Sentinels}; "
-                + $"leave it out to get {Majority}")) with { Code = "out-of-range" };
+                $"must be between {Majority} (the majority of {Sentinels} sentinels) and {Sentinels}; "
+                + $"remove it to use the default of {Majority}")) with { Code = "out-of-range" };
         }
     }
 }

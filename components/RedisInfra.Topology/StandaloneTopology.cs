@@ -1,6 +1,6 @@
 namespace RedisInfra.Topology;
 
-/// <summary>One primary, no replica: when it is down, so is the deployment.</summary>
+/// <summary>One primary without replicas. If it is down, the deployment is down.</summary>
 public sealed record StandaloneTopology : RedisTopology
 {
     public override string Kind => "standalone";

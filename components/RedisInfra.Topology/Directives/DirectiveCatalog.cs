@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Topology;
 
-/// <summary>The directives of Redis 7.0, the least that nodes run: a server that doesn't know one doesn't start.</summary>
+/// <summary>The directives of Redis 7.0, the oldest supported version. A server does not start with a directive that it does not know.</summary>
 public static class DirectiveCatalog
 {
-    /// <summary>All of them, by name.</summary>
+    /// <summary>All directives, by name.</summary>
     public static ImmutableSortedDictionary<string, KnownDirective> All { get; } = EmbeddedText.Lines("directives.txt")
         .Select(KnownDirective.Parse).ToImmutableSortedDictionary(d => d.Name, d => d, StringComparer.Ordinal);
 
-    /// <summary>Those that a stack file can say.</summary>
+    /// <summary>The directives that a stack file may set.</summary>
     public static IEnumerable<KnownDirective> Free => All.Values.Where(d => d.Form is not null);
 }

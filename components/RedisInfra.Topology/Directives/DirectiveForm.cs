@@ -3,18 +3,18 @@ using System.Globalization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What a directive may be.</summary>
-/// <param name="Allowed">In words that follow on "must be".</param>
-/// <param name="Write">The text as <c>CONFIG GET</c> prints it; null where the directive can't be that.</param>
+/// <summary>The values that a directive accepts.</summary>
+/// <param name="Allowed">A description that completes "must be".</param>
+/// <param name="Write">Normalizes a value to the form that <c>CONFIG GET</c> prints. Returns null for an invalid value.</param>
 public sealed record DirectiveForm(string Allowed, Func<string, string?> Write)
 {
     private const string EventsOfKeys = "g$lshzxetd";
     private const string Events = $"A{EventsOfKeys}nKEm";
 
-    /// <summary>The words that it may be; none where it is something else.</summary>
+    /// <summary>The allowed keywords. Empty if the value is not a keyword.</summary>
     public ImmutableArray<string> Words { get; private init; } = [];
 
-    /// <summary>The least and the most of a whole number; null where it is something else.</summary>
+    /// <summary>The minimum and maximum. Null if the value is not a whole number.</summary>
     public (long Least, long Most)? Range { get; private init; }
 
     internal static DirectiveForm Parse(string text) => text.Split(':') switch
@@ -22,10 +22,10 @@ public sealed record DirectiveForm(string Allowed, Func<string, string?> Write)
         ["flag"] => OfWords("yes", "no"),
         ["size"] => OfSize(default),
         ["size", var least] when MemorySize.TryParse(least, out var size) => OfSize(size),
-        ["share"] => new("a quantity such as 64Mi, or a share such as 5%", WriteShare),
-        ["events"] => new($"some of the letters {Events}, `K` or `E` among them, or nothing; `n` not beside `A` or all that it stands for, where Redis forgets it", WriteEvents),
+        ["share"] => new("a quantity such as 64Mi, or a percentage such as 5%", WriteShare),
+        ["events"] => new($"empty, or letters from {Events} including `K` or `E`. Do not combine `n` with `A` or its full expansion, because Redis drops `n`", WriteEvents),
         ["buffers"] => new(
-            "`pubsub HARD SOFT SECONDS`, `normal HARD SOFT SECONDS` or both, such as `pubsub 64Mi 16Mi 60`; replicas' follows from `memory.limit`",
+            "`pubsub HARD SOFT SECONDS`, `normal HARD SOFT SECONDS` or both, such as `pubsub 64Mi 16Mi 60`. The limit for replicas is derived from `memory.limit`",
             value => OutputBuffers.Parse(value)?.ToString()),
         _ when text.Split("..") is [var least, var most] => OfNumber(
             long.Parse(least, CultureInfo.InvariantCulture), most.Length == 0 ? long.MaxValue : long.Parse(most, CultureInfo.InvariantCulture)),

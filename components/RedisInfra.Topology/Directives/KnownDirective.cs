@@ -1,18 +1,18 @@
 namespace RedisInfra.Topology;
 
-/// <summary>A directive of Redis 7.0: who says what it is, and how a change gets into force.</summary>
-/// <param name="Name">As <c>redis.conf</c> has it.</param>
-/// <param name="TakesRestart">Whether a node has to start again for another value.</param>
-/// <param name="IsLive">Whether a running node takes it, and nobody else needs to know.</param>
+/// <summary>A Redis 7.0 directive: whether a stack file may set it, and how a change is applied.</summary>
+/// <param name="Name">The name in <c>redis.conf</c>.</param>
+/// <param name="TakesRestart">Whether a change requires a restart.</param>
+/// <param name="IsLive">Whether a change can be applied to a running node without affecting other nodes or clients.</param>
 public sealed record KnownDirective(string Name, bool TakesRestart, bool IsLive)
 {
-    /// <summary>What it may be where a stack file says it, under <c>redis</c>; null where the plan does.</summary>
+    /// <summary>The values allowed under <c>redis</c> in a stack file. Null if a stack file may not set the directive.</summary>
     public DirectiveForm? Form { get; init; }
 
-    /// <summary>A value that somebody may write there; null where the plan says it.</summary>
+    /// <summary>An example value. Null if a stack file may not set the directive.</summary>
     public DirectiveValue? Example { get; init; }
 
-    /// <summary>What it is for, in words for whoever writes a stack file; else why that can't say it, and what to write instead.</summary>
+    /// <summary>The directive's description. If a stack file may not set the directive, the reason and the remedy.</summary>
     public required string Text { get; init; }
 
     /// <summary>
@@ -25,9 +25,9 @@ public sealed record KnownDirective(string Name, bool TakesRestart, bool IsLive)
         var known = new KnownDirective(words[0], words[1] == "start", words[1] == "live") { Text = words.ElementAtOrDefault(3) ?? "" };
         return words[2] switch
         {
-            "=" when known.Text.Length == 0 => known with { Text = "the plan sets it by itself: leave it out" },
-            "=" => known with { Text = $"follows from `{known.Text}`: leave it out here" },
-            ">" => known with { Text = $"is called {known.Text} by now: write that" },
+            "=" when known.Text.Length == 0 => known with { Text = "is managed by RedisInfra; remove it" },
+            "=" => known with { Text = $"is controlled by `{known.Text}`; remove it here" },
+            ">" => known with { Text = $"was renamed to {known.Text}; use the new name" },
             "!" => known,
             _ => known with
             {

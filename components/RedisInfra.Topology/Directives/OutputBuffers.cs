@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What clients of a class may leave unread before they are cut off: Redis' <c>client-output-buffer-limit</c>.</summary>
+/// <summary>How much unread output each class of client may have before it is disconnected: Redis' <c>client-output-buffer-limit</c>.</summary>
 public sealed record OutputBuffers
 {
     internal const string Name = "client-output-buffer-limit";
@@ -41,6 +41,6 @@ public sealed record OutputBuffers
         return limits == Default._limits ? null : new(limits);
     }
 
-    /// <summary>As <c>CONFIG GET</c> prints it.</summary>
+    /// <summary>Formats the limits as <c>CONFIG GET</c> prints them.</summary>
     public override string ToString() => string.Join(' ', s_classes.Zip(_limits, (name, limit) => $"{name} {limit}"));
 }

@@ -1,20 +1,17 @@
 namespace RedisInfra.Topology;
 
-/// <summary>Where nodes are reached: the part of a plan that the platform decides.</summary>
+/// <summary>Assigns addresses to nodes. Each platform provides its own addressing.</summary>
 public abstract class Addressing
 {
     /// <summary>The addresses that a data node or a sentinel listens on, as Redis' <c>bind</c> takes them.</summary>
     public abstract string Bind { get; }
 
-    /// <summary>
-    /// Whether addresses are host names, on hosts of their own. Nodes announce their names then, and may change their IP
-    /// address.
-    /// </summary>
+    /// <summary>Whether each node has its own host and is addressed by host name. Nodes then announce their names, and their IP addresses may change.</summary>
     public virtual bool ByName => false;
 
     /// <summary>The address of a data node.</summary>
     /// <param name="name">The node's name.</param>
-    /// <param name="place">Which of the data nodes' addresses it has; see <see cref="LayoutNode.Place"/>.</param>
+    /// <param name="place">The node's address index. See <see cref="LayoutNode.Place"/>.</param>
     public abstract NodeAddress DataNode(string name, int place);
 
     /// <summary>The address of a sentinel, see <see cref="DataNode"/>.</summary>

@@ -3,15 +3,15 @@ namespace RedisInfra.Topology;
 /// <summary>What an endpoint is for.</summary>
 public static class EndpointPurpose
 {
-    /// <summary>Reads and writes; stays true because nobody else is promoted by itself.</summary>
+    /// <summary>For reads and writes. The address stays valid because there is no automatic failover.</summary>
     public const string Primary = "primary";
 
-    /// <summary>Reads.</summary>
+    /// <summary>For reads.</summary>
     public const string Replica = "replica";
 
-    /// <summary>Asking where the primary is.</summary>
+    /// <summary>For discovering the current primary.</summary>
     public const string Sentinel = "sentinel";
 
-    /// <summary>Finding the rest of a cluster.</summary>
+    /// <summary>For discovering the other nodes of a cluster.</summary>
     public const string Seed = "seed";
 }

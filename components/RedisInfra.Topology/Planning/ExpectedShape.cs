@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What a healthy deployment looks like: what checks assert and drills must find again.</summary>
+/// <summary>The shape of a healthy deployment. Checks assert it, and the deployment must return to it after a drill.</summary>
 public sealed record ExpectedShape
 {
     public required FailoverMode Failover { get; init; }
@@ -19,31 +19,32 @@ public sealed record ExpectedShape
     /// <summary>Hash slots that must be covered; 0 outside a cluster.</summary>
     public int Slots { get; init; }
 
-    /// <summary>Silence after which a lost primary is noticed; zero where nobody watches.</summary>
+    /// <summary>How long a primary may be unresponsive before its failure is detected. Zero without failure detection.</summary>
     public TimeSpan Detection { get; init; }
 
-    /// <summary>Budget of a planned handover.</summary>
+    /// <summary>The timeout of a switchover.</summary>
     public TimeSpan Handover { get; init; }
 
-    /// <summary>Budget of a data node's shutdown once it has handed over, whatever it holds.</summary>
+    /// <summary>The time allowed for a data node to shut down after its switchover, including saving its data.</summary>
     public TimeSpan Stop { get; init; } = TimeSpan.FromSeconds(NodeScripts.StopSeconds);
 
-    /// <summary>What the data may cost when each node of a shard restarts in its turn: it is saved, and loaded again.</summary>
+    /// <summary>The time allowed for saving and reloading the data during a rolling restart of one shard.</summary>
     [JsonIgnore]
     public TimeSpan Rollout => 2 * (1 + ReplicasPerPrimary) * Stop;
 
-    /// <summary>Data nodes altogether.</summary>
+    /// <summary>The total number of data nodes.</summary>
     public int DataNodes => Primaries * (1 + ReplicasPerPrimary);
 
-    /// <summary>How long a node's server may take to shut down, in seconds; what STOP_SECONDS is.</summary>
+    /// <summary>The server's shutdown timeout in seconds (STOP_SECONDS in the node scripts).</summary>
     public int StopSecondsOf(NodeKind kind) => kind == NodeKind.Data ? (int)Stop.TotalSeconds : NodeScripts.StopSeconds;
 
     /// <summary>
-    /// Replicas that must be there for a primary to take writes, once it has had one: 1 where it has two or more, which keeps a cut-off
-    /// primary from taking writes that would be lost. With a single replica it would turn that one's every restart into an outage: 0.
+    /// How many replicas must be connected for a primary to accept writes, once it has had a replica. With two or more replicas this is 1, so that an
+    /// isolated primary rejects writes that would be lost. With a single replica it is 0, because otherwise every restart of that replica would be an
+    /// outage.
     /// </summary>
     public int LeastReplicas { get; init; }
 
-    /// <summary>The same for as many replicas of each primary.</summary>
+    /// <summary>Returns <see cref="LeastReplicas"/> for the given number of replicas per primary.</summary>
     internal static int LeastOf(int replicas) => replicas >= 2 ? 1 : 0;
 }

@@ -1,20 +1,20 @@
 namespace RedisInfra.Topology;
 
-/// <summary>Who replaces a lost primary.</summary>
+/// <summary>How a failed primary is replaced.</summary>
 public enum FailoverMode
 {
-    /// <summary>Nobody: there is no replica.</summary>
+    /// <summary>No failover, because there is no replica.</summary>
     None,
 
-    /// <summary>An operator: replicas hold the data, none is promoted by itself.</summary>
+    /// <summary>An operator promotes a replica. There is no automatic failover.</summary>
     Manual,
 
-    /// <summary>A quorum of sentinels.</summary>
+    /// <summary>A quorum of sentinels promotes a replica.</summary>
     Sentinel,
 
-    /// <summary>A majority of the cluster's primaries.</summary>
+    /// <summary>A majority of the cluster's primaries promotes a replica.</summary>
     Cluster,
 
-    /// <summary>The service that runs Redis, by itself.</summary>
+    /// <summary>The managed service performs the failover.</summary>
     Service,
 }

@@ -7,7 +7,7 @@ public sealed record Layout(ImmutableArray<LayoutNode> DataNodes)
 {
     public int Sentinels { get; init; }
 
-    /// <summary>The most nodes that a shard has.</summary>
+    /// <summary>The maximum number of nodes in a shard.</summary>
     public const int PlacesOfShard = 1 + ClusterTopology.MostReplicas;
 
     /// <summary>One primary and its replicas.</summary>
@@ -15,8 +15,8 @@ public sealed record Layout(ImmutableArray<LayoutNode> DataNodes)
         [.. Enumerable.Range(0, 1 + replicas).Select(i => new LayoutNode($"node-{i}", RoleOf(i), Shard: null, Place: i))]);
 
     /// <summary>
-    /// Shards of one primary and its replicas. Each has room for as many as it may ever have, so that neither another shard nor
-    /// another replica moves an address: nodes of a cluster that exchange addresses lose each other.
+    /// Shards that each have one primary and its replicas. Each shard reserves addresses for the maximum number of replicas, so adding a shard or a
+    /// replica changes no address. Cluster nodes that swap addresses lose contact with each other.
     /// </summary>
     public static Layout Sharded(int shards, int replicas) => new(
         [.. from s in Enumerable.Range(0, shards)

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Topology;
 
-/// <summary>One node as it is planned: everything a platform needs to run it, but passwords and paths.</summary>
+/// <summary>The plan of one node: everything a platform needs to run it, except passwords and paths.</summary>
 public sealed record NodePlan
 {
     public required string Name { get; init; }
@@ -22,7 +22,7 @@ public sealed record NodePlan
     /// <summary>The directives of <c>redis.conf</c> or <c>sentinel.conf</c>, in order.</summary>
     public required ImmutableArray<Directive> Directives { get; init; }
 
-    /// <summary>What the node script needs to know, as <c>node.env</c>.</summary>
+    /// <summary>The node script's variables, as the text of <c>node.env</c>.</summary>
     public required string Facts { get; init; }
 
     /// <summary>Ports that the node listens on besides its own: the cluster bus.</summary>
@@ -31,7 +31,7 @@ public sealed record NodePlan
     /// <summary>Every port that the node listens on, its own first.</summary>
     public IEnumerable<int> Ports => FurtherPorts.Prepend(Address.Port);
 
-    /// <summary>The path of the setting that its ports follow from.</summary>
+    /// <summary>The path of the setting that determines the node's ports.</summary>
     public string PortSetting => Kind == NodeKind.Sentinel ? "networking.sentinelPort" : "networking.port";
 
     /// <summary>The text of <c>redis.conf</c> or <c>sentinel.conf</c>.</summary>

@@ -1,6 +1,6 @@
 namespace RedisInfra.Topology;
 
-/// <summary>The role a node has when the deployment is new; failovers move it.</summary>
+/// <summary>A node's role in a new deployment. Failovers change it.</summary>
 public enum NodeRole
 {
     Primary,

@@ -4,7 +4,7 @@ using System.Text;
 
 namespace RedisInfra.Topology;
 
-/// <summary>A deployment as it is planned: nodes, how they come together, endpoints and shape.</summary>
+/// <summary>The plan of a deployment: its nodes, bootstrap settings, endpoints and expected shape.</summary>
 public sealed record RedisPlan
 {
     public required string Deployment { get; init; }
@@ -26,10 +26,10 @@ public sealed record RedisPlan
     /// <summary>The metrics exporter's address; null without monitoring.</summary>
     public NodeAddress? Exporter { get; init; }
 
-    /// <summary>The port, on the loopback device, of the page that shows keys; null without one.</summary>
+    /// <summary>The web UI's port on the loopback interface. Null without a web UI.</summary>
     public int? UiPort { get; init; }
 
-    /// <summary>What the form script needs to know, as <c>deployment.env</c>.</summary>
+    /// <summary>The bootstrap script's variables, as the text of <c>deployment.env</c>.</summary>
     public required string Facts { get; init; }
 
     public IEnumerable<NodePlan> DataNodes => Nodes.Where(n => n.Kind == NodeKind.Data);

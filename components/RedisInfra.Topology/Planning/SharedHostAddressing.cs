@@ -1,9 +1,9 @@
 namespace RedisInfra.Topology;
 
-/// <summary>All nodes on one host, told apart by ports.</summary>
+/// <summary>Puts all nodes on one host, each with its own port.</summary>
 public sealed class SharedHostAddressing(string host, HostPorts ports) : Addressing
 {
-    /// <summary>The topology's own ports, where the settings name none.</summary>
+    /// <summary>Uses the topology's default ports unless the settings override them.</summary>
     public SharedHostAddressing(string host, RedisTopology topology, RedisSettings settings)
         : this(host, new HostPorts(
             settings.Networking.Port ?? topology.HostPorts.Data,

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What an application with a user of its own may do on data nodes, as rules of Redis' ACL.</summary>
+/// <summary>The Redis ACL rules of an application's user on data nodes.</summary>
 public sealed class AclRules
 {
     private const string Scripts = "+eval +evalsha +eval_ro +evalsha_ro +fcall +fcall_ro +script|load +script|exists";
@@ -55,11 +55,11 @@ public sealed class AclRules
         ];
     }
 
-    /// <summary>In the order in which Redis takes them.</summary>
+    /// <summary>Formats the rules in the order in which Redis applies them.</summary>
     public override string ToString() => string.Join(' ', [
         .. _user.Keys.Select(k => $"~{k}"), .. _user.Channels.Select(c => $"&{c}"), .. _commands]);
 
-    /// <summary>Whether a command may be run at all, on keys and channels of the user's.</summary>
+    /// <summary>Returns whether the user may run a command on its own keys and channels.</summary>
     public bool Allows(string command) => _commands
         .Where(rule => IsCategory(rule) ? AclCatalog.IsIn(command, rule[2..]) : AclCatalog.IsWithin(command, rule[1..]))
         .LastOrDefault("-")[0] == '+';

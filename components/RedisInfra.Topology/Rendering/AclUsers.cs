@@ -5,21 +5,21 @@ using System.Text;
 namespace RedisInfra.Topology;
 
 /// <summary>
-/// The users of a deployment's nodes: its own, and those of applications. ACL categories rather than renamed commands, and each
-/// user no more than it needs.
+/// The built-in and application users of a deployment's nodes. Each user has the least privilege it needs, granted through ACL categories instead of
+/// renamed commands.
 /// </summary>
 public static class AclUsers
 {
-    /// <summary>The application: whoever gives a password and no user name.</summary>
+    /// <summary>The default user, for clients that send a password without a user name.</summary>
     public const string Application = "default";
 
-    /// <summary>The node scripts and the verification.</summary>
+    /// <summary>The user for the node scripts and verification.</summary>
     public const string Operator = "operator";
 
-    /// <summary>Replicas and sentinels.</summary>
+    /// <summary>The user for replicas and sentinels.</summary>
     public const string Replication = "replication";
 
-    /// <summary>The metrics exporter.</summary>
+    /// <summary>The user for the metrics exporter.</summary>
     public const string Monitor = "monitor";
 
     // What the dangerous category holds and clients still ask, most of it at connect.
@@ -46,26 +46,26 @@ public static class AclUsers
         "+ping +info +client|setname +sentinel|masters +sentinel|sentinels +sentinel|slaves +sentinel|replicas "
         + "+sentinel|ckquorum";
 
-    /// <summary>The users that every deployment has; the last with monitoring only.</summary>
+    /// <summary>The built-in users. The monitor user exists only if monitoring is enabled.</summary>
     public static ImmutableArray<string> Own { get; } = [Application, Operator, Replication, Monitor];
 
     /// <summary>The text of a node's <c>users.acl</c>: password hashes, no passwords.</summary>
     /// <param name="kind">Data nodes and sentinels give the same users different rights.</param>
-    /// <param name="passwords">The passwords of each user that is to exist, the one that it uses first.</param>
-    /// <param name="auth">Which applications there are, and what none may.</param>
+    /// <param name="passwords">Each user's passwords, with the active password first.</param>
+    /// <param name="auth">The applications' users and the disabled commands.</param>
     public static string Render(NodeKind kind, IReadOnlyDictionary<string, ImmutableArray<string>> passwords, AuthSettings auth) => string.Concat(
         from user in Own.Concat(auth.Users.Keys)
         where passwords.ContainsKey(user)
         select $"user {user} reset on {Hashes(passwords[user])} {RulesOf(user, kind, auth)}\n");
 
-    /// <summary>As Redis' ACL takes them.</summary>
+    /// <summary>Returns the passwords' hashes in Redis ACL syntax.</summary>
     public static string Hashes(ImmutableArray<string> passwords) => string.Join(' ', passwords.Select(p => $"#{Hash(p)}"));
 
-    /// <summary>What each of the deployment's own users may, a line of <c>USER RULES</c> each: for platforms whose nodes put passwords in themselves.</summary>
+    /// <summary>Returns one <c>USER RULES</c> line per built-in user, for platforms whose nodes add the passwords themselves.</summary>
     public static string OwnRules(NodeKind kind, bool monitored, AuthSettings auth) =>
         Rules(Own.Where(user => monitored || user != Monitor), kind, auth);
 
-    /// <summary>The same for applications.</summary>
+    /// <summary>Returns one <c>USER RULES</c> line per application user.</summary>
     public static string ApplicationsRules(NodeKind kind, AuthSettings auth) => Rules(auth.Users.Keys, kind, auth);
 
     private static string Rules(IEnumerable<string> users, NodeKind kind, AuthSettings auth) =>

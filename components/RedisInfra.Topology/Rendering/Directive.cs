@@ -5,10 +5,10 @@ namespace RedisInfra.Topology;
 /// <summary>A line of redis.conf or sentinel.conf.</summary>
 /// <param name="Name">The directive.</param>
 /// <param name="Value">Its value, unquoted, in the form in which <c>CONFIG GET</c> prints it where it is verifiable.</param>
-/// <param name="Verifiable">Whether <c>CONFIG GET</c> must print this very value when it is in force.</param>
+/// <param name="Verifiable">Whether <c>CONFIG GET</c> must print exactly this value after it is applied.</param>
 public sealed record Directive(string Name, string Value, bool Verifiable = true)
 {
-    /// <summary>Whether white space is part of the value; else it parts several.</summary>
+    /// <summary>Whether white space is part of the value. Otherwise it separates several values.</summary>
     public bool IsOneWord { get; init; }
 
     public override string ToString() => Render([this])[..^1];

@@ -1,9 +1,9 @@
 namespace RedisInfra.Topology;
 
-/// <summary>Directives that a running node takes and that nobody else needs to know; the rest takes a restart.</summary>
+/// <summary>Identifies the directives that can be changed on a running node without affecting other nodes or clients. Other changes need a restart.</summary>
 public static class LiveSettings
 {
-    /// <summary>Whether a node has to start again to become what is planned, as <c>apply.sh</c> will find.</summary>
+    /// <summary>Returns whether a node must restart to match its plan. This predicts the decision of <c>apply.sh</c>.</summary>
     public static bool TakeRestart(RunningNode now, NodePlan planned)
     {
         if (now.Address != planned.Address || now.Kind == NodeKind.Sentinel)
@@ -14,12 +14,14 @@ public static class LiveSettings
                 && !string.Equals(now.Configuration.GetValueOrDefault(d.Name), next.GetValueOrDefault(d.Name), StringComparison.Ordinal));
     }
 
-    /// <summary>Whether <c>CONFIG SET</c> of a data node takes it, or a sentinel keeps it for its primary.</summary>
+    /// <summary>
+    /// Returns whether a directive can be changed at run time: with <c>CONFIG SET</c> on a data node, or as a sentinel's setting for its primary.
+    /// </summary>
     public static bool Includes(NodeKind kind, Directive directive) => kind == NodeKind.Data
         ? DirectiveCatalog.All.GetValueOrDefault(directive.Name)?.IsLive == true
         : directive.Name.StartsWith("sentinel ", StringComparison.Ordinal) && directive.Name.Count(c => c == ' ') == 2;
 
-    /// <summary>Those of a kind of nodes, which share them, as their configuration file has them; empty where there are no such nodes.</summary>
+    /// <summary>Returns the live directives shared by all nodes of a kind, as configuration file text. Empty if there are no such nodes.</summary>
     public static string Of(RedisPlan plan, NodeKind kind) =>
         Directive.Render(plan.Nodes.FirstOrDefault(n => n.Kind == kind)?.Directives.Where(d => Includes(kind, d)) ?? []);
 }

@@ -3,28 +3,28 @@ using System.Reflection;
 
 namespace RedisInfra.Topology;
 
-/// <summary>The node scripts: what a node does at start and stop, and how a deployment forms, on every node platform.</summary>
+/// <summary>The shell scripts that start and stop nodes and bootstrap a deployment, on every node platform.</summary>
 public static class NodeScripts
 {
-    /// <summary>The script that takes the verbs; it finds the others beside itself.</summary>
+    /// <summary>The entry point, which takes a verb. It loads the other scripts from its own directory.</summary>
     public const string Entry = "node.sh";
 
-    /// <summary>What the others use.</summary>
+    /// <summary>The library that the other scripts share.</summary>
     public const string Library = "lib.sh";
 
-    /// <summary>The script that loads a snapshot beside the nodes.</summary>
+    /// <summary>The script that loads a snapshot into a temporary server for a test restore.</summary>
     public const string Rehearsal = "rehearse.sh";
 
-    /// <summary>How long a server may take at least to shut down once it has handed over, in seconds; what STOP_SECONDS is by default.</summary>
+    /// <summary>The minimum shutdown timeout after a switchover, in seconds. This is the default of STOP_SECONDS.</summary>
     public const int StopSeconds = 30;
 
-    /// <summary>How much longer than planned a handover may take where programs take long to start, in seconds; <c>handover.sh</c> has it.</summary>
+    /// <summary>Extra seconds allowed for a switchover on hosts where processes start slowly. <c>handover.sh</c> uses the same value.</summary>
     public const int HandoverSlackSeconds = 20;
 
     /// <summary>What a server saves in a second where it is slow: half of what the clouds' common network disks take.</summary>
     private static readonly MemorySize s_savedInASecond = MemorySize.Mebibytes(50);
 
-    /// <summary>Texts by file name.</summary>
+    /// <summary>The scripts' contents, by file name.</summary>
     public static ImmutableSortedDictionary<string, string> All { get; } = Read(typeof(NodeScripts).Assembly);
 
     /// <summary>How long a server with that much memory may take to shut down: it may save all that it holds first.</summary>

@@ -12,9 +12,9 @@ public static class ClientConnection
     /// <summary>By default the library also uses a channel and a key of its own, which an application with patterns hasn't.</summary>
     private static readonly string[] s_ownKeysAlone = ["configChannel=", "tiebreaker="];
 
-    /// <param name="addresses">Of the sentinels, of all data nodes, or of a service.</param>
+    /// <param name="addresses">The addresses of the sentinels, of all data nodes, or of a service.</param>
     /// <param name="sentinelMaster">The name by which sentinels know the primary; null without sentinels.</param>
-    /// <param name="user">Null for whoever gives a password and no user name.</param>
+    /// <param name="user">The user name. Null for the default user.</param>
     /// <param name="password">Null with auth off.</param>
     /// <param name="tls">Whether connections are encrypted.</param>
     /// <param name="failsOver">Whether the primary may become another node.</param>

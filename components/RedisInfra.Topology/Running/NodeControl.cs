@@ -3,53 +3,50 @@ using System.Text.Json.Serialization;
 namespace RedisInfra.Topology;
 
 /// <summary>
-/// How to disturb one node and bring it back: commands of the shell, or of the program that runs the drills where it is the platform's own, so
-/// drills know no platform.
+/// Commands that disrupt and recover one node, so that drills are independent of the platform. Each is a shell command, or a platform-specific
+/// command of the program that runs the drills.
 /// </summary>
 public sealed record NodeControl
 {
-    /// <summary>Ends the node's process at once (SIGKILL).</summary>
+    /// <summary>Kills the node's process (SIGKILL).</summary>
     public required string Crash { get; init; }
 
-    /// <summary>Stops the node's process without ending it (SIGSTOP). Null where the platform can't.</summary>
+    /// <summary>Pauses the node's process (SIGSTOP). Null if the platform does not support it.</summary>
     public string? Freeze { get; init; }
 
-    /// <summary>Lets a frozen process go on (SIGCONT). Null where none can be frozen.</summary>
+    /// <summary>Resumes a paused process (SIGCONT). Null if the platform cannot pause processes.</summary>
     public string? Thaw { get; init; }
 
-    /// <summary>
-    /// Stops the node as a rollout would (a primary hands over first), starts it, and waits until it serves.
-    /// Starts a node that is down.
-    /// </summary>
+    /// <summary>Restarts the node as a rollout would, and waits until it is ready. A primary switches over first. A node that is down is started.</summary>
     public required string Restart { get; init; }
 
     /// <summary>
-    /// Waits until the platform has brought back a node that ended, which it does by itself, and before others notice if they are slow. Null
-    /// where it doesn't.
+    /// Waits until the platform has automatically restarted a node that exited. The restart may happen before other nodes detect the failure. Null if
+    /// the platform does not restart nodes.
     /// </summary>
     public string? Return { get; init; }
 
-    /// <summary>By which a node that is down runs again.</summary>
+    /// <summary>The command that recovers a node that is down.</summary>
     [JsonIgnore]
     public string Revive => Return ?? Restart;
 
     /// <summary>
-    /// Ends the node's process at once, removes its data, and starts it again without waiting until it serves. Null where the platform can't.
+    /// Kills the node's process, deletes its data, and starts it without waiting until it is ready. Null if the platform does not support it.
     /// </summary>
     public string? Rebirth { get; init; }
 
     /// <summary>
-    /// Prints the end of what the node's script and server said, as many lines as <c>$LINES</c> says; and what they say from then on, where
-    /// <c>$FOLLOW</c> isn't empty. Null where the platform has a command of its own for that.
+    /// Prints the last <c>$LINES</c> lines of the node script's and the server's log, and follows the log if <c>$FOLLOW</c> is not empty. Null if the
+    /// platform has its own log command.
     /// </summary>
     public string? Log { get; init; }
 
-    /// <summary>Prints what of the node's data is damaged; nothing where all of it can be read. Null where that can't be asked from here.</summary>
+    /// <summary>Prints which of the node's data is damaged, or nothing if all of it is readable. Null if this cannot be checked from this machine.</summary>
     public string? Damage { get; init; }
 
-    /// <summary>Has a node that waits because of that go on with what can still be read.</summary>
+    /// <summary>Makes a node that is blocked by damaged data start with the data that is still readable.</summary>
     public string? AcceptLoss { get; init; }
 
-    /// <summary>Null where nodes can't be cut off from each other.</summary>
+    /// <summary>Commands that isolate the node. Null if the platform cannot partition nodes.</summary>
     public NodePartition? Partition { get; init; }
 }

@@ -1,22 +1,22 @@
 namespace RedisInfra.Topology;
 
-/// <summary>How to cut one node off from all others and from its clients, and how to be a client on its side: shell commands.</summary>
+/// <summary>Shell commands that isolate one node from the other nodes and its clients, and that run a client on the isolated side.</summary>
 public sealed record NodePartition
 {
-    /// <summary>What does it, for the report, such as <c>docker network disconnect</c>.</summary>
+    /// <summary>The mechanism's name for the report, such as <c>docker network disconnect</c>.</summary>
     public required string Means { get; init; }
 
-    /// <summary>Fails, and says why, where whoever drills can't cut the node off; null where nothing stands against it.</summary>
+    /// <summary>A preflight check that fails with a reason if the node cannot be isolated. Null if no check is needed.</summary>
     public string? May { get; init; }
 
-    /// <summary>Cuts the node off.</summary>
+    /// <summary>Isolates the node.</summary>
     public required string Cut { get; init; }
 
-    /// <summary>Ends that; where nothing is cut it does nothing.</summary>
+    /// <summary>Reconnects the node. Does nothing if the node is not isolated.</summary>
     public required string Join { get; init; }
 
     /// <summary>
-    /// Runs until its input ends: <c>redis-cli</c> on the node's side, which takes a command a line and answers in lines, not authenticated.
+    /// Runs an unauthenticated <c>redis-cli</c> on the isolated side until its input ends. It reads one command per line and prints replies as lines.
     /// </summary>
     public required string Aside { get; init; }
 }

@@ -3,19 +3,19 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What a client of a deployment with certificates of its own needs, as PEM.</summary>
+/// <summary>The certificates that a client of the deployment needs, in PEM format.</summary>
 public sealed record RunningCertificates
 {
-    /// <summary>The authority whose certificates nodes show.</summary>
+    /// <summary>The CA that signed the nodes' certificates.</summary>
     public required string Authority { get; init; }
 
-    /// <summary>A certificate of the operator's and the application's, for nodes that ask for one.</summary>
+    /// <summary>The client certificate for the operator and the application, for nodes that require one.</summary>
     public required string Certificate { get; init; }
 
-    /// <summary>Its private key.</summary>
+    /// <summary>The client certificate's private key.</summary>
     public required string Key { get; init; }
 
-    /// <summary>When a certificate ends; null for a text that holds none, as in a test without an engine.</summary>
+    /// <summary>Returns a certificate's expiry time, or null if the text holds no certificate, as in a test without an engine.</summary>
     public static DateTimeOffset? EndOf(string pem)
     {
         if (!PemEncoding.TryFind(pem, out _))

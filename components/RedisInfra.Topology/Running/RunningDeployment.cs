@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>A deployment as it runs: what verification and clients need to know of it. Holds passwords.</summary>
+/// <summary>Describes a running deployment for verification and clients. Contains passwords.</summary>
 public sealed record RunningDeployment
 {
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
@@ -21,7 +21,7 @@ public sealed record RunningDeployment
     /// <summary>The platform's kind: local, …</summary>
     public required string Platform { get; init; }
 
-    /// <summary>Whether the machine that deployed reaches the nodes; else only those inside verify.</summary>
+    /// <summary>Whether the deploying machine can reach the nodes. If not, verification must run inside their network.</summary>
     public bool ReachableFromHere { get; init; } = true;
 
     public required ExpectedShape Shape { get; init; }
@@ -31,13 +31,13 @@ public sealed record RunningDeployment
     /// <summary>The name by which sentinels know the primary; null without sentinels.</summary>
     public string? SentinelMaster { get; init; }
 
-    /// <summary>What an application authenticates with (no user name needed); null with auth off.</summary>
+    /// <summary>The default user's password, which needs no user name. Null if auth is off.</summary>
     public string? Password { get; init; }
 
     /// <summary>The password of the user <c>operator</c>; null with auth off.</summary>
     public string? OperatorPassword { get; init; }
 
-    /// <summary>Applications that have a user of their own, by its name; null where there are none.</summary>
+    /// <summary>The applications' ACL users, by name. Null if there are none.</summary>
     public ImmutableSortedDictionary<string, RunningUser>? Users { get; init; }
 
     /// <summary>The exporter's <c>host:port</c>; null without monitoring.</summary>
@@ -46,19 +46,19 @@ public sealed record RunningDeployment
     /// <summary>Whether connections are encrypted.</summary>
     public bool Tls { get; init; }
 
-    /// <summary>Null where an authority signed that every machine trusts, or where a secret of the platform has them.</summary>
+    /// <summary>The certificates for clients. Null if the CA is publicly trusted, or if a platform secret holds them.</summary>
     public RunningCertificates? Certificates { get; init; }
 
-    /// <summary>The service that runs the deployment; null where nodes are ours. Its endpoint is then the only node.</summary>
+    /// <summary>The managed service that runs the deployment. Its endpoint is then the only node. Null for self-hosted nodes.</summary>
     public RunningService? Service { get; init; }
 
     /// <summary>
-    /// A shell command that loads the snapshot on its standard input in a server of its own, beside the nodes, and prints what that says of it
-    /// (<c>INFO persistence</c>); null where the platform has none.
+    /// A shell command that loads a snapshot from standard input into a temporary server and prints that server's <c>INFO persistence</c>. Null if the
+    /// platform has no such command.
     /// </summary>
     public string? Rehearsal { get; init; }
 
-    /// <summary>What drills may cost, as it was deployed.</summary>
+    /// <summary>The drill budgets at the time of deployment.</summary>
     public DrillBudgets Budgets { get; init; } = new();
 
     [JsonIgnore]
@@ -67,7 +67,7 @@ public sealed record RunningDeployment
     [JsonIgnore]
     public IEnumerable<RunningNode> Sentinels => Nodes.Where(n => n.Kind == NodeKind.Sentinel);
 
-    /// <summary>What an application connects with, as the outputs print it.</summary>
+    /// <summary>The application's connection string, as it appears in the outputs.</summary>
     [JsonIgnore]
     public string ConnectionString => ClientConnection.StringOf(
         (SentinelMaster is null ? DataNodes : Sentinels).Select(n => n.Address),

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>One node of a deployment that runs.</summary>
+/// <summary>One node of a running deployment.</summary>
 public sealed record RunningNode
 {
     public required string Name { get; init; }
@@ -20,26 +20,26 @@ public sealed record RunningNode
     /// <summary>The shard of a cluster's node; null elsewhere.</summary>
     public int? Shard { get; init; }
 
-    /// <summary>Null where the platform can't disturb a single node.</summary>
+    /// <summary>Commands that disrupt and recover the node. Null if the platform cannot disrupt a single node.</summary>
     public NodeControl? Control { get; init; }
 
     /// <summary>
-    /// A shell command by which a primary hands its lead over and runs on, where nothing else can be done to a node; else null:
-    /// <see cref="NodeControl.Restart"/> hands over.
+    /// A shell command that makes a primary switch over and keep running. Set only if the node cannot be controlled in any other way. Otherwise it is
+    /// null, and <see cref="NodeControl.Restart"/> performs the switchover.
     /// </summary>
     public string? HandOver { get; init; }
 
-    /// <summary>Where its data is kept, for people; null where that isn't known.</summary>
+    /// <summary>The location of the node's data, for display. Null if unknown.</summary>
     public string? Data { get; init; }
 
-    /// <summary>Directives that must be in force, by the name that <c>CONFIG GET</c> knows, as it prints them.</summary>
+    /// <summary>The expected directives, with names and values as <c>CONFIG GET</c> prints them.</summary>
     public ImmutableSortedDictionary<string, string> Configuration { get; init; } =
         ImmutableSortedDictionary<string, string>.Empty;
 
     [JsonIgnore]
     public NodeAddress Address => new(Host, Port);
 
-    /// <summary>A planned node once it runs.</summary>
+    /// <summary>Creates the running node for a planned node.</summary>
     public static RunningNode Of(NodePlan plan, NodeControl? control) => new()
     {
         Name = plan.Name,

@@ -3,27 +3,26 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>A service that runs a deployment: how to ask its management plane, and what it must say.</summary>
+/// <summary>A managed service that runs a deployment: how to query its management plane, and the expected state.</summary>
 public sealed record RunningService
 {
-    /// <summary>A shell command that prints the service's state: a JSON object of texts by path. Null where it can't be asked.</summary>
+    /// <summary>A shell command that prints the service's state as a JSON object of strings by path. Null if the state cannot be queried.</summary>
     public string? Show { get; init; }
 
-    /// <summary>What the state must hold: values by path, such as <c>sku.name</c>.</summary>
+    /// <summary>The expected values by path, such as <c>sku.name</c>.</summary>
     public ImmutableSortedDictionary<string, string> Expected { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>Whether the endpoint is only reached from inside a network.</summary>
+    /// <summary>Whether the endpoint is reachable only from a private network.</summary>
     public bool IsPrivate { get; init; }
 
-    /// <summary>Whether connecting takes a token of an identity, because keys are off.</summary>
+    /// <summary>Whether clients need an identity token, because access keys are disabled.</summary>
     public bool NeedsToken { get; init; }
 
     /// <summary>A shell command that makes a primary go down ungracefully; null where the service offers none.</summary>
     public string? FailPrimary { get; init; }
 
     /// <summary>
-    /// What the management plane said when this was deployed, by the paths of <see cref="Expected"/>; null when that is
-    /// some time ago.
+    /// The state that the management plane reported during deployment, by the paths of <see cref="Expected"/>. Null if the deployment is not recent.
     /// </summary>
     [JsonIgnore]
     public ImmutableSortedDictionary<string, string>? Observed { get; init; }

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Topology;
 
-/// <summary>An application's user as it runs.</summary>
+/// <summary>An application's ACL user in a running deployment.</summary>
 public sealed record RunningUser
 {
-    /// <summary>Null where a secret of the platform holds it.</summary>
+    /// <summary>The user's password. Null if a platform secret holds it.</summary>
     public string? Password { get; init; }
 
     public required UserSettings Settings { get; init; }

@@ -1,22 +1,22 @@
 namespace RedisInfra.Topology;
 
-/// <summary>The least and the most that a setting may be. What lies beyond is refused, and whoever describes settings tells them.</summary>
+/// <summary>The minimum and maximum of a setting. Validation rejects values outside this range, and <c>explain</c> prints it.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class BetweenAttribute : Attribute
 {
-    /// <summary>Bounds of a whole number.</summary>
+    /// <summary>Sets the range of a whole number.</summary>
     public BetweenAttribute(int least, int most) => (Least, Most) = (least, most);
 
-    /// <summary>Bounds of a duration, as stack files write them.</summary>
+    /// <summary>Sets the range of a duration, written as in a stack file.</summary>
     public BetweenAttribute(string least, string most) => (Least, Most) = (Time(least), Time(most));
 
-    /// <summary>The least: an <see cref="int"/> or a <see cref="TimeSpan"/>.</summary>
+    /// <summary>The minimum: an <see cref="int"/> or a <see cref="TimeSpan"/>.</summary>
     public object Least { get; }
 
-    /// <summary>The most, of the same type.</summary>
+    /// <summary>The maximum, of the same type as the minimum.</summary>
     public object Most { get; }
 
-    /// <summary>Why, or what to write instead.</summary>
+    /// <summary>The reason for the range, or a remedy. It is appended to the error message.</summary>
     public string? Because { get; init; }
 
     /// <summary>Refuses a value that lies beyond.</summary>

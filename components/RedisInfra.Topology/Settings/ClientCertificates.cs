@@ -1,14 +1,14 @@
 namespace RedisInfra.Topology;
 
-/// <summary>Whether clients show a certificate of the deployment's authority: Redis' <c>tls-auth-clients</c>.</summary>
+/// <summary>Whether clients present a certificate signed by the deployment's CA: Redis' <c>tls-auth-clients</c>.</summary>
 public enum ClientCertificates
 {
-    /// <summary>They needn't, and one that they show isn't looked at.</summary>
+    /// <summary>Client certificates are not required and not checked.</summary>
     None,
 
-    /// <summary>They needn't, but one that they show must be good.</summary>
+    /// <summary>A client certificate is optional, but must be valid if presented.</summary>
     Optional,
 
-    /// <summary>Who has none isn't served, whatever its password.</summary>
+    /// <summary>Clients without a valid certificate are rejected, even with the right password.</summary>
     Required,
 }

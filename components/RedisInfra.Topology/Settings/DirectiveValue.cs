@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>The value of a directive, as somebody wrote it: a text, a number or a yes.</summary>
+/// <summary>The value of a directive as the user wrote it: a string, a number or a boolean.</summary>
 public readonly record struct DirectiveValue(string Text)
 {
     public static implicit operator DirectiveValue(string text) => new(text);

@@ -1,9 +1,9 @@
 namespace RedisInfra.Topology;
 
-/// <summary>What one drill may cost. Null where the default of the deployment's shape holds.</summary>
+/// <summary>Upper limits on what one drill measures. A limit that is not set takes the default for the topology.</summary>
 public sealed record DrillBudget
 {
-    /// <summary>The longest time without an acknowledged write.</summary>
+    /// <summary>The longest time in which the drill's client has no write acknowledged.</summary>
     public TimeSpan? WriteGap { get; init; }
 
     /// <summary>The longest time in which no node acknowledges a write.</summary>
@@ -12,19 +12,19 @@ public sealed record DrillBudget
     /// <summary>The longest time without a successful read.</summary>
     public TimeSpan? ReadGap { get; init; }
 
-    /// <summary>How long the deployment may lack a replica.</summary>
+    /// <summary>The longest time until the deployment is fully redundant again.</summary>
     public TimeSpan? Redundancy { get; init; }
 
-    /// <summary>How long two nodes may take writes for the same keys.</summary>
+    /// <summary>The longest time in which two nodes accept writes for the same keys.</summary>
     public TimeSpan? TwoPrimaries { get; init; }
 
-    /// <summary>Reads that may miss a write which was acknowledged before.</summary>
+    /// <summary>The maximum number of reads that miss a write acknowledged earlier.</summary>
     public long? StaleReads { get; init; }
 
-    /// <summary>Acknowledged writes that may be lost.</summary>
+    /// <summary>The maximum number of acknowledged writes that are lost.</summary>
     public long? AcknowledgedLost { get; init; }
 
-    /// <summary>Another's bounds, where it has none of its own.</summary>
+    /// <summary>Returns this budget, with each unset limit taken from the other budget.</summary>
     public DrillBudget OrElse(DrillBudget other) => new()
     {
         WriteGap = WriteGap ?? other.WriteGap,

@@ -2,15 +2,15 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What drills may cost before they fail.</summary>
+/// <summary>Upper limits on what drills measure. A drill that exceeds its budget fails.</summary>
 public sealed record DrillBudgets
 {
-    /// <summary>What any drill may cost, where <see cref="Of"/> has nothing else for it.</summary>
+    /// <summary>The limits for every drill, unless <see cref="Own"/> overrides them.</summary>
     public DrillBudget All { get; init; } = new();
 
-    /// <summary>What single drills may cost.</summary>
+    /// <summary>Overrides for individual drills.</summary>
     public ImmutableDictionary<DrillKind, DrillBudget> Own { get; init; } = ImmutableDictionary<DrillKind, DrillBudget>.Empty;
 
-    /// <summary>What a drill may cost: what is its own, and for the rest what holds for all.</summary>
+    /// <summary>Returns a drill's budget: its own limits, with the rest taken from <see cref="All"/>.</summary>
     public DrillBudget Of(DrillKind kind) => Own.GetValueOrDefault(kind) is { } own ? own.OrElse(All) : All;
 }

@@ -3,7 +3,7 @@ namespace RedisInfra.Topology;
 /// <summary>The fault that a drill injects.</summary>
 public enum DrillKind
 {
-    /// <summary>A planned handover: the primary is restarted as a rollout would.</summary>
+    /// <summary>A switchover: the primary is restarted as in a rollout.</summary>
     Graceful,
 
     /// <summary>The primary's process is killed (SIGKILL).</summary>
@@ -12,15 +12,17 @@ public enum DrillKind
     /// <summary>Every node is killed, and all are started again at once, as after a power cut.</summary>
     Restart,
 
-    /// <summary>The primary's process is stopped (SIGSTOP), and goes on once another leads.</summary>
+    /// <summary>The primary's process is paused (SIGSTOP), and resumed after a replica is promoted.</summary>
     Freeze,
 
-    /// <summary>The primary is killed, loses its data, and is started again before anybody notices.</summary>
+    /// <summary>The primary is killed, loses its data, and is restarted before the failure is detected.</summary>
     Rebirth,
 
-    /// <summary>The primary and a client of its own are cut off from all others, and joined with them again once another leads.</summary>
+    /// <summary>The primary and one client are isolated from the other nodes, and reconnected after a replica is promoted.</summary>
     Partition,
 
-    /// <summary>No fault: a backup is taken, loaded by a server beside the nodes, counted and thrown away.</summary>
+    /// <summary>
+    /// A test restore, with no fault: a backup is taken and loaded into a temporary server, and its keys are counted. The copy is then discarded.
+    /// </summary>
     Restore,
 }

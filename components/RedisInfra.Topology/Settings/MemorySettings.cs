@@ -5,17 +5,17 @@ namespace RedisInfra.Topology;
 /// <summary>How much memory one data node may use, and what happens when it is full.</summary>
 public sealed record MemorySettings
 {
-    /// <summary>What the node may use of its host. Default 128Mi.</summary>
+    /// <summary>The total memory of one data node. Default 128Mi.</summary>
     public MemorySize Limit { get; init; } = MemorySize.Mebibytes(128);
 
-    /// <summary>Redis' <c>maxmemory</c>. Default: derived from <see cref="Limit"/>, with room for all else that a node needs.</summary>
+    /// <summary>Redis' <c>maxmemory</c>. Default: derived from <see cref="Limit"/>, leaving room for the process, buffers and forks.</summary>
     /// <example>64Mi</example>
     [JsonPropertyName("maxmemory")]
     public MemorySize? MaxMemory { get; init; }
 
-    /// <summary>What is evicted when <c>maxmemory</c> is reached. Default: nothing, writes are refused.</summary>
+    /// <summary>The eviction policy when <c>maxmemory</c> is reached. Default: <c>noeviction</c>, which rejects writes.</summary>
     public EvictionPolicy Policy { get; init; } = EvictionPolicy.NoEviction;
 
-    /// <summary>A deployment that may evict is a cache: availability goes before completeness.</summary>
+    /// <summary>Whether the policy evicts keys. Such a deployment is treated as a cache, which prefers availability to complete data.</summary>
     public bool IsCache => Policy != EvictionPolicy.NoEviction;
 }

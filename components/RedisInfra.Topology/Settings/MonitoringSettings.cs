@@ -1,25 +1,25 @@
 namespace RedisInfra.Topology;
 
-/// <summary>A metrics exporter for the deployment, with a user of its own that reads no key, and alerts.</summary>
+/// <summary>The deployment's metrics exporter and alerts. The exporter has its own user, which cannot read keys.</summary>
 public record MonitoringSettings
 {
     /// <summary>Whether an exporter runs. Off by default.</summary>
     public bool Enabled { get; init; }
 
-    /// <summary>Port of the exporter. Default: the platform's.</summary>
+    /// <summary>The exporter's port. Default: chosen by the platform.</summary>
     [Between(SettingsRules.LeastPort, SettingsRules.MostPort, Because = SettingsRules.WhyPorts)]
     public int? Port { get; init; }
 
-    /// <summary>Which commands are noted, with the exporter or without.</summary>
+    /// <summary>The slow log. It works with or without the exporter.</summary>
     public SlowLogSettings SlowLog { get; init; } = new();
 
-    /// <summary>From which time on a node notes events that held it up (<c>LATENCY LATEST</c>). Default: 100 ms.</summary>
+    /// <summary>The latency monitor's threshold. A node records events that block it for at least this long (<c>LATENCY LATEST</c>). Default: 100 ms.</summary>
     [Between("1ms", "60s")]
     public TimeSpan Latency { get; init; } = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>What Prometheus warns of.</summary>
+    /// <summary>The Prometheus alerts to generate, and their thresholds.</summary>
     public AlertSettings Alerts { get; init; } = new();
 
-    /// <summary>A page that shows and changes keys, for development on Docker. It needs no exporter.</summary>
+    /// <summary>A web UI to browse and edit keys, for development on Docker. It does not need the exporter.</summary>
     public UiSettings Ui { get; init; } = new();
 }

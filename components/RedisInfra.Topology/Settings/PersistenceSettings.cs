@@ -1,17 +1,17 @@
 namespace RedisInfra.Topology;
 
-/// <summary>What of the data survives a restart.</summary>
+/// <summary>How data is persisted across restarts.</summary>
 public sealed record PersistenceSettings
 {
-    /// <summary>Which files keep the data: snapshots, an append-only file, both or none. Default: append-only file.</summary>
+    /// <summary>The persistence mode: RDB snapshots, an append-only file (AOF), both or none. Default: append-only file.</summary>
     public PersistenceMode Mode { get; init; } = PersistenceMode.Aof;
 
     /// <summary>When the append-only file is flushed to disk. Default: every second.</summary>
     public FsyncPolicy Fsync { get; init; } = FsyncPolicy.EverySec;
 
     /// <summary>
-    /// With snapshots, when one is written: after so many seconds if there were so many changes, as pairs. Default: after 900 s with 1 change,
-    /// 300 s with 10, 60 s with 10000.
+    /// When to write a snapshot: pairs of seconds and changes, as in Redis' <c>save</c> directive. Default: after 900 s with 1 change, 300 s with 10, or
+    /// 60 s with 10000.
     /// </summary>
     /// <example>3600 1 60 10000</example>
     public string SavePoints { get; init; } = "900 1 300 10 60 10000";

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What a deployment is made of besides its topology; every part has safe defaults.</summary>
+/// <summary>A deployment's settings other than its topology and platform. Every group has safe defaults.</summary>
 public sealed record RedisSettings
 {
     public MemorySettings Memory { get; init; } = new();
@@ -23,8 +23,8 @@ public sealed record RedisSettings
     public BackupSettings Backup { get; init; } = new();
 
     /// <summary>
-    /// Further directives of data nodes, by their names in <c>redis.conf</c>; what another setting says is refused here. Default: none, what Redis
-    /// has by itself.
+    /// Additional <c>redis.conf</c> directives for data nodes, by name. A directive that another setting controls is rejected. Default: none, so Redis'
+    /// own defaults apply.
     /// </summary>
     /// <example>{ "maxclients": 5000, "notify-keyspace-events": "Ex" }</example>
     [JsonPropertyName("redis")]
@@ -32,8 +32,8 @@ public sealed record RedisSettings
         ImmutableSortedDictionary.Create<string, DirectiveValue>(StringComparer.Ordinal);
 
     /// <summary>
-    /// Modules that data nodes load, each by its path where the server runs: on this machine, or in the image; what follows after a blank is for the module.
-    /// Default: none. One whose keys are still there can't be taken out: nodes wouldn't start again.
+    /// Modules that data nodes load. Each entry is an absolute path on this machine or in the image, followed by the module's arguments. Delete a
+    /// module's keys before you remove the module, or the nodes cannot start again. Default: none.
     /// </summary>
     /// <example>["/usr/local/lib/redis/modules/redisbloom.so"]</example>
     public ImmutableArray<string> Modules { get; init; } = [];

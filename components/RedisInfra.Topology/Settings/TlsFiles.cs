@@ -1,18 +1,18 @@
 namespace RedisInfra.Topology;
 
-/// <summary>Certificates that are there already, as PEM files. One certificate serves all nodes: it names each of their hosts.</summary>
+/// <summary>Existing certificates, as PEM files. All nodes use the same certificate, so it must include every node's host.</summary>
 public sealed record TlsFiles
 {
-    /// <summary>The certificate, followed by those between it and the authority. Relative paths start at the project.</summary>
+    /// <summary>The certificate, followed by any intermediate certificates. Relative paths start at the project.</summary>
     public string Certificate { get; init; } = "";
 
-    /// <summary>Its private key, readable by its owner alone.</summary>
+    /// <summary>The certificate's private key. The file must be readable only by its owner.</summary>
     public string Key { get; init; } = "";
 
-    /// <summary>The authority that nodes and clients trust.</summary>
+    /// <summary>The CA certificate that nodes and clients trust.</summary>
     public string Authority { get; init; } = "";
 
-    /// <summary>The same files, by paths that start at a directory.</summary>
+    /// <summary>Returns these files with their relative paths resolved against a directory.</summary>
     public TlsFiles In(string directory)
     {
         string PathOf(string file) => file.Length == 0 ? file : Path.Combine(directory, file);

@@ -5,18 +5,18 @@ namespace RedisInfra.Topology;
 /// <summary>Where certificates come from.</summary>
 public enum TlsIssuer
 {
-    /// <summary>An authority of the deployment's own, made with it; its certificate is an output.</summary>
+    /// <summary>A self-signed CA that is created with the deployment. Its certificate is an output.</summary>
     [JsonStringEnumMemberName("selfSigned")]
     SelfSigned,
 
-    /// <summary>A Secret that is there already; on Kubernetes.</summary>
+    /// <summary>An existing Secret. Kubernetes only.</summary>
     [JsonStringEnumMemberName("existingSecret")]
     ExistingSecret,
 
-    /// <summary>cert-manager, which renews them, too; on Kubernetes.</summary>
+    /// <summary>cert-manager issues and renews the certificates. Kubernetes only.</summary>
     [JsonStringEnumMemberName("certManager")]
     CertManager,
 
-    /// <summary>Files of whoever deploys; on this machine and on Docker.</summary>
+    /// <summary>PEM files that you provide. For the local and Docker platforms.</summary>
     Files,
 }

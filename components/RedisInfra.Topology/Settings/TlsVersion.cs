@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>Versions of the protocol that aren't broken.</summary>
+/// <summary>The supported TLS versions.</summary>
 public enum TlsVersion
 {
     [JsonStringEnumMemberName("1.2")]

@@ -1,12 +1,12 @@
 namespace RedisInfra.Topology;
 
-/// <summary>A page that shows and changes keys, for development.</summary>
+/// <summary>A web UI to browse and edit keys, for development.</summary>
 public sealed record UiSettings
 {
-    /// <summary>Off by default.</summary>
+    /// <summary>Whether the web UI runs. Off by default.</summary>
     public bool Enabled { get; init; }
 
-    /// <summary>Its port on the loopback device. Default: 8081.</summary>
+    /// <summary>The web UI's port on the loopback interface. Default: 8081.</summary>
     [Between(SettingsRules.LeastPort, SettingsRules.MostPort, Because = SettingsRules.WhyPorts)]
     public int Port { get; init; } = 8081;
 }

@@ -2,28 +2,30 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What an application with a user of its own may do.</summary>
+/// <summary>The permissions of an application's ACL user.</summary>
 public sealed record UserSettings
 {
-    /// <summary>Patterns of its keys, such as <c>shop:*</c>. Default: none, it may touch no key.</summary>
+    /// <summary>Patterns of the keys that the user may access, such as <c>shop:*</c>. Default: none, so the user can access no keys.</summary>
     /// <example>["shop:*"]</example>
     public ImmutableArray<string> Keys { get; init; } = [];
 
-    /// <summary>Patterns of the channels that it publishes to and subscribes to. Default: none.</summary>
+    /// <summary>Patterns of the channels that the user may publish and subscribe to. Default: none.</summary>
     /// <example>["shop:*"]</example>
     public ImmutableArray<string> Channels { get; init; } = [];
 
     /// <summary>
-    /// <c>read</c>, <c>write</c>, <c>readwrite</c> (the default) or <c>queue</c>, and rules as Redis' ACL writes them: <c>+@hash</c>,
-    /// <c>+getdel</c>, <c>-hscan</c>. Categories count first, then single commands.
+    /// The allowed commands: the presets <c>read</c>, <c>write</c>, <c>readwrite</c> (the default) or <c>queue</c>, and Redis ACL rules such as
+    /// <c>+@hash</c>, <c>+getdel</c> and <c>-hscan</c>. Categories are applied first, then single commands.
     /// </summary>
     /// <example>["read", "+@hash"]</example>
     public ImmutableArray<string> Commands { get; init; } = ["readwrite"];
 
-    /// <summary>How often its password was changed alone: as <see cref="AuthSettings.Rotation"/>, which changes it too. Default: 0.</summary>
+    /// <summary>
+    /// The rotation counter for this user's password alone. It works like <c>auth.rotation</c>, which also rotates this password. Default: 0.
+    /// </summary>
     [Between(0, SettingsRules.MostRotations, Because = SettingsRules.WhyRotations)]
     public int Rotation { get; init; }
 
-    /// <summary>Whether its password from before the last change is still accepted. Default: as <see cref="AuthSettings.AcceptFormer"/>.</summary>
+    /// <summary>Whether nodes still accept this user's previous password. Default: the value of <c>auth.acceptFormer</c>.</summary>
     public bool? AcceptFormer { get; init; }
 }

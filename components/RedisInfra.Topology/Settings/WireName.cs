@@ -10,16 +10,16 @@ public static class WireName
 {
     private static readonly ConcurrentDictionary<MemberInfo, string> s_names = new();
 
-    /// <summary>A value of a setting, such as <c>allkeys-lru</c>.</summary>
+    /// <summary>Returns the stack file spelling of an enum value, such as <c>allkeys-lru</c>.</summary>
     public static string Of<T>(T value)
         where T : struct, Enum => Of(typeof(T), value.ToString());
 
-    /// <summary>A value of a setting, by its name in code.</summary>
+    /// <summary>Returns the stack file spelling of an enum value, given its C# name.</summary>
     public static string Of(Type type, string member) => type.GetField(member) is { } field
         ? s_names.GetOrAdd(field, f => f.GetCustomAttribute<JsonStringEnumMemberNameAttribute>()?.Name ?? f.Name.ToLowerInvariant())
         : member.ToLowerInvariant();
 
-    /// <summary>A key of a setting, such as <c>replicasPerShard</c>.</summary>
+    /// <summary>Returns the stack file key of a property, such as <c>replicasPerShard</c>.</summary>
     public static string OfKey(PropertyInfo property) => s_names.GetOrAdd(
         property, p => p.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name ?? JsonNamingPolicy.CamelCase.ConvertName(p.Name));
 }

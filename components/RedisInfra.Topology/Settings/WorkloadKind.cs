@@ -2,36 +2,36 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>What applications use Redis for, each with a property that has to hold.</summary>
+/// <summary>Common uses of Redis. Each workload checks a property that its use depends on.</summary>
 public enum WorkloadKind
 {
-    /// <summary>Answers of a slower system are kept for a while; who finds none asks for it, and the others wait for that one.</summary>
+    /// <summary>Caches the answers of a slow backend. On a miss, one client loads the value and the others wait.</summary>
     [JsonStringEnumMemberName("cacheAside")]
     CacheAside,
 
-    /// <summary>Users' sessions that end when they are idle, and not before.</summary>
+    /// <summary>User sessions, which must expire when idle and not earlier.</summary>
     Session,
 
-    /// <summary>So many requests of a client in a fixed and in a sliding window, and never one more.</summary>
+    /// <summary>Limits each client's requests with a fixed and a sliding window. No request above the limit may pass.</summary>
     [JsonStringEnumMemberName("rateLimit")]
     RateLimit,
 
-    /// <summary>One holder at a time; who held it for too long is told by a number that grows.</summary>
+    /// <summary>A lock with one holder at a time. A fencing token detects holders whose lease has expired.</summary>
     Lock,
 
-    /// <summary>Numbers that many count up.</summary>
+    /// <summary>Counters that many clients increment.</summary>
     Counter,
 
-    /// <summary>Scores that many raise, and the ten highest.</summary>
+    /// <summary>Scores that many clients update, and reads of the top ten.</summary>
     Leaderboard,
 
-    /// <summary>Jobs in a stream for a group of workers, some of whom die at work: each job is done.</summary>
+    /// <summary>A stream of jobs with a consumer group in which some workers abandon their job. Every job must be completed.</summary>
     Queue,
 
-    /// <summary>Messages for who listens just now.</summary>
+    /// <summary>Messages published to the current subscribers.</summary>
     Pubsub,
 
-    /// <summary>Results of queries, thrown away by pattern once what they were made of changes.</summary>
+    /// <summary>Cached query results, invalidated by pattern when their source data changes.</summary>
     [JsonStringEnumMemberName("queryCache")]
     QueryCache,
 }

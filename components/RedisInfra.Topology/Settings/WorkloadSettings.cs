@@ -3,46 +3,49 @@ using System.Collections.Immutable;
 namespace RedisInfra.Topology;
 
 /// <summary>
-/// What a workload has to reach. Where nothing is said, nothing may be lost, too many or stale as long as nobody disturbs the deployment, and
-/// what a drill costs is told and not judged.
+/// The targets of a workload. By default, a run without a drill allows no lost, excess or stale results. During a drill, these counts are reported
+/// but do not fail the workload.
 /// </summary>
 public sealed record WorkloadSettings
 {
-    /// <summary>The deployments that are used so. Default: all.</summary>
+    /// <summary>The deployments that the workload runs against. Default: all.</summary>
     /// <example>["cache"]</example>
     public ImmutableArray<string> Deployments { get; init; } = [];
 
-    /// <summary>Of 100 reads at least so many find what they look for.</summary>
+    /// <summary>The minimum percentage of reads that are cache hits.</summary>
     /// <example>80</example>
     [Between(1, 100)]
     public int? HitRate { get; init; }
 
-    /// <summary>What is cached comes at least so many times faster than what isn't, which takes 20 ms at its origin.</summary>
+    /// <summary>How many times faster a cache hit must be than a miss. A miss takes 20 ms at the simulated backend.</summary>
     /// <example>20</example>
     [Between(1, 1000)]
     public int? Speedup { get; init; }
 
-    /// <summary>99 of 100 operations take at most so long.</summary>
+    /// <summary>The maximum 99th percentile latency of an operation.</summary>
     /// <example>5ms</example>
     [Between("1ms", "60s")]
     public TimeSpan? Latency { get; init; }
 
-    /// <summary>At least so many operations in a second. The workload then asks for a tenth more than that; else for few, to leave room for others.</summary>
+    /// <summary>
+    /// The minimum number of operations per second. If it is set, the workload aims for 10% more. Otherwise it runs at a low rate, to leave room for
+    /// other workloads.
+    /// </summary>
     /// <example>10000</example>
     [Between(1, 10_000_000)]
     public int? Throughput { get; init; }
 
-    /// <summary>At most so many acknowledged writes, jobs or messages are lost.</summary>
+    /// <summary>The maximum number of acknowledged writes, jobs or messages that are lost.</summary>
     /// <example>0</example>
     [Between(0, 1_000_000)]
     public int? Lost { get; init; }
 
-    /// <summary>At most so often something happens that mustn't: a request beyond the limit, a second holder, a job that is done twice.</summary>
+    /// <summary>The maximum number of excess events, such as a request above the rate limit, a second lock holder or a job that is done twice.</summary>
     /// <example>0</example>
     [Between(0, 1_000_000)]
     public int? Excess { get; init; }
 
-    /// <summary>At most so many reads see what had been thrown away before.</summary>
+    /// <summary>The maximum number of reads that return an invalidated result.</summary>
     /// <example>0</example>
     [Between(0, 1_000_000)]
     public int? Stale { get; init; }

@@ -11,9 +11,9 @@ internal static class BackupRules
     public static IEnumerable<SettingError> Validate(BackupSettings backup)
     {
         if (backup.Schedule is { } schedule && !IsSchedule(schedule))
-            yield return new("backup.schedule", schedule, "must be cron's five fields in digits, as in `0 3 * * *` for three o'clock each night; Sunday is 0, and ranges rise");
+            yield return new("backup.schedule", schedule, "must be five numeric cron fields, such as `0 3 * * *` for 03:00 UTC daily. Sunday is 0, and ranges must ascend");
         if (backup is { Schedule: not null, To: null })
-            yield return new("backup.to", Found: null, "is missing, so a backup has no place: write `{ s3: bucket/path }`, `{ azureBlob: https://… }` or `{ pvc: NAME }`") { Code = "missing" };
+            yield return new("backup.to", Found: null, "is required with `backup.schedule`. Set it to `{ s3: bucket/path }`, `{ azureBlob: https://… }` or `{ pvc: NAME }`") { Code = "missing" };
         if (backup.To is { } to)
         {
             foreach (var error in Target(to))
@@ -25,13 +25,13 @@ internal static class BackupRules
     {
         var places = new[] { ("directory", to.Directory), ("pvc", to.Pvc), ("s3", to.S3), ("azureBlob", to.AzureBlob) }.Where(p => p.Item2 is not null).Select(p => p.Item1).ToList();
         if (places.Count != 1)
-            yield return new("backup.to", places.Count == 0 ? null : string.Join(", ", places), "must have one of `directory`, `pvc`, `s3` and `azureBlob`") { Code = "backup-target-count" };
+            yield return new("backup.to", places.Count == 0 ? null : string.Join(", ", places), "must have exactly one of `directory`, `pvc`, `s3` and `azureBlob`") { Code = "backup-target-count" };
         if (to.AzureBlob is { } address && !(Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri is { AbsolutePath.Length: > 1, Query: "" } && (uri.Scheme == "https" || (uri.Scheme == "http" && to.Credentials is not null))))
-            yield return new("backup.to.azureBlob", address.Split('?')[0], "must be a container's address without a token, as in https://ACCOUNT.blob.core.windows.net/CONTAINER");
+            yield return new("backup.to.azureBlob", address.Split('?')[0], "must be a container URL without a SAS token, such as https://ACCOUNT.blob.core.windows.net/CONTAINER");
         if (to.S3 is { } bucket && (bucket.Contains(':', StringComparison.Ordinal) || bucket.StartsWith('/')))
-            yield return new("backup.to.s3", bucket, "must be a bucket's name, and where in it, as in `backups/redis`");
+            yield return new("backup.to.s3", bucket, "must be a bucket name with an optional path, such as `backups/redis`");
         if (to.S3 is null && (to.Region ?? to.Endpoint) is { } found)
-            yield return new(to.Region is null ? "backup.to.endpoint" : "backup.to.region", found, "is about `s3`: leave it out") { Code = "needs-other-setting" };
+            yield return new(to.Region is null ? "backup.to.endpoint" : "backup.to.region", found, "applies only to `s3`; remove it") { Code = "needs-other-setting" };
     }
 
     private static bool IsSchedule(string text)

@@ -1,17 +1,17 @@
 namespace RedisInfra.Topology;
 
-/// <summary>Bounds of a drill's budget that can't be meant.</summary>
+/// <summary>Validates drill budgets.</summary>
 public static class BudgetRules
 {
     private const string Root = "verification.budgets";
 
-    /// <summary>Paths start at the deployment: <c>verification.budgets.crash.writeGap</c>.</summary>
+    /// <summary>Validates all budgets. Error paths start at the deployment: <c>verification.budgets.crash.writeGap</c>.</summary>
     public static IEnumerable<SettingError> Validate(DrillBudgets budgets) =>
         from part in budgets.Own.Select(own => (Path: $"{Root}.{WireName.Of(own.Key)}", Budget: own.Value)).Prepend((Path: Root, Budget: budgets.All))
         from error in Validate(part.Budget)
         select error.Under(part.Path);
 
-    /// <summary>Paths are the bounds' keys.</summary>
+    /// <summary>Validates one budget. Error paths are the keys of its limits.</summary>
     public static IEnumerable<SettingError> Validate(DrillBudget budget) =>
         from bound in typeof(DrillBudget).GetProperties()
         let wrong = Wrong(bound.GetValue(budget))
@@ -20,8 +20,8 @@ public static class BudgetRules
 
     private static (object Found, string Message)? Wrong(object? bound) => bound switch
     {
-        TimeSpan time when time <= TimeSpan.Zero => (Duration.Format(time), "must be longer than nothing: write at least 1ms, or leave it out"),
-        long count when count < 0 => (count, "must be 0 or more: write 0 where none may be"),
+        TimeSpan time when time <= TimeSpan.Zero => (Duration.Format(time), "must be at least 1ms; raise it, or remove it to use the default"),
+        long count when count < 0 => (count, "must be 0 or more; use 0 to allow none"),
         _ => null,
     };
 }

@@ -19,13 +19,13 @@ internal static partial class DirectiveRules
         foreach (var (module, i) in settings.Modules.Select((module, i) => (module, i)))
         {
             if (module is null || !Module().IsMatch(module))
-                yield return new($"modules[{i}]", module, "must be a module's absolute path, and after it what the module takes: /opt/redis/redisbloom.so ERROR_RATE 0.01");
+                yield return new($"modules[{i}]", module, "must be the absolute path of a .so file, then any arguments, such as /opt/redis/redisbloom.so ERROR_RATE 0.01");
         }
 
         if (!SavePoints().IsMatch(settings.Persistence.SavePoints))
         {
             yield return new("persistence.savePoints", settings.Persistence.SavePoints,
-                "must be pairs of seconds and changes, such as `3600 1 60 10000`; for no snapshots write `mode: aof` or `mode: none`");
+                "must be pairs of seconds and changes, such as `3600 1 60 10000`. To turn snapshots off, set `mode: aof` or `mode: none`");
         }
     }
 
@@ -38,9 +38,9 @@ internal static partial class DirectiveRules
 
     private static (string Message, string Code)? Refusal(string name, string value, RedisTopology topology) => DirectiveCatalog.All.GetValueOrDefault(name) switch
     {
-        null => (Nearest.Message("directive of Redis 7.0, the least that nodes run", name, DirectiveCatalog.Free.Select(d => d.Name)), "unknown-key"),
+        null => (Nearest.Message("directive in Redis 7.0, the oldest supported version", name, DirectiveCatalog.Free.Select(d => d.Name)), "unknown-key"),
         { Form: null } known => (known.Text, "reserved-directive"),
-        { Name: Databases } when topology is ClusterTopology => ("a cluster has database 0 alone: leave it out", "cluster-databases"),
+        { Name: Databases } when topology is ClusterTopology => ("a cluster has only database 0; remove this directive", "cluster-databases"),
         { Form: { } form } when form.Write(value) is null => ($"must be {form.Allowed}", "invalid-value"),
         _ => null,
     };

@@ -5,13 +5,13 @@ using System.Reflection;
 
 namespace RedisInfra.Topology;
 
-/// <summary>Refuses settings that lie beyond what <see cref="BetweenAttribute"/> says of them.</summary>
+/// <summary>Rejects settings outside the range of their <see cref="BetweenAttribute"/>.</summary>
 public static class Limits
 {
     private static readonly ConcurrentDictionary<Type, ImmutableArray<(PropertyInfo Property, BetweenAttribute? Limit)>> s_settings = new();
 
-    /// <param name="path">Where the settings stand; empty for a deployment's own.</param>
-    /// <param name="settings">A record; those within it are looked at, too.</param>
+    /// <param name="path">The path of the settings. Empty for a deployment's top level.</param>
+    /// <param name="settings">A settings record. Nested records are validated too.</param>
     public static IEnumerable<SettingError> Validate(string path, object settings)
     {
         foreach (var (property, limit) in s_settings.GetOrAdd(settings.GetType(), SettingsOf))

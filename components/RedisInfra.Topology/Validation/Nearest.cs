@@ -1,9 +1,9 @@
 namespace RedisInfra.Topology;
 
-/// <summary>What somebody may have meant.</summary>
+/// <summary>Suggests corrections for misspelled names.</summary>
 public static class Nearest
 {
-    /// <summary>Says that a word isn't known, what it may have been, and what there is.</summary>
+    /// <summary>Returns an error message for an unknown word, with a suggestion and the allowed words.</summary>
     public static string Message(string what, string word, IEnumerable<string> known)
     {
         var ordered = known.Order(StringComparer.Ordinal).ToList();
@@ -11,7 +11,7 @@ public static class Nearest
         return $"unknown {what}{guess} Allowed: {(ordered.Count == 0 ? "none here" : string.Join(", ", ordered))}";
     }
 
-    /// <summary>What is near enough to have been meant; null where nothing is.</summary>
+    /// <summary>Returns the closest known word, or null if none is close enough.</summary>
     public static string? Of(string word, IEnumerable<string> known) =>
         known.MinBy(k => Distance(word, k)) is { } nearest && Distance(word, nearest) <= Math.Max(2, word.Length / 3) ? nearest : null;
 

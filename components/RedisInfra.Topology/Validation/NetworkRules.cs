@@ -2,7 +2,7 @@ using System.Net;
 
 namespace RedisInfra.Topology;
 
-/// <summary>Which networks a deployment may let in.</summary>
+/// <summary>Validates <c>networking.allow</c>.</summary>
 public static class NetworkRules
 {
     private const string Path = "networking.allow";
@@ -12,11 +12,11 @@ public static class NetworkRules
     internal static IEnumerable<SettingError> Validate(NetworkingSettings networking) =>
         from network in networking.Allow.Select((text, i) => (Text: text, Path: $"{Path}[{i}]"))
         where !IPNetwork.TryParse(network.Text, out var parsed) || !IPAddress.Parse(network.Text.Split('/')[0]).Equals(parsed.BaseAddress)
-        select new SettingError(network.Path, network.Text, "must be a network with its length and no bits behind that, such as 10.20.0.0/16, or 10.20.30.40/32 for one host");
+        select new SettingError(network.Path, network.Text, "must be a CIDR block with no host bits set, such as 10.20.0.0/16, or 10.20.30.40/32 for one host");
 
-    /// <summary>Refuses what doesn't lie within the networks that a platform lets in without being asked.</summary>
-    /// <param name="reached">Those; loopback devices always are.</param>
-    /// <param name="remedy">Who is let in, and what to do about others.</param>
+    /// <summary>Rejects networks outside those that the platform already allows.</summary>
+    /// <param name="reached">The networks that the platform allows. Loopback addresses are always allowed.</param>
+    /// <param name="remedy">The error message, which says which clients can connect and what to do about others.</param>
     public static IEnumerable<SettingError> Within(NetworkingSettings networking, IEnumerable<IPNetwork> reached, string remedy) =>
         from network in networking.Allow.Select((text, i) => (Text: text, Path: $"{Path}[{i}]"))
         where IPNetwork.TryParse(network.Text, out var asked) && !reached.Concat(s_loopback).Any(r => Holds(r, asked))

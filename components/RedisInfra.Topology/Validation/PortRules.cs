@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>Ports that follow from a setting: of all its nodes, and of a cluster's buses.</summary>
+/// <summary>Validates the ports derived from a port setting, including cluster bus ports.</summary>
 public static class PortRules
 {
     private const int Most = 65535;
 
-    /// <summary>What of a plan no host can listen on.</summary>
+    /// <summary>Rejects a plan that needs a port above 65535.</summary>
     public static IEnumerable<SettingError> Validate(RedisPlan plan) =>
         from nodes in plan.Nodes.GroupBy(n => n.PortSetting, StringComparer.Ordinal)
         let first = nodes.First().Address.Port
@@ -15,6 +15,6 @@ public static class PortRules
         where last.Port > Most
         select TopologyRules.Error(nodes.Key, first, string.Create(
             CultureInfo.InvariantCulture,
-            $"must lie between {SettingsRules.LeastPort} and {Most - (last.Port - first)}: {last.Name} would listen on {last.Port}, "
-            + $"and no port lies beyond {Most}")) with { Code = "port-overflow" };
+            $"must be between {SettingsRules.LeastPort} and {Most - (last.Port - first)}: {last.Name} would listen on {last.Port}, "
+            + $"but the highest port is {Most}")) with { Code = "port-overflow" };
 }

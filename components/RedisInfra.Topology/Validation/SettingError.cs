@@ -1,16 +1,16 @@
 namespace RedisInfra.Topology;
 
-/// <summary>A setting that can't be accepted, in words that help.</summary>
+/// <summary>An invalid setting, with the cause and the remedy.</summary>
 /// <param name="Path">The setting's path, as it is written in the stack file.</param>
-/// <param name="Found">What was found there, as text; null where nothing was.</param>
-/// <param name="Message">What is wrong, what is allowed, and what to write instead.</param>
+/// <param name="Found">The value found, as text. Null if there is none.</param>
+/// <param name="Message">The cause, the allowed values and the remedy.</param>
 public sealed record SettingError(string Path, string? Found, string Message)
 {
     /// <summary>A stable name for the rule that was broken, such as <c>out-of-range</c>; null if the rule has none.</summary>
     /// <remarks>It takes no part in equality or <see cref="ToString"/>, so an error equals one constructed without it.</remarks>
     public string? Code { get; init; }
 
-    /// <summary>The same, where this path is one within another. An empty path is that other itself.</summary>
+    /// <summary>Returns this error with a parent path prepended. An empty path becomes the parent path.</summary>
     public SettingError Under(string parent) => this with { Path = Path.Length == 0 ? parent : $"{parent}.{Path}" };
 
     /// <summary>Returns the line that is printed for this error: <see cref="ToString"/>, followed by the code.</summary>

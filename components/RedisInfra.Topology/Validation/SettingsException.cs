@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Topology;
 
-/// <summary>All settings of one run that can't be accepted, told together.</summary>
+/// <summary>Reports all invalid settings of one run together.</summary>
 public sealed class SettingsException(IEnumerable<SettingError> errors) : Exception
 {
     public ImmutableArray<SettingError> Errors { get; } = [.. errors.Distinct()];

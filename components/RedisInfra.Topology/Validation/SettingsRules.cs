@@ -3,8 +3,8 @@ using System.Globalization;
 namespace RedisInfra.Topology;
 
 /// <summary>
-/// Everything that makes a deployment's settings impossible on any platform, found before anything is planned.
-/// Paths start at the deployment: <c>memory.maxmemory</c>.
+/// Validates the platform-independent rules for a deployment's settings, before planning. Error paths start at the deployment:
+/// <c>memory.maxmemory</c>.
 /// </summary>
 public static class SettingsRules
 {
@@ -13,11 +13,11 @@ public static class SettingsRules
 
     internal const int MostPort = 65000;
 
-    internal const string WhyPorts = "lower ones need root";
+    internal const string WhyPorts = "lower ports need root";
 
     internal const int MostRotations = 1_000_000;
 
-    internal const string WhyRotations = "it counts the changes, so raise it by one";
+    internal const string WhyRotations = "this is a counter, so raise it by one for each rotation";
 
     public static IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings)
     {
@@ -38,14 +38,14 @@ public static class SettingsRules
         {
             yield return TopologyRules.Error("memory.limit", settings.Memory.Limit, string.Create(
                 CultureInfo.InvariantCulture,
-                $"leaves {budget.Fits} for data, less than {MemoryBudget.Least} ({budget.Explain()}); raise it"));
+                $"leaves {budget.Fits} for data, less than the minimum of {MemoryBudget.Least} ({budget.Explain()}); raise the limit"));
         }
         else if (settings.Memory.MaxMemory is { } asked && (asked > budget.Fits || asked < MemoryBudget.Least))
         {
             yield return TopologyRules.Error("memory.maxmemory", asked, string.Create(
                 CultureInfo.InvariantCulture,
-                $"must lie between {MemoryBudget.Least} and {budget.Fits}, what fits a limit of {settings.Memory.Limit} "
-                + $"({budget.Explain()}); raise `memory.limit` or leave `maxmemory` out")) with { Code = "out-of-range" };
+                $"must be between {MemoryBudget.Least} and {budget.Fits}, the most that fits a limit of {settings.Memory.Limit} "
+                + $"({budget.Explain()}); raise `memory.limit` or remove `maxmemory`")) with { Code = "out-of-range" };
         }
     }
 
@@ -60,8 +60,8 @@ public static class SettingsRules
         if (failover.Timeout is { } timeout && timeout < 2 * failover.DownAfter)
         {
             yield return TopologyRules.Error("failover.timeout", Duration.Format(timeout),
-                $"must be at least twice `downAfter` ({Duration.Format(failover.DownAfter)}), or attempts end before they can succeed; "
-                + "leave it out to get three times that");
+                $"must be at least twice `downAfter` ({Duration.Format(failover.DownAfter)}), or failovers time out before they can succeed; "
+                + "remove it to use the default of three times `downAfter`");
         }
     }
 }

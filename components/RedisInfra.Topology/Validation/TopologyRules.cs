@@ -14,7 +14,7 @@ internal static partial class TopologyRules
         if (value < least || value > most)
         {
             yield return Error(path, value, string.Create(
-                CultureInfo.InvariantCulture, $"must lie between {least} and {most}{(remedy is null ? "" : $"; {remedy}")}")) with { Code = "out-of-range" };
+                CultureInfo.InvariantCulture, $"must be between {least} and {most}{(remedy is null ? "" : $"; {remedy}")}")) with { Code = "out-of-range" };
         }
     }
 
@@ -23,7 +23,7 @@ internal static partial class TopologyRules
         if (value is { } found && (found < least || found > most))
         {
             yield return Error(
-                path, Duration.Format(found), $"must lie between {Duration.Format(least)} and {Duration.Format(most)}{(reason is null ? "" : $"; {reason}")}") with { Code = "out-of-range" };
+                path, Duration.Format(found), $"must be between {Duration.Format(least)} and {Duration.Format(most)}{(reason is null ? "" : $"; {reason}")}") with { Code = "out-of-range" };
         }
     }
 
@@ -31,7 +31,7 @@ internal static partial class TopologyRules
     {
         if (!WordPattern().IsMatch(value))
         {
-            yield return Error(path, value, "must be letters, digits, '.', '_' and '-' only") with { Code = "invalid-name" };
+            yield return Error(path, value, "must be 1 to 64 characters, using only letters, digits, '.', '_' and '-'") with { Code = "invalid-name" };
         }
     }
 

@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Topology;
 
-/// <summary>Which targets a workload can have, and which can't be meant.</summary>
+/// <summary>Lists and validates the targets of each workload.</summary>
 public static class WorkloadRules
 {
     /// <summary>Where a workload is used; every other key of its settings is a target.</summary>
     private const string Place = "deployments";
 
-    /// <summary>The keys that a workload's settings may have: what it measures, and where.</summary>
+    /// <summary>Returns the keys allowed in a workload's settings: its targets and <c>deployments</c>.</summary>
     public static ImmutableArray<string> Keys(WorkloadKind kind) => [Place, "latency", "throughput", .. kind switch
     {
         WorkloadKind.CacheAside => ["hitRate", "speedup", "excess"],
@@ -18,8 +18,8 @@ public static class WorkloadRules
         _ => (string[])["lost", "excess"],
     }];
 
-    /// <summary>Paths are the settings' keys.</summary>
-    /// <param name="deployments">The names that there are.</param>
+    /// <summary>Validates a workload's settings. Error paths are the settings' keys.</summary>
+    /// <param name="deployments">The names of the stack's deployments.</param>
     public static IEnumerable<SettingError> Validate(WorkloadKind kind, WorkloadSettings settings, IReadOnlyCollection<string> deployments)
     {
         var allowed = Keys(kind);
@@ -27,7 +27,7 @@ public static class WorkloadRules
             .Concat(from property in typeof(WorkloadSettings).GetProperties()
                     let key = WireName.OfKey(property)
                     where !allowed.Contains(key, StringComparer.Ordinal) && property.GetValue(settings) is not null
-                    select new SettingError(key, Found: null, $"`{WireName.Of(kind)}` measures no such thing. Allowed: {string.Join(", ", allowed.Order(StringComparer.Ordinal))}") { Code = "unknown-key" })
+                    select new SettingError(key, Found: null, $"`{WireName.Of(kind)}` does not support this target. Allowed: {string.Join(", ", allowed.Order(StringComparer.Ordinal))}") { Code = "unknown-key" })
             .Concat(from name in settings.Deployments
                     where !deployments.Contains(name, StringComparer.Ordinal)
                     select new SettingError(Place, name, Nearest.Message("deployment", name, deployments)) { Code = "unknown-value" });
