@@ -27,7 +27,7 @@ public sealed class ExplainTests : IDisposable
         Assert.Equal(0, await _rig.RunAsync("explain", "topology.sentinel.quorum"));
         MessageAssert.Contains("topology.quorum ... sentinel", _rig.Out);
         MessageAssert.Verify("docker, kubernetes, local", _rig.Out);
-        MessageAssert.Verify("azure-cache, azure-managed-redis: ... (A2)", _rig.Out);
+        MessageAssert.Contains("azure-cache, azure-managed-redis: ... (A2)", _rig.Out.ReplaceLineEndings(" ")); // the reason may wrap
         Assert.Contains("topology: { kind: sentinel, quorum: 3 }", _rig.Out, StringComparison.Ordinal);
     }
 
