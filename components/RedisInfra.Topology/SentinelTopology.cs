@@ -58,7 +58,8 @@ public sealed record SentinelTopology : RedisTopology
         {
             yield return TopologyRules.Error("topology.sentinels", Sentinels, string.Create(
                 CultureInfo.InvariantCulture,
-                $"must be odd, because an even number tolerates no more failures than the odd number below it; use {Sentinels - 1} or {Sentinels + 1}")) with { Code = "even-sentinels" };
+                $"must be odd, because an even number tolerates no more failures than the odd number below it; use {Sentinels - 1} or {Sentinels + 1}")) with
+            { Code = "even-sentinels" };
         }
 
         if (Quorum is { } quorum && (quorum < Majority || quorum > Sentinels))
@@ -66,7 +67,8 @@ public sealed record SentinelTopology : RedisTopology
             yield return TopologyRules.Error("topology.quorum", quorum, string.Create(
                 CultureInfo.InvariantCulture,
                 $"must be between {Majority} (the majority of {Sentinels} sentinels) and {Sentinels}; "
-                + $"remove it to use the default of {Majority}")) with { Code = "out-of-range" };
+                + $"remove it to use the default of {Majority}")) with
+            { Code = "out-of-range" };
         }
     }
 }

@@ -16,5 +16,6 @@ public static class PortRules
         select TopologyRules.Error(nodes.Key, first, string.Create(
             CultureInfo.InvariantCulture,
             $"must be between {SettingsRules.LeastPort} and {Most - (last.Port - first)}: {last.Name} would listen on {last.Port}, "
-            + $"but the highest port is {Most}")) with { Code = "port-overflow" };
+            + $"but the highest port is {Most}")) with
+        { Code = "port-overflow" };
 }

@@ -45,7 +45,8 @@ public static class SettingsRules
             yield return TopologyRules.Error("memory.maxmemory", asked, string.Create(
                 CultureInfo.InvariantCulture,
                 $"must be between {MemoryBudget.Least} and {budget.Fits}, the most that fits a limit of {settings.Memory.Limit} "
-                + $"({budget.Explain()}); raise `memory.limit` or remove `maxmemory`")) with { Code = "out-of-range" };
+                + $"({budget.Explain()}); raise `memory.limit` or remove `maxmemory`")) with
+            { Code = "out-of-range" };
         }
     }
 

@@ -14,7 +14,8 @@ internal static partial class TopologyRules
         if (value < least || value > most)
         {
             yield return Error(path, value, string.Create(
-                CultureInfo.InvariantCulture, $"must be between {least} and {most}{(remedy is null ? "" : $"; {remedy}")}")) with { Code = "out-of-range" };
+                CultureInfo.InvariantCulture, $"must be between {least} and {most}{(remedy is null ? "" : $"; {remedy}")}")) with
+            { Code = "out-of-range" };
         }
     }
 
@@ -23,7 +24,8 @@ internal static partial class TopologyRules
         if (value is { } found && (found < least || found > most))
         {
             yield return Error(
-                path, Duration.Format(found), $"must be between {Duration.Format(least)} and {Duration.Format(most)}{(reason is null ? "" : $"; {reason}")}") with { Code = "out-of-range" };
+                path, Duration.Format(found), $"must be between {Duration.Format(least)} and {Duration.Format(most)}{(reason is null ? "" : $"; {reason}")}") with
+            { Code = "out-of-range" };
         }
     }
 
