@@ -22,12 +22,13 @@ public sealed class RestartWalkTests
         await checkout.Up();
         await checkout.Ask(node + "0", "cache", "EVAL", Fill, "1", "{x}");
 
-        for (var leader = 0; leader < nodes; leader++)
+        // CI takes only the last round, in which a planned replica is the primary.
+        for (var leader = Efforts.Thorough ? 0 : nodes - 1; leader < nodes; leader++)
         {
             foreach (var setting in settings)
             {
                 await Lead(checkout, topology, node, nodes, leader);
-                checkout.WriteStack(Checkout.Cache(topology, setting, port: leader % 2 == 0 ? 12200 : 12100));
+                checkout.WriteStack(Checkout.Cache(topology, setting, port: (nodes - leader) % 2 == 1 ? 12200 : 12100));
                 await checkout.Up();
                 for (var each = 0; each < nodes; each++)
                     Assert.Equal(Keys.ToString(CultureInfo.InvariantCulture), await checkout.Ask($"{node}{each}", "cache", "DBSIZE"));

@@ -33,7 +33,7 @@ public sealed class DockerUpdateTests
         Assert.Empty(cache.Leftovers());
     }
 
-    [PulumiFact]
+    [PulumiFact(Effort.Thorough)]
     public async Task Shards_scale_in_with_one_update()
     {
         await using var cache = await DockerCache.Init(DockerCache.File("{ kind: cluster, shards: 4, replicasPerShard: 0 }"));
@@ -44,7 +44,7 @@ public sealed class DockerUpdateTests
         Assert.Equal(3, cache.Running().Length);
     }
 
-    [PulumiFact]
+    [PulumiFact(Effort.Thorough)]
     public async Task Replacing_resources_keeps_the_data_and_destroy_succeeds_when_everything_is_gone()
     {
         await using var cache = await DockerCache.Init(DockerCache.File(Standalone, "persistence: { mode: none }"));
@@ -87,7 +87,7 @@ public sealed class DockerUpdateTests
         await cache.HasAllKeys();
     }
 
-    [PulumiFact]
+    [PulumiFact(Effort.Thorough)]
     public async Task A_reverted_skip_of_a_ca_generation_leaves_trusted_certificates()
     {
         static string Rotation(int number) => DockerCache.File(Standalone, $"tls: {{ enabled: true, rotation: {number} }}");
