@@ -84,9 +84,9 @@ have_sentinels_wait() {
 # ended. A server that still writes the first AOF after a resynchronization refuses for that long.
 shut_down() {
   WITH=$(how_to_shut_down)
-  BEGAN=$(now) answered=no refusal=''
+  BEGAN=$(now) answered=no requested=no refusal=''
   while { answers && answered=yes; } || ! absent; do
-    if waited "${STOP_SECONDS:-30}"; then
+    if [ "$requested" = yes ] && waited "${STOP_SECONDS:-30}"; then
       ! saves || { say "the server is still saving its data and will exit when the save completes [still-saving]" && return 4; }
       case $refusal in *'trying to SHUTDOWN'*) safe_elsewhere || { say "the server cannot save its data, so it keeps running; see the server log [save-failed]" && return 4; } ;; esac
       say "the server is still running after ${STOP_SECONDS:-30} s"
@@ -94,6 +94,7 @@ shut_down() {
     fi
     # shellcheck disable=SC2086
     refusal=$(client "timeout ${STOP_SECONDS:-30}" -h "$HOST" -p "$PORT" SHUTDOWN $WITH 2>&1) || :
+    requested=yes
     case $WITH/$refusal in SAVE/*'trying to SHUTDOWN'*) ! safe_elsewhere || WITH=NOSAVE ;; esac
     sleep 0.05
   done
