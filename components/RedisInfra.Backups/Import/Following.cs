@@ -41,7 +41,7 @@ internal sealed class Following(KeyScan scan, IReadOnlyList<ChangeFeed> feeds, A
         catch (IOException e)
         {
             throw new IOException(string.Create(CultureInfo.InvariantCulture,
-                $"{e.Message}: {copied.Written} keys were copied, but later writes to the source may be missing; import again with --overwrite once the source answers [source-lost]"), e);
+                $"{e.Message}: {copied.Written} keys were copied, but later writes to the source may be missing. Import again with --overwrite once the source answers [source-lost]"), e);
         }
     }
 

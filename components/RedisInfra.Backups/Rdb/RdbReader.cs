@@ -90,7 +90,7 @@ internal sealed class RdbReader(Stream stream)
                 // Redis 7 and later say the former, earlier ones the latter.
                 var (name, value) = (Encoding.ASCII.GetString(_input.Text()), _input.Text());
                 if (name is "aof-base" or "aof-preamble" && value is [(byte)'1'])
-                    throw new InvalidDataException("this is only the base of an AOF and lacks later writes; load the complete AOF into a server and import from that server [aof-base-file]");
+                    throw new InvalidDataException("this is only the base of an AOF and lacks later writes. Load the complete AOF into a server and import from that server [aof-base-file]");
                 break;
             case 249:
                 _input.Byte();
