@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using RedisInfra.Cli;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 
 using var warmup = args is ["up", ..] ? new Warmup() : null;

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;

@@ -5,6 +5,7 @@ using ArchUnitNET.Loader;
 using ArchUnitNET.xUnit;
 using RedisInfra.Backups;
 using RedisInfra.Components;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -27,7 +28,8 @@ public sealed class ArchitectureTests
         { typeof(Verifier).Assembly, ["Topology"] },
         { typeof(BackupManifest).Assembly, ["Topology", "Verification"] },
         { typeof(WorkloadRun).Assembly, ["Topology", "Verification"] },
-        { typeof(StackProgram).Assembly, ["Backups", "Components", "Topology", "Verification", "Workloads"] },
+        { typeof(StackProgram).Assembly, ["Components", "Operations", "Topology", "Verification"] },
+        { typeof(VerificationRun).Assembly, ["Backups", "Topology", "Verification", "Workloads"] },
     };
 
     [Theory]

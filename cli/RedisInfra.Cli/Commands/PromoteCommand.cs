@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Proving;
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using Spectre.Console;
 

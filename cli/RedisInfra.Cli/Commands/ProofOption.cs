@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Proving;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Verification;
 

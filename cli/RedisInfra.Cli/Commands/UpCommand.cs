@@ -5,6 +5,7 @@ using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.Verifying;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;

@@ -4,6 +4,7 @@ using System.Globalization;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.State;
 using RedisInfra.Cli.Verifying;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Verification;
 

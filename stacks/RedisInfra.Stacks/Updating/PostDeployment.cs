@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Components;
+using RedisInfra.Operations;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using RedisInfra.Operations;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Stacks;

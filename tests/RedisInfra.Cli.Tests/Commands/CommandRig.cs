@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Command.Local;
 using Pulumi.Random;
 using RedisInfra.Cli.Project;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;

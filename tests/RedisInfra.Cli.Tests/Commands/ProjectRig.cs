@@ -1,3 +1,4 @@
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Commands;

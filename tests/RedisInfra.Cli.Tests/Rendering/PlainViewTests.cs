@@ -1,4 +1,5 @@
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Rendering;

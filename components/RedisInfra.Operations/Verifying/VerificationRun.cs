@@ -5,7 +5,7 @@ using RedisInfra.Topology;
 using RedisInfra.Verification;
 using RedisInfra.Workloads;
 
-namespace RedisInfra.Stacks;
+namespace RedisInfra.Operations;
 
 /// <summary>Verifies deployments, all at once; the drills of one deployment run one after another.</summary>
 internal sealed class VerificationRun(

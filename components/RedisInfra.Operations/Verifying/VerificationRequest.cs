@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
-namespace RedisInfra.Stacks;
+namespace RedisInfra.Operations;
 
 /// <summary>What to verify besides the checks.</summary>
 internal sealed record VerificationRequest(ImmutableArray<DrillKind> Drills, int Repeat = 1)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using RedisInfra.Verification;
 
-namespace RedisInfra.Stacks;
+namespace RedisInfra.Operations;
 
 /// <summary>Formats verification results in the same way for both engines.</summary>
 internal static class ResultText

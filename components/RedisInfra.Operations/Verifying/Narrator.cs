@@ -1,4 +1,4 @@
-namespace RedisInfra.Stacks;
+namespace RedisInfra.Operations;
 
 /// <summary>Tells what came of a deployment's verification, and meanwhile what is done with each.</summary>
 internal sealed class Narrator(Action<string> say, Action<string> progress)

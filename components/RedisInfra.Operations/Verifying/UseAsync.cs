@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
-namespace RedisInfra.Stacks;
+namespace RedisInfra.Operations;
 
 /// <summary>Uses a deployment as applications do until <paramref name="meanwhile"/> has ended, which tells whether anybody disturbed it.</summary>
 internal delegate Task<ImmutableArray<WorkloadResult>> UseAsync(
