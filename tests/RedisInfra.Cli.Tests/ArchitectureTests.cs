@@ -5,6 +5,7 @@ using ArchUnitNET.Loader;
 using ArchUnitNET.xUnit;
 using RedisInfra.Backups;
 using RedisInfra.Components;
+using RedisInfra.Engine.Core;
 using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
@@ -19,7 +20,7 @@ public sealed class ArchitectureTests
 {
     private static readonly Architecture s_components = new ArchLoader().LoadAssemblies(typeof(Redis).Assembly, typeof(RedisTopology).Assembly).Build();
 
-    private static readonly Architecture s_command = new ArchLoader().LoadAssemblies(typeof(App).Assembly).Build();
+    private static readonly Architecture s_command = new ArchLoader().LoadAssemblies(typeof(App).Assembly, typeof(StackEngine).Assembly).Build();
 
     public static TheoryData<System.Reflection.Assembly, string[]> Projects { get; } = new()
     {
@@ -30,6 +31,7 @@ public sealed class ArchitectureTests
         { typeof(WorkloadRun).Assembly, ["Topology", "Verification"] },
         { typeof(StackProgram).Assembly, ["Components", "Operations", "Topology", "Verification"] },
         { typeof(VerificationRun).Assembly, ["Backups", "Topology", "Verification", "Workloads"] },
+        { typeof(StackEngine).Assembly, ["Operations", "Topology", "Verification"] },
     };
 
     [Theory]
@@ -55,4 +57,8 @@ public sealed class ArchitectureTests
     [Fact]
     public void Folders_of_the_command_depend_one_way() =>
         SliceRuleDefinition.Slices().Matching("RedisInfra.Cli.(*)").Should().BeFreeOfCycles().Check(s_command);
+
+    [Fact]
+    public void Folders_of_the_embedded_engine_depend_one_way() =>
+        SliceRuleDefinition.Slices().Matching("RedisInfra.Engine.(*)").Should().BeFreeOfCycles().Check(s_command);
 }

@@ -69,7 +69,7 @@ internal sealed class CacheStack(string topology) : DockerStack
     public void Damage(string node, string script)
     {
         Kill(node);
-        Engine.Do("run", "--rm", "--network", "none", "--volumes-from", Container(node), "--entrypoint", "sh", Image, "-c", script);
+        DockerDaemon.Do("run", "--rm", "--network", "none", "--volumes-from", Container(node), "--entrypoint", "sh", Image, "-c", script);
     }
 
     /// <summary>Writes the stack file if a property has changed. Otherwise the file keeps what commands such as <c>rotate</c> added to it.</summary>

@@ -35,11 +35,11 @@ public sealed class DockerCommanderTests
         {
             using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
             var container = stack.Container($"{deployment}-ui");
-            await Poll.UntilAsync(60, () => Answers(client), () => Task.FromResult(Engine.Logs(container)));
+            await Poll.UntilAsync(60, () => Answers(client), () => Task.FromResult(DockerDaemon.Logs(container)));
             Assert.Equal(HttpStatusCode.Unauthorized, (await client.GetAsync("/apiv2/server/info")).StatusCode);
 
             var password = (string)(await checkout.Outputs())["deployments"]![deployment]!["password"]!;
-            Assert.DoesNotContain(password, Engine.Do("inspect", container), StringComparison.Ordinal);
+            Assert.DoesNotContain(password, DockerDaemon.Do("inspect", container), StringComparison.Ordinal);
             var login = await (await client.PostAsJsonAsync("/signin", new { username = "default", password })).Content.ReadFromJsonAsync<JsonNode>();
             client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", (string)login!["bearerToken"]!);
             Assert.Contains("Redis version", await client.GetStringAsync("/apiv2/server/info"), StringComparison.Ordinal);

@@ -7,9 +7,9 @@ internal sealed class DockerFactAttribute : FactAttribute
     private const string Prefix = "redisinfra-test/";
 
     /// <summary>The images that were built from the current recipe. Null if Docker isn't running.</summary>
-    private static readonly Lazy<string[]?> s_current = new(() => Engine.Try("info") is null
+    private static readonly Lazy<string[]?> s_current = new(() => DockerDaemon.Try("info") is null
         ? null
-        : Engine.Run("sh", [Cli.Tests.Repository.Path("tests/images/build.sh"), "--list"], input: null).Output.Split('\n'));
+        : DockerDaemon.Run("sh", [Cli.Tests.Repository.Path("tests/images/build.sh"), "--list"], input: null).Output.Split('\n'));
 
     private readonly Effort _effort;
     private readonly string[] _images;

@@ -25,7 +25,7 @@ public sealed class DockerPrometheusTests
 
         checkout.WriteStack(StackFile(stack.Slot, ""));
         await checkout.Up();
-        Assert.Null(Engine.Try("network", "inspect", $"{stack.Name}-catalog"));
+        Assert.Null(DockerDaemon.Try("network", "inspect", $"{stack.Name}-catalog"));
         Assert.Contains("catalog-node-0", await NodesOf(stack.Slot, "last_over_time(up[10m])"), StringComparison.Ordinal);
     }
 

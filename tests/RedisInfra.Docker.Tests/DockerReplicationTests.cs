@@ -23,10 +23,10 @@ public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixt
     public Task Addresses_that_another_network_has_can_be_taken_back() => OnReplication(async cache =>
     {
         var (taken, other) = (cache.Slot.Subnet(1), $"{cache.Name}-in-the-way");
-        Engine.Do("network", "create", "--label", cache.Label, "--subnet", taken, other);
+        DockerDaemon.Do("network", "create", "--label", cache.Label, "--subnet", taken, other);
         cache.Subnet = taken;
         Assert.Equal(1, (await cache.Run("up", "--skip-drills")).ExitCode);
-        Engine.Do("network", "rm", other);
+        DockerDaemon.Do("network", "rm", other);
 
         cache.Subnet = null;
         await cache.Up();
@@ -41,7 +41,7 @@ public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixt
         cache.AssertHasAllKeys();
         foreach (var node in cache.DataNodes)
         {
-            var address = Engine.Do("inspect", "--format", "{{range .NetworkSettings.Networks}}{{.GlobalIPv6Address}}{{end}}", cache.Container(node)).Trim();
+            var address = DockerDaemon.Do("inspect", "--format", "{{range .NetworkSettings.Networks}}{{.GlobalIPv6Address}}{{end}}", cache.Container(node)).Trim();
             Assert.StartsWith(cache.Slot.Ipv6Prefix, address, StringComparison.Ordinal);
             using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
             using var client = new TcpClient(AddressFamily.InterNetworkV6);

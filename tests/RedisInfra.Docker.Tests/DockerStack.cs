@@ -27,14 +27,14 @@ internal class DockerStack : IAsyncDisposable
     public string[] Containers() => List("ps", "--all", "--format", "{{.Names}}");
 
     /// <summary>Changes when one of the nodes is restarted or replaced.</summary>
-    public string StartedAt(params string[] nodes) => Engine.Do(["inspect", "--format", "{{.Id}} {{.State.StartedAt}}", .. nodes.Select(Container)]);
+    public string StartedAt(params string[] nodes) => DockerDaemon.Do(["inspect", "--format", "{{.Id}} {{.State.StartedAt}}", .. nodes.Select(Container)]);
 
-    public string Exec(string node, params string[] command) => Engine.Do(["exec", Container(node), .. command]).Trim();
+    public string Exec(string node, params string[] command) => DockerDaemon.Do(["exec", Container(node), .. command]).Trim();
 
-    public void Kill(params string[] nodes) => Engine.Do(["kill", .. nodes.Select(Container)]);
+    public void Kill(params string[] nodes) => DockerDaemon.Do(["kill", .. nodes.Select(Container)]);
 
     /// <summary>Sends each line to a node as the operator and returns the replies.</summary>
-    public string[] Redis(string node, IEnumerable<string> lines, int port = 6379) => Engine.Redis(Container(node), node, lines, port);
+    public string[] Redis(string node, IEnumerable<string> lines, int port = 6379) => DockerDaemon.Redis(Container(node), node, lines, port);
 
     public bool IsPrimary(string node) => Redis(node, ["ROLE"])[0] == "master";
 
@@ -90,12 +90,12 @@ internal class DockerStack : IAsyncDisposable
     private static void Remove(string[] objects, params string[] command)
     {
         if (objects.Length > 0)
-            Engine.Do([.. command, .. objects]);
+            DockerDaemon.Do([.. command, .. objects]);
     }
 
     private string[] Networks() => List("network", "ls", "--quiet");
 
     private string[] Volumes() => List("volume", "ls", "--quiet");
 
-    private string[] List(params string[] command) => Engine.Do([.. command, "--filter", $"label={Label}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    private string[] List(params string[] command) => DockerDaemon.Do([.. command, "--filter", $"label={Label}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 }

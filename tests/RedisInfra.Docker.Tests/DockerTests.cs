@@ -30,13 +30,13 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
         const string Node = "sessions-node-0";
         const string Password = $"/redisinfra/nodes/{Node}/secrets/operator";
         var containers = stack.Containers();
-        var seen = Engine.Do(["inspect", .. containers]) + string.Concat(containers.Select(Engine.Logs));
+        var seen = DockerDaemon.Do(["inspect", .. containers]) + string.Concat(containers.Select(DockerDaemon.Logs));
         var deployments = (await stack.Checkout.Outputs())["deployments"]!.AsObject();
         var secrets = deployments.Select(d => (string)d.Value!["password"]!).Append(stack.Exec(Node, "cat", Password));
         Assert.All(secrets, secret => Assert.DoesNotContain(secret, seen, StringComparison.Ordinal));
         Assert.Equal("400 999", stack.Exec(Node, "stat", "-c", "%a %u", Password));
         Assert.Equal("999", stack.Exec(Node, "id", "-u"));
-        Assert.Null(Engine.Try("exec", stack.Container(Node), "touch", "/anything"));
+        Assert.Null(DockerDaemon.Try("exec", stack.Container(Node), "touch", "/anything"));
     });
 
     [DockerFact(Effort.Ci, Exporter)]
@@ -52,7 +52,7 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
     {
         var value = Write(stack);
         stack.Kill("cache-node-0", "catalog-node-0", "sessions-node-0", "sessions-sentinel-1", "events-shard-0-0", "events-exporter");
-        Engine.Do("rm", "--force", "--volumes", stack.Container("events-shard-1-1"));
+        DockerDaemon.Do("rm", "--force", "--volumes", stack.Container("events-shard-1-1"));
         await stack.Checkout.Up();
         AssertHasKeys(stack, value);
     });
@@ -130,8 +130,8 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
     {
         var value = Write(stack);
         var running = stack.Running();
-        Engine.Do(["kill", .. running]);
-        Engine.Do(["start", .. running]);
+        DockerDaemon.Do(["kill", .. running]);
+        DockerDaemon.Do(["start", .. running]);
         await stack.Checkout.Succeeds("verify");
         AssertHasKeys(stack, value);
     }

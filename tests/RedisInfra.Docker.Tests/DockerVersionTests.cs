@@ -51,8 +51,8 @@ public sealed class DockerVersionTests
     private static void AssertRuns(CacheStack cache, params string[] images)
     {
         Assert.Equal(
-            Engine.Do(["image", "inspect", "--format", "{{.Id}}", .. images]),
-            Engine.Do(["inspect", "--format", "{{.Image}}", .. cache.DataNodes.Select(cache.Container)]));
+            DockerDaemon.Do(["image", "inspect", "--format", "{{.Id}}", .. images]),
+            DockerDaemon.Do(["inspect", "--format", "{{.Image}}", .. cache.DataNodes.Select(cache.Container)]));
         cache.AssertHasAllKeys();
     }
 }

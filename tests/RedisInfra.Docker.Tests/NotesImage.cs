@@ -16,7 +16,7 @@ internal sealed class NotesImage : IDisposable
         {
             await NotesModule.BuildIn(context.FullName);
             await File.WriteAllTextAsync(Path.Combine(context.FullName, "Dockerfile"), $"FROM {TestImage.Name}\nCOPY --chown=999 notes.so /\n");
-            Engine.Do("build", "--tag", image.Name, context.FullName);
+            DockerDaemon.Do("build", "--tag", image.Name, context.FullName);
             return image;
         }
         finally
@@ -25,5 +25,5 @@ internal sealed class NotesImage : IDisposable
         }
     }
 
-    public void Dispose() => Engine.Try("image", "rm", Name);
+    public void Dispose() => DockerDaemon.Try("image", "rm", Name);
 }

@@ -28,11 +28,11 @@ public sealed class SlowContainersTests
         await up;
         var nodes = stack.Running();
         Assert.Equal(Nodes, nodes.Length);
-        Assert.All(nodes, node => Assert.Equal("50000000", Engine.Do("inspect", "--format", "{{.HostConfig.NanoCpus}}", node).Trim()));
-        Assert.All(nodes, node => Assert.DoesNotContain(Engine.Logs(node).Split('\n'), ServerLog.SpeaksOfDeath));
+        Assert.All(nodes, node => Assert.Equal("50000000", DockerDaemon.Do("inspect", "--format", "{{.HostConfig.NanoCpus}}", node).Trim()));
+        Assert.All(nodes, node => Assert.DoesNotContain(DockerDaemon.Logs(node).Split('\n'), ServerLog.SpeaksOfDeath));
 
         await stack.Checkout.Succeeds("verify", "--drill", "graceful");
-        Assert.All(nodes, node => Assert.Equal("0", Engine.Do("inspect", "--format", "{{.RestartCount}}", node).Trim()));
+        Assert.All(nodes, node => Assert.Equal("0", DockerDaemon.Do("inspect", "--format", "{{.RestartCount}}", node).Trim()));
     }
 
     private static async Task SlowDownAsync(DockerStack stack, Task until)
@@ -43,7 +43,7 @@ public sealed class SlowContainersTests
             foreach (var container in stack.Containers().Where(name => !slow.Contains(name)))
             {
                 // A container that only delivers files may be gone already.
-                if (Engine.Try("update", "--cpus", "0.05", container) is not null)
+                if (DockerDaemon.Try("update", "--cpus", "0.05", container) is not null)
                     slow.Add(container);
             }
 

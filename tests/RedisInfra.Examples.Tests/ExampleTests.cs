@@ -25,7 +25,7 @@ public sealed partial class ExampleTests
             "novacron", "dev", ["jobs.cs"], $"{platform}.image={TestImage.Name}", $"{platform}.exporterImage=redisinfra-test/exporter:latest",
             $"{platform}.prometheusImage=redisinfra-test/prometheus:2.42", "defaults.monitoring.prometheus.port=12650", "defaults.monitoring.ui.enabled=false");
 
-        Assert.Empty(Engine.Do("ps", "--all", "--quiet", "--filter", "name=dev-jobs"));
+        Assert.Empty(DockerDaemon.Do("ps", "--all", "--quiet", "--filter", "name=dev-jobs"));
     }
 
     private static async Task TryAsync(string example, string stack, string[] program, params string[] settings)

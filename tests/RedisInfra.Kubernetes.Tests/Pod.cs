@@ -223,7 +223,7 @@ internal sealed class Pod(Cluster cluster, string name, JsonObject spec, JsonObj
     /// <summary>Gives a directory to the pod's fsGroup. With the setgid bit in the mode, new files in it get that group too.</summary>
     private void GiveToGroup(string directory, string mode)
     {
-        var changed = Engine.Run("chgrp", [$"{Group}", directory], input: null);
+        var changed = DockerDaemon.Run("chgrp", [$"{Group}", directory], input: null);
         Assert.True(changed.ExitCode == 0, changed.Error);
         File.SetUnixFileMode(directory, (UnixFileMode)Convert.ToInt32(mode, 8));
     }

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Project;
-using RedisInfra.Cli.State;
 using RedisInfra.Components;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Project;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Changes;
 

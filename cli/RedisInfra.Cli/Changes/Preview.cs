@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Project;
+using RedisInfra.Engine.Core;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Changes;

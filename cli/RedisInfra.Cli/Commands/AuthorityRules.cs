@@ -1,5 +1,5 @@
 using System.Globalization;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 

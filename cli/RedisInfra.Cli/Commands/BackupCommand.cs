@@ -1,7 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Backups;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Commands;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.Verifying;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Commands;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.State;
 using RedisInfra.Components;
+using RedisInfra.Engine.State;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Engine.Core;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Commands;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Cli.Project;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Secrets;
+using RedisInfra.Engine.State;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 

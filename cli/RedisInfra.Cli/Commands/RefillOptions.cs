@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Backups;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Manifests;
 using RedisInfra.Cli.Manifests.Arm;
 using RedisInfra.Cli.Project;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 

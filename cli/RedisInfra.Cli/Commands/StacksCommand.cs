@@ -2,7 +2,8 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Project;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Secrets;
+using RedisInfra.Engine.State;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Commands;

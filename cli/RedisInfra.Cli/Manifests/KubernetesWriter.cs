@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Manifests;
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Engine.Secrets;
 
 namespace RedisInfra.Cli.Project;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Engine.Secrets;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 

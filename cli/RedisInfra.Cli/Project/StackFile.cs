@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json.Nodes;
+using RedisInfra.Engine.Secrets;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 

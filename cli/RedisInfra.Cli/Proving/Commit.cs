@@ -1,4 +1,4 @@
-using RedisInfra.Cli.Handlers;
+using RedisInfra.Engine.Handlers;
 
 namespace RedisInfra.Cli.Proving;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Cli.Engine;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Rendering;

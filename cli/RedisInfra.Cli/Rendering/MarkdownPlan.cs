@@ -1,6 +1,6 @@
 using System.Text;
 using RedisInfra.Cli.Changes;
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Rendering;
 

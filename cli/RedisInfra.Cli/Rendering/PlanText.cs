@@ -1,4 +1,4 @@
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Rendering;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Changes;
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Rendering;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Verification;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Engine;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Verifying;

@@ -1,5 +1,5 @@
-using RedisInfra.Cli.State;
 using RedisInfra.Cli.Verifying;
+using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 

@@ -3,11 +3,11 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Backups;
 using RedisInfra.Cli.Changes;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Proving;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.State;
 using RedisInfra.Cli.Tests.Commands;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 

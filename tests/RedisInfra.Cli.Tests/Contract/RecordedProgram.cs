@@ -4,8 +4,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Testing;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Components.Tests.Azure;
+using RedisInfra.Engine.Core;
 using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Contract;

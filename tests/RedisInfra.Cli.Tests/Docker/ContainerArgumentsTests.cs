@@ -1,6 +1,6 @@
 using System.Formats.Tar;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Handlers.Docker;
+using RedisInfra.Engine.Handlers.Docker;
 
 namespace RedisInfra.Cli.Tests.Docker;
 

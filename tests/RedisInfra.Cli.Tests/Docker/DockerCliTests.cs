@@ -1,4 +1,4 @@
-using RedisInfra.Cli.Handlers.Docker;
+using RedisInfra.Engine.Handlers.Docker;
 
 namespace RedisInfra.Cli.Tests.Docker;
 

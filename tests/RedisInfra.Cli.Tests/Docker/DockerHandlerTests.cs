@@ -1,5 +1,5 @@
-using RedisInfra.Cli.Engine;
 using RedisInfra.Docker.Tests;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Tests.Docker;
 
@@ -105,7 +105,7 @@ public sealed class DockerHandlerTests : IDisposable
     {
         var outcome = await _rig.UpAsync("echo 'no such thing' >&2; exit 3");
         MessageAssert.Contains("3 ... no such thing", Assert.Single(outcome.Failures).Message);
-        Assert.Null(RedisInfra.Docker.Tests.Engine.Try("inspect", "--type", "container", _rig.Container));
+        Assert.Null(RedisInfra.Docker.Tests.DockerDaemon.Try("inspect", "--type", "container", _rig.Container));
     }
 
     [DockerFact(DockerRig.Image)]
@@ -114,7 +114,7 @@ public sealed class DockerHandlerTests : IDisposable
         await _rig.UpAsync();
         var dropped = await _rig.DownAsync();
         Assert.Equal(1, dropped.Count(OperationKind.Keep));
-        Assert.Null(RedisInfra.Docker.Tests.Engine.Try("inspect", "--type", "container", _rig.Container));
+        Assert.Null(RedisInfra.Docker.Tests.DockerDaemon.Try("inspect", "--type", "container", _rig.Container));
 
         await _rig.UpAsync();
         Assert.Equal(2, Starts());
@@ -122,7 +122,7 @@ public sealed class DockerHandlerTests : IDisposable
         await _rig.Stack.DestroyAsync();
         Assert.Equal(_rig.Volume, Assert.Single(_rig.Stack.State().Resources).Id);
         await _rig.Stack.DestroyAsync(deletesData: true);
-        Assert.Null(RedisInfra.Docker.Tests.Engine.Try("volume", "inspect", _rig.Volume));
+        Assert.Null(RedisInfra.Docker.Tests.DockerDaemon.Try("volume", "inspect", _rig.Volume));
         Assert.Empty(_rig.Stack.State().Resources);
     }
 

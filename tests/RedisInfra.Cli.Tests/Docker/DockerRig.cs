@@ -1,9 +1,9 @@
 using Pulumi;
 using Pulumi.Docker;
 using Pulumi.Docker.Inputs;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Tests.Engine;
 using RedisInfra.Components;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Tests.Docker;
 
@@ -29,13 +29,13 @@ internal sealed class DockerRig : IDisposable
 
     public Task<Outcome> DownAsync() => Stack.UpAsync(() => { });
 
-    public static string Ask(params string[] words) => RedisInfra.Docker.Tests.Engine.Do(words).Trim();
+    public static string Ask(params string[] words) => RedisInfra.Docker.Tests.DockerDaemon.Do(words).Trim();
 
     public void Dispose()
     {
-        RedisInfra.Docker.Tests.Engine.Try("rm", "--force", "--volumes", Container);
-        RedisInfra.Docker.Tests.Engine.Try("volume", "rm", "--force", Volume);
-        RedisInfra.Docker.Tests.Engine.Try("network", "rm", Network);
+        RedisInfra.Docker.Tests.DockerDaemon.Try("rm", "--force", "--volumes", Container);
+        RedisInfra.Docker.Tests.DockerDaemon.Try("volume", "rm", "--force", Volume);
+        RedisInfra.Docker.Tests.DockerDaemon.Try("network", "rm", Network);
         Stack.Dispose();
     }
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Engine;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.Engine;
 

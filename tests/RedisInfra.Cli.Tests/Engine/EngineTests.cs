@@ -1,8 +1,8 @@
 using Pulumi;
 using Pulumi.Command.Local;
 using Pulumi.Random;
-using RedisInfra.Cli.Engine;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Tests.Engine;

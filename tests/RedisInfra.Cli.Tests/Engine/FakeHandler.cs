@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Engine;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.Engine;
 

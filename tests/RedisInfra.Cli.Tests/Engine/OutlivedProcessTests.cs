@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.Engine;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Testing;
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Tests.Engine;
 

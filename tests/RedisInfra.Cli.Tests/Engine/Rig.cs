@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
-using RedisInfra.Cli.Engine;
-using RedisInfra.Cli.Handlers;
 using RedisInfra.Cli.Project;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.Handlers;
+using RedisInfra.Engine.Secrets;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.Engine;
 

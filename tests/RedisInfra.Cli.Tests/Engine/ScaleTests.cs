@@ -1,7 +1,7 @@
 using Pulumi;
 using Pulumi.Command.Local;
 using Pulumi.Random;
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Tests.Engine;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using FsCheck;
 using FsCheck.Fluent;
-using RedisInfra.Cli.Handlers;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Handlers;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.Handlers;
 

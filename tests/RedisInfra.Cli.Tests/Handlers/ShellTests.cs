@@ -1,6 +1,6 @@
-using RedisInfra.Cli.Engine;
-using RedisInfra.Cli.Handlers;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.Handlers;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.Handlers;
 

@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Engine;
-using RedisInfra.Cli.Handlers;
-using RedisInfra.Cli.Handlers.Tls;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.Handlers;
+using RedisInfra.Engine.Handlers.Tls;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.Handlers;
 

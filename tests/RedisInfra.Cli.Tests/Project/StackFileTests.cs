@@ -1,4 +1,5 @@
 using RedisInfra.Cli.Project;
+using RedisInfra.Engine.Secrets;
 
 namespace RedisInfra.Cli.Tests.Project;
 

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using RedisInfra.Cli.Changes;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Project;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Tests.Rendering;

@@ -1,4 +1,4 @@
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Tests.State;

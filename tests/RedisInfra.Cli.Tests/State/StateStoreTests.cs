@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Project;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Secrets;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.State;
 

@@ -24,7 +24,7 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
 
     public static async Task<DockerCache> Init(string file)
     {
-        Requires.That(Engine.Try("image", "inspect", TestImage.Name) is not null, $"Docker has no image {TestImage.Name}: run tests/images/build.sh");
+        Requires.That(DockerDaemon.Try("image", "inspect", TestImage.Name) is not null, $"Docker has no image {TestImage.Name}: run tests/images/build.sh");
         var name = $"p{RandomNumberGenerator.GetHexString(6, lowercase: true)}";
         return new(await PulumiStack.Init(file, name), name);
     }
@@ -52,7 +52,7 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
     public string[] Running() => [.. Lines("ps", "--format", "{{.Names}}").Select(name => name[(stackName.Length + 1)..]).Order(StringComparer.Ordinal)];
 
     /// <summary>The ids and start times of the running containers. They change when a node restarts.</summary>
-    public string Starts() => Engine.Do(["inspect", "--format", "{{.Id}} {{.State.StartedAt}}", .. Running().Select(Container)]);
+    public string Starts() => DockerDaemon.Do(["inspect", "--format", "{{.Id}} {{.State.StartedAt}}", .. Running().Select(Container)]);
 
     /// <summary>The names of all containers, networks and volumes except the data volumes, which a destroy keeps.</summary>
     public string[] Leftovers() =>
@@ -64,9 +64,9 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
 
     public void RemoveByHand()
     {
-        Engine.Try(["rm", "--force", "--volumes", .. Lines("ps", "--all", "--quiet")]);
-        Engine.Try(["network", "rm", .. Lines("network", "ls", "--quiet")]);
-        Engine.Try(["volume", "rm", .. Lines("volume", "ls", "--quiet")]);
+        DockerDaemon.Try(["rm", "--force", "--volumes", .. Lines("ps", "--all", "--quiet")]);
+        DockerDaemon.Try(["network", "rm", .. Lines("network", "ls", "--quiet")]);
+        DockerDaemon.Try(["volume", "rm", .. Lines("volume", "ls", "--quiet")]);
     }
 
     public async ValueTask DisposeAsync()
@@ -76,5 +76,5 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
     }
 
     private string[] Lines(params string[] words) =>
-        Engine.Do([.. words, "--filter", $"label=redisinfra.stack={stackName}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        DockerDaemon.Do([.. words, "--filter", $"label=redisinfra.stack={stackName}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -22,9 +22,9 @@ public sealed class DockerUpdateTests
         string[] planned = [Node, "cache-node-1", "cache-sentinel-0", "cache-sentinel-1", "cache-sentinel-2"];
         Assert.Equal(planned, cache.Running());
 
-        Engine.Do("kill", cache.Container(Node));
-        Engine.Do("pause", cache.Container("cache-sentinel-1"));
-        Engine.Do("network", "disconnect", cache.Container("cache"), cache.Container("cache-sentinel-2"));
+        DockerDaemon.Do("kill", cache.Container(Node));
+        DockerDaemon.Do("pause", cache.Container("cache-sentinel-1"));
+        DockerDaemon.Do("network", "disconnect", cache.Container("cache"), cache.Container("cache-sentinel-2"));
         await cache.Stack.Up();
         Assert.Equal(planned, cache.Running());
         await cache.HasAllKeys();
@@ -69,7 +69,7 @@ public sealed class DockerUpdateTests
         var original = DockerCache.File(Standalone);
         await using var cache = await DockerCache.Init(original);
         await cache.Deploy();
-        Engine.Redis(cache.Container(Node), Node, ["SELECT 5", "SET in five"]);
+        DockerDaemon.Redis(cache.Container(Node), Node, ["SELECT 5", "SET in five"]);
         var starts = cache.Starts();
 
         cache.Stack.WriteStack(DockerCache.File(Standalone, "redis: { databases: 2 }"));
@@ -77,11 +77,11 @@ public sealed class DockerUpdateTests
         await cache.Change(original);
         Assert.Equal(starts, cache.Starts());
 
-        Engine.Do("kill", cache.Container(Node));
+        DockerDaemon.Do("kill", cache.Container(Node));
         await cache.Stack.Up("--refresh");
-        Assert.Equal("five", Engine.Redis(cache.Container(Node), Node, ["SELECT 5", "GET in"])[^1]);
+        Assert.Equal("five", DockerDaemon.Redis(cache.Container(Node), Node, ["SELECT 5", "GET in"])[^1]);
 
-        Engine.Do("rm", "--force", cache.Container(Node));
+        DockerDaemon.Do("rm", "--force", cache.Container(Node));
         Assert.Contains("pulumi up --refresh", (await cache.Stack.UpFails()).Output);
         await cache.Stack.Up("--refresh");
         await cache.HasAllKeys();
@@ -99,7 +99,7 @@ public sealed class DockerUpdateTests
         await cache.Change(Rotation(0));
 
         // A restart reads the certificate from the volume.
-        Engine.Do("kill", cache.Container(Node));
+        DockerDaemon.Do("kill", cache.Container(Node));
         await cache.Change(Rotation(0));
     }
 

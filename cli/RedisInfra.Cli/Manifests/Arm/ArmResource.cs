@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Manifests.Arm;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Manifests.Arm;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Manifests.Arm;
 

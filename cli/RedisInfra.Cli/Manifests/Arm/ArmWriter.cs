@@ -2,7 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Pulumi.Testing;
-using RedisInfra.Cli.Engine;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Manifests.Arm;
 

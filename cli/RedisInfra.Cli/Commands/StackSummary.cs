@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using RedisInfra.Cli.Project;
+using RedisInfra.Engine.Secrets;
+using RedisInfra.Engine.State;
+
+namespace RedisInfra.Cli.Commands;
+
+/// <summary>A stack in a line.</summary>
+/// <param name="State">In a few words.</param>
+internal sealed record StackSummary(string Name, string State)
+{
+    /// <summary>When something of what is deployed was changed last.</summary>
+    public DateTimeOffset? Changed { get; init; }
+
+    public ImmutableArray<string> Deployments { get; init; } = [];
+
+    /// <summary>What failed in the last run, or why nothing is known.</summary>
+    public string? Problem { get; init; }
+
+    public static StackSummary Read(ProjectFile project, string name, Passphrases passphrases)
+    {
+        var paths = StatePaths.Of(project.StateDirectory, name);
+        var file = File.Exists(project.StackFile(name)) ? "" : ", its file is gone";
+        var changed = File.Exists(paths.Snapshot) ? new DateTimeOffset(File.GetLastWriteTimeUtc(paths.Snapshot)) : (DateTimeOffset?)null;
+        try
+        {
+            var outputs = new StateReader(paths, project.Name, passphrases).Read().State.Outputs;
+            var deployments = (outputs.Masked["deployments"] as JsonObject ?? []).Select(d => d.Key).ToImmutableArray();
+            return new(name, $"{(changed is null ? "not deployed" : deployments.IsEmpty ? "destroyed, data is kept" : outputs.Failures.IsEmpty ? "deployed" : "the last up failed")}{file}")
+            {
+                Changed = changed,
+                Deployments = deployments,
+                Problem = outputs.Failures.FirstOrDefault(),
+            };
+        }
+        catch (CliException e)
+        {
+            return new(name, $"not readable{file}") { Changed = changed, Problem = e.Message };
+        }
+    }
+
+    public JsonObject ToJson() => new()
+    {
+        ["name"] = Name,
+        ["state"] = State,
+        ["changed"] = Changed,
+        ["deployments"] = new JsonArray([.. Deployments.Select(d => JsonValue.Create(d))]),
+        ["problem"] = Problem,
+    };
+}

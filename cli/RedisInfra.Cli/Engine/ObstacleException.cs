@@ -1,4 +1,0 @@
-namespace RedisInfra.Cli.Engine;
-
-/// <summary>The world, not the configuration, stands in the way: an engine that is down, a name that somebody else has.</summary>
-internal sealed class ObstacleException(string message) : OperationException(message);

@@ -1,4 +1,0 @@
-namespace RedisInfra.Cli.Engine;
-
-/// <summary>An operation that went wrong, in words for the user.</summary>
-internal class OperationException(string message) : Exception(message);

@@ -1,0 +1,129 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using RedisInfra.Engine.State;
+
+namespace RedisInfra.Engine.Core;
+
+/// <summary>Compares registrations with the state, and the state with reality.</summary>
+internal sealed class Decider(ImmutableArray<ResourceHandler> handlers, SemaphoreSlim slots, Providers providers)
+{
+    private readonly ConcurrentDictionary<ResourceState, Task<string?>> _ahead = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>Whether what holds data is deleted like everything else.</summary>
+    public bool DeletesData { get; set; }
+
+    /// <summary>Begins to look at what was made, for the next decision about each: that takes its time, and so does a program that registers things.</summary>
+    public void LookAhead(StackState state)
+    {
+        // What is made last, such as a formed deployment, takes longest to look at. A host of its own may be gone, and the program have left it.
+        foreach (var resource in state.Resources.Where(r => r.Status == ResourceStatus.Done && r.Provider.Count == 0).OrderByDescending(r => r.Wave))
+        {
+            if (Find(resource.Key.Type) is { ReachesOut: true } handler)
+                _ahead[resource] = ProbeAsync(handler, resource);
+        }
+    }
+
+    /// <summary>Waits for looks that no decision needed: nobody looks on while things change.</summary>
+    public async Task EndLookingAsync()
+    {
+        await Task.WhenAll(_ahead.Values.Cast<Task>()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _ahead.Clear();
+    }
+
+    /// <summary>Looks whether a decision meets an obstacle before anything is touched.</summary>
+    /// <exception cref="ObstacleException">It does.</exception>
+    public async Task CheckAsync(Decision decision)
+    {
+        if (decision.Operation.Kind == OperationKind.Create)
+            await InTurnAsync(() => decision.Handler.CheckAsync(decision.Planned));
+    }
+
+    /// <exception cref="OperationException">This engine doesn't deploy such resources.</exception>
+    public ResourceHandler HandlerOf(string type) => Find(type) ?? throw new OperationException(Refusal(type));
+
+    /// <summary>Who deploys such resources; null where this engine doesn't.</summary>
+    public ResourceHandler? Find(string type) => handlers.FirstOrDefault(h => h.Handles(type));
+
+    /// <exception cref="OperationException">It can't be deployed with these inputs.</exception>
+    public async Task<Decision> DecideAsync(Registration registration, ResourceState? current)
+    {
+        var (key, inputs, provider) = (registration.Key, registration.Inputs, providers.Of(registration));
+        var handler = HandlerOf(key.Type);
+        if (handler.Refuse(inputs) is { } refusal)
+            throw new OperationException(refusal);
+        var changed = current is null ? [] : Wire.Differences(current.Inputs, inputs);
+        if (current is not null && !JsonNode.DeepEquals(current.Provider, provider))
+            changed = changed.Add("provider");
+        var (kind, difference) = await KindAsync(handler, current, changed);
+        if (kind == OperationKind.Replace && !DeletesData && handler.IsKept(current!))
+            throw new OperationException($"{key}: changing {string.Join(", ", changed)} would replace this resource and delete its data: revert the change, or pass --delete-data [replacement-loses-data]");
+        var operation = new Operation(kind, key)
+        {
+            Changed = changed,
+            Difference = difference,
+            LosesData = kind == OperationKind.Replace && handler.HoldsData(current!),
+        };
+        return new(operation, handler, current, inputs, provider);
+    }
+
+    /// <summary>What is done about a resource that the program doesn't have any more.</summary>
+    public Operation Deletion(ResourceState gone)
+    {
+        var handler = handlers.FirstOrDefault(h => h.Handles(gone.Key.Type));
+        return !DeletesData && !gone.Leaving && handler?.IsKept(gone) == true
+            ? new(OperationKind.Keep, gone.Key)
+            : new(OperationKind.Delete, gone.Key) { LosesData = handler?.HoldsData(gone) ?? false };
+    }
+
+    /// <summary>What it takes to have a resource as it was deployed last.</summary>
+    public async Task<Operation> CompareAsync(ResourceState current)
+    {
+        var (kind, difference) = Find(current.Key.Type) is { } handler ? await KindAsync(handler, current, []) : (OperationKind.Same, null);
+        return new(kind, current.Key) { Difference = kind == OperationKind.Same ? null : difference ?? "was left incomplete by an interrupted run [interrupted]" };
+    }
+
+    private async Task<(OperationKind Kind, string? Difference)> KindAsync(ResourceHandler handler, ResourceState? current, ImmutableArray<string> changed)
+    {
+        if (current is null or { Status: ResourceStatus.Creating, Id: null })
+            return (OperationKind.Create, null);
+        var kind = changed.Length > 0 ? handler.KindOf(changed) : OperationKind.Same;
+        if (current.Status == ResourceStatus.Creating)
+            return (kind == OperationKind.Replace ? kind : OperationKind.Repair, null);
+        if (kind != OperationKind.Same)
+            return (kind, null);
+        if (current.Status == ResourceStatus.Updating)
+            return (OperationKind.Update, null);
+
+        var difference = await (_ahead.TryRemove(current, out var looking) ? looking : ProbeAsync(handler, current));
+        return (difference is null ? OperationKind.Same : OperationKind.Repair, difference);
+    }
+
+    private async Task<string?> ProbeAsync(ResourceHandler handler, ResourceState current)
+    {
+        string? difference = null;
+        await InTurnAsync(async () => difference = await handler.ProbeAsync(current));
+        return difference;
+    }
+
+    private async Task InTurnAsync(Func<Task> look)
+    {
+        await slots.WaitAsync();
+        try
+        {
+            await look();
+        }
+        finally
+        {
+            slots.Release();
+        }
+    }
+
+    private static string Refusal(string type)
+    {
+        var package = type.Split(':')[0];
+        return package is "kubernetes" or "azure-native" or "azure"
+            ? $"{package}:* resources can be previewed and rendered by redisinfra, but not applied: deploy this stack with `pulumi up` [render-only]"
+            : $"{type}: redisinfra cannot deploy this resource type: deploy this stack with `pulumi up` [unsupported-resource]";
+    }
+}

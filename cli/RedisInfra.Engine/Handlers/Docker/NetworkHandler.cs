@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
+
+namespace RedisInfra.Engine.Handlers.Docker;
+
+/// <summary><c>docker.Network</c></summary>
+internal sealed class NetworkHandler(DockerCli docker) : DockerHandler(docker)
+{
+    protected override string What => "network";
+
+    protected override ImmutableArray<string> Supported => ["name", "driver", "ipamConfigs", "labels", "internal", "attachable", "ipv6"];
+
+    public override async Task<Made> CreateAsync(OperationContext context)
+    {
+        var (provider, inputs) = (context.Resource.Provider, context.Resource.Inputs);
+        var name = (string)inputs["name"]!;
+        if (await FindOwnAsync(provider, inputs) is { } found)
+        {
+            // Of this resource, or what an interrupted run made of it.
+            if (HasSubnets(found, inputs))
+                return new((string)found["Id"]!, (JsonObject)inputs.DeepClone());
+            await DeleteAsync(context);
+        }
+
+        return new(await Docker.DoAsync(new(provider, [.. Arguments(inputs), name], context.Running)), (JsonObject)inputs.DeepClone());
+    }
+
+    /// <summary>The stack's own containers go first, for one that was stopped can't start without it: they are made anew in the network that follows.</summary>
+    public override async Task DeleteAsync(OperationContext context)
+    {
+        var (provider, inputs) = (context.Resource.Provider, context.Resource.Inputs);
+        var name = (string)inputs["name"]!;
+        var stack = Labels(inputs).FirstOrDefault(l => l.Name == "redisinfra.stack").Value;
+        var users = await UsersAsync(provider, name);
+        if (users.Where(u => u.Stack != stack).Select(u => u.Container).ToList() is [var other, ..] others)
+            throw new OperationException($"network {name} is still in use by {string.Join(" and ", others)}: stop or disconnect the containers that are not part of this stack (docker network disconnect {name} {other})");
+        // Sentinels before data nodes, and replicas before the planned primary.
+        foreach (var container in users.Select(u => u.Container).OrderDescending(StringComparer.Ordinal))
+        {
+            await Docker.RemoveAsync(new(provider, ["stop", container], context.Running));
+            await Docker.RemoveAsync(new(provider, ["rm", container], context.Running));
+        }
+
+        await Docker.RemoveAsync(new(provider, ["network", "rm", name], context.Running));
+    }
+
+    public override async Task<string?> ProbeAsync(ResourceState resource) =>
+        await FindOwnAsync(resource.Provider, resource.Inputs) is not { } found ? $"network {resource.Inputs["name"]} does not exist"
+        : HasSubnets(found, resource.Inputs) ? null
+        : $"network {resource.Inputs["name"]} has a different subnet";
+
+    /// <summary>The containers that run in it, and whose they are.</summary>
+    private async Task<IReadOnlyCollection<(string Stack, string Container)>> UsersAsync(JsonObject provider, string network)
+    {
+        var lines = await Docker.DoAsync(new(provider, ["ps", $"--filter=network={network}", "--format={{.Label \"redisinfra.stack\"}}/{{.Names}}"]));
+        return [.. lines.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split('/', 2)).Select(parts => (parts[0], parts[1]))];
+    }
+
+    private static IEnumerable<string> Arguments(JsonObject inputs)
+    {
+        yield return "network";
+        yield return "create";
+        if ((string?)inputs["driver"] is { } driver)
+            yield return $"--driver={driver}";
+        if ((bool?)inputs["internal"] ?? false)
+            yield return "--internal";
+        if ((bool?)inputs["attachable"] ?? false)
+            yield return "--attachable";
+        if ((bool?)inputs["ipv6"] ?? false)
+            yield return "--ipv6";
+        foreach (var pool in inputs["ipamConfigs"] as JsonArray ?? [])
+        {
+            yield return $"--subnet={pool!["subnet"]}";
+            if ((string?)pool["gateway"] is { } gateway)
+                yield return $"--gateway={gateway}";
+        }
+
+        foreach (var (name, value) in Labels(inputs))
+            yield return $"--label={name}={value}";
+    }
+
+    private static bool HasSubnets(JsonObject found, JsonObject inputs) =>
+        Subnets(inputs["ipamConfigs"], "subnet") is var asked && (asked.Count == 0 || asked.SetEquals(Subnets(found["IPAM"]?["Config"], "Subnet")));
+
+    private static HashSet<string> Subnets(JsonNode? pools, string name) =>
+        (pools as JsonArray ?? []).Select(p => (string?)p![name] ?? "").ToHashSet(StringComparer.Ordinal);
+}

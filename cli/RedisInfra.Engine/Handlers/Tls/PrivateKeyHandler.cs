@@ -1,0 +1,32 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using RedisInfra.Engine.Core;
+
+namespace RedisInfra.Engine.Handlers.Tls;
+
+/// <summary><c>tls.PrivateKey</c>, of the one kind that deployments have. Any change replaces it. Its OpenSSH forms aren't computed.</summary>
+internal sealed class PrivateKeyHandler : ResourceHandler
+{
+    public override ImmutableArray<string> SecretOutputs => ["privateKeyPem", "privateKeyPemPkcs8"];
+
+    public override ImmutableArray<string> GeneratedOutputs => [.. SecretOutputs, "publicKeyPem"];
+
+    public override bool Handles(string type) => string.Equals(type, "tls:index/privateKey:PrivateKey", StringComparison.Ordinal);
+
+    public override OperationKind KindOf(ImmutableArray<string> changed) => OperationKind.Replace;
+
+    public override string? Refuse(JsonObject inputs) => (string?)inputs["algorithm"] is "ECDSA" && (string?)inputs["ecdsaCurve"] is "P256"
+        ? null
+        : "algorithm, ecdsaCurve: the embedded engine only generates ECDSA keys on P256: use pulumi up";
+
+    public override Task<Made> CreateAsync(OperationContext context)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var outputs = (JsonObject)context.Resource.Inputs.DeepClone();
+        outputs["privateKeyPem"] = key.ExportECPrivateKeyPem() + "\n";
+        outputs["privateKeyPemPkcs8"] = key.ExportPkcs8PrivateKeyPem() + "\n";
+        outputs["publicKeyPem"] = key.ExportSubjectPublicKeyInfoPem() + "\n";
+        return Task.FromResult(new Made(Signing.IdOf((string)outputs["publicKeyPem"]!), outputs));
+    }
+}

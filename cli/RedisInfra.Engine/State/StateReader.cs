@@ -1,0 +1,79 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using RedisInfra.Engine.Secrets;
+
+namespace RedisInfra.Engine.State;
+
+/// <summary>Reads a stack's state and changes nothing. What can't be read is told, never repaired by guessing.</summary>
+internal sealed class StateReader(StatePaths paths, string project, Passphrases passphrases)
+{
+    /// <param name="earlier">What was read before and not changed: the answer, where the files are the same still.</param>
+    /// <exception cref="CliException">The state is damaged, of an unknown version, or encrypted with another key.</exception>
+    public LoadedState Read(LoadedState? earlier = null)
+    {
+        // Who only looks holds no lock. The files fit together at every moment, but not those of before and after another run's step.
+        for (var again = 2; ; again--)
+        {
+            try
+            {
+                var files = new StateFiles(paths);
+                return files.AreAs(earlier?.Files) ? earlier! : Parse(files);
+            }
+            catch (UnauthorizedAccessException e)
+            {
+                throw CliException.Failed("state-unreadable", $"the state can't be read: {e.Message}");
+            }
+            catch (Exception e) when (again > 0 && e is IOException or CliException { ExitCode: ExitCodes.Failed })
+            {
+            }
+        }
+    }
+
+    private LoadedState Parse(StateFiles files)
+    {
+        var (journal, state) = (files.Journal, new StackState());
+        if (files.Snapshot is null)
+        {
+            return journal is not null
+                ? throw CliException.Failed("state-missing", $"{paths.Snapshot}: missing, but {paths.Journal} depends on it: {Advice()}")
+                : new(state, null, 0, false);
+        }
+
+        try
+        {
+            var snapshot = JsonNode.Parse(new MemoryStream(files.Snapshot)) as JsonObject ?? throw new JsonException("not a JSON object");
+            CheckHeader(snapshot, paths.Snapshot);
+            var salt = (string?)snapshot["salt"];
+            var format = new StateFormat(new StateKeys(paths, passphrases).Open(salt));
+            if (!format.Opens(snapshot["check"]))
+                throw CliException.Failed("state-key-mismatch", $"{paths.Snapshot}: {paths.Key} is not the key that it was encrypted with: restore the correct key file");
+            var generation = StateFormat.Required<long>(snapshot, "generation");
+            foreach (var node in snapshot["resources"] as JsonArray ?? throw new JsonException("'resources' is missing"))
+                state.Put(format.ReadResource(node!));
+            if (snapshot["outputs"] is { } outputs)
+                state.Outputs = format.ReadOutputs(outputs);
+            state.Counts = snapshot["counts"]?.DeepClone() as JsonObject ?? [];
+            var journaled = journal is not null && new JournalReader(paths.Journal, format).Replay(journal, state, generation);
+            return new(state, salt, generation, journaled) { Format = format, Files = files };
+        }
+        catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException or DecoderFallbackException)
+        {
+            throw CliException.Failed("state-damaged", $"{paths.Snapshot}: damaged: {e.Message.ReplaceLineEndings(" ")}: {Advice()}");
+        }
+    }
+
+    private void CheckHeader(JsonObject snapshot, string path)
+    {
+        var schema = StateFormat.Required<int>(snapshot, "schema");
+        if (schema != StateFormat.Schema)
+            throw CliException.Failed("state-version", $"{path}: schema {schema}: this version of redisinfra reads schema {StateFormat.Schema}: use the version that wrote it");
+        var owner = StateFormat.Required<string>(snapshot, "project");
+        if (!string.Equals(owner, project, StringComparison.Ordinal))
+            throw CliException.Failed("state-of-other-project", $"{path}: belongs to project '{owner}', not '{project}'");
+    }
+
+    private string Advice() => File.Exists(paths.Backup)
+        ? $"nothing was changed; restore the copy in {paths.Backup} with `cp {paths.Backup} {paths.Snapshot}`"
+        : "nothing was changed; restore the file from a backup";
+}
