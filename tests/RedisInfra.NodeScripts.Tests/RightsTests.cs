@@ -17,6 +17,7 @@ public sealed class RightsTests
         ["reader"] = ["info", "role"],
         ["shop"] = ["info", "role"],
         ["worker"] = ["info", "role"],
+        ["bull"] = ["info", "role"],
         ["everything"] = ["info", "role"],
         ["asked"] = s_lent,
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
@@ -28,6 +29,7 @@ public sealed class RightsTests
             ["reader"] = User("read"),
             ["shop"] = User("readwrite"),
             ["worker"] = User("queue"),
+            ["bull"] = User("bullmq"),
             ["everything"] = User("+@all"),
             ["asked"] = User([.. s_lent.Select(c => $"+{c}")]),
         }.ToImmutableSortedDictionary(StringComparer.Ordinal),

@@ -8,15 +8,16 @@ public sealed class AclRules
     private const string Scripts = "+eval +evalsha +eval_ro +evalsha_ro +fcall +fcall_ro +script|load +script|exists";
     private const string Reads = "+@read +subscribe +psubscribe +ssubscribe";
     private const string Writes = "+@write +publish +spublish";
+    private const string Queues = "+@list +@stream +@sortedset +exists +type +del +unlink +expire +pexpire +expireat +pexpireat +persist +ttl +pttl";
 
-    /// <summary>Words for what applications usually do.</summary>
+    /// <summary>The rules of each preset, by name. Anything added to a preset is granted to its existing users at their next update.</summary>
     internal static ImmutableSortedDictionary<string, string> Presets { get; } = new Dictionary<string, string>(StringComparer.Ordinal)
     {
         ["read"] = Reads,
         ["write"] = Writes,
-        ["readwrite"] = $"{Reads} {Writes} {Scripts}",
-        ["queue"] = "+@list +@stream +@sortedset +exists +type +del +unlink +expire +pexpire +expireat +pexpireat "
-            + $"+persist +ttl +pttl +subscribe +psubscribe +ssubscribe +publish +spublish {Scripts}",
+        ["readwrite"] = $"{Reads} {Writes} {Scripts} +time",
+        ["queue"] = $"{Queues} +subscribe +psubscribe +ssubscribe +publish +spublish {Scripts} +incr +set +hset +sadd",
+        ["bullmq"] = $"+@string +@hash +@set {Queues} +rename +time {Scripts}",
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
     /// <summary>What the operator alone may, but for what <see cref="Lendable"/> names.</summary>

@@ -14,8 +14,8 @@ public sealed record UserSettings
     public ImmutableArray<string> Channels { get; init; } = [];
 
     /// <summary>
-    /// The allowed commands: the presets <c>read</c>, <c>write</c>, <c>readwrite</c> (the default) or <c>queue</c>, and Redis ACL rules such as
-    /// <c>+@hash</c>, <c>+getdel</c> and <c>-hscan</c>. Categories are applied first, then single commands.
+    /// The allowed commands: the presets <c>read</c>, <c>write</c>, <c>readwrite</c> (the default), <c>queue</c> or <c>bullmq</c>, and Redis ACL rules
+    /// such as <c>+@hash</c>, <c>+getdel</c> and <c>-hscan</c>. Categories are applied first, then single commands.
     /// </summary>
     /// <example>["read", "+@hash"]</example>
     public ImmutableArray<string> Commands { get; init; } = ["readwrite"];
