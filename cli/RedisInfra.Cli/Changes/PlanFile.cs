@@ -21,7 +21,7 @@ internal sealed record PlanFile
 
     public required string Stack { get; init; }
 
-    /// <summary>What is to be done, a line each, in order.</summary>
+    /// <summary>The planned operations, one per line, sorted by resource.</summary>
     public required ImmutableArray<string> Operations { get; init; }
 
     /// <summary>Makes the digest another each time.</summary>
@@ -72,7 +72,7 @@ internal sealed record PlanFile
             ["--plan: the stack has changed since the plan was saved, so nothing was applied: run `redisinfra preview` again", .. differences.IsEmpty ? ["  a value has changed [value-changed]"] : differences]));
     }
 
-    private static ImmutableArray<string> OperationsOf(Plan plan) => [.. plan.Changes.Select(o => $"{o.Kind.ToString().ToLowerInvariant()} {o.Resource}")];
+    private static ImmutableArray<string> OperationsOf(Plan plan) => [.. Operation.Sorted(plan.Changes).Select(o => $"{o.Kind.ToString().ToLowerInvariant()} {o.Resource}")];
 
     private static byte[] DigestOf(Plan plan, StackFile file, byte[] salt) =>
         Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(string.Join('\n', file.Values.Select(v => $"{v.Key} {v.Value}").Append(plan.Digest.Value))), salt, Iterations, HashAlgorithmName.SHA256, SHA256.HashSizeInBytes);

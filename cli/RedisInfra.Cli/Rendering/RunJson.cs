@@ -32,7 +32,7 @@ internal static class RunJson
         ["succeeded"] = outcome.Succeeded,
         ["interrupted"] = outcome.Interrupted,
         ["operations"] = Operations(outcome.Done),
-        ["failures"] = new JsonArray([.. outcome.Failures.Select(f => JsonValue.Create(f.ToString()))]),
+        ["failures"] = new JsonArray([.. outcome.Failures.Select(f => f.ToString()).Order(StringComparer.Ordinal).Select(text => JsonValue.Create(text))]),
     };
 
     /// <summary>What a plan means for deployments.</summary>
@@ -49,12 +49,12 @@ internal static class RunJson
 
     public static string Text(JsonNode json) => json.ToJsonString(s_indented);
 
-    private static JsonArray Operations(IEnumerable<Operation> operations) => new([.. operations.Select(o => new JsonObject
+    private static JsonArray Operations(IEnumerable<Operation> operations) => new([.. Operation.Sorted(operations).Select(o => new JsonObject
     {
         ["operation"] = Words.Of(o.Kind),
         ["type"] = o.Resource.Type,
         ["name"] = o.Resource.Name,
-        ["changed"] = new JsonArray([.. o.Changed.Select(name => JsonValue.Create(name))]),
+        ["changed"] = new JsonArray([.. o.Changed.Order(StringComparer.Ordinal).Select(name => JsonValue.Create(name))]),
         ["losesData"] = o.LosesData,
         ["differences"] = new JsonArray([.. (o.Difference?.Split('\n') ?? []).Select(line => JsonValue.Create(line))]),
     })]);

@@ -14,4 +14,8 @@ internal sealed record Operation(OperationKind Kind, ResourceKey Resource)
 
     /// <summary>Whether it deletes or replaces something that holds data.</summary>
     public bool LosesData { get; init; }
+
+    /// <summary>Sorts operations for output that is compared. The order in which they are planned or run depends on timing.</summary>
+    public static IEnumerable<Operation> Sorted(IEnumerable<Operation> operations) =>
+        operations.OrderBy(o => o.Resource.Name, StringComparer.Ordinal).ThenBy(o => o.Resource.Type, StringComparer.Ordinal).ThenBy(o => o.Kind);
 }
