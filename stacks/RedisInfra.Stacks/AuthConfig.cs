@@ -27,6 +27,7 @@ public sealed record AuthConfig
     public bool AcceptFormer { get; init; } = true;
 
     /// <inheritdoc cref="AuthSettings.DisabledCommands"/>
+    [LowerCase]
     public ImmutableArray<string> DisabledCommands { get; init; } = [];
 
     /// <summary>The passwords that the stack file sets, by user name.</summary>

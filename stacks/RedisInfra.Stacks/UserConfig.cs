@@ -14,6 +14,7 @@ public sealed record UserConfig
 
     /// <inheritdoc cref="UserSettings.Commands"/>
     [OneOrMore]
+    [LowerCase]
     public ImmutableArray<string> Commands { get; init; } = new UserSettings().Commands;
 
     /// <inheritdoc cref="UserSettings.Rotation"/>

@@ -3,10 +3,10 @@ using System.Text.Json;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>What a stack file says of a deployment, there and in the defaults, by path.</summary>
+/// <summary>Lists the values that a stack file sets for a deployment, by path. Another spelling of a value gives the same list, so it is not a change.</summary>
 internal static class WrittenSettings
 {
-    /// <param name="binder">Which read them, and knows what they are.</param>
+    /// <param name="binder">The binder that has read the deployment.</param>
     public static ImmutableSortedDictionary<string, WrittenSetting> Of(SettingNode deployment, SettingsBinder binder) =>
         Below("", deployment, binder).ToImmutableSortedDictionary(StringComparer.Ordinal);
 
@@ -14,7 +14,7 @@ internal static class WrittenSettings
     {
         if (node.Value.ValueKind != JsonValueKind.Object)
         {
-            return [new(path, new(SettingsBinder.Text(node.Value), node.Path, binder.Secrets.Contains(node.Path), binder.Texts.Contains(node.Path)))];
+            return [new(path, new(SettingsBinder.Text(Canonical(node.Path, node.Value, binder)), node.Path, binder.Secrets.Contains(node.Path), binder.Texts.Contains(node.Path)))];
         }
 
         var group = node["kind"] is { IsSet: true } kind ? node.WithoutOther("kind", SettingsBinder.Text(kind.Value)) : node;
@@ -24,4 +24,13 @@ internal static class WrittenSettings
                from setting in Below(path.Length == 0 ? key : $"{path}.{key}", child, binder)
                select setting;
     }
+
+    private static JsonElement Canonical(string path, JsonElement value, SettingsBinder binder) => value.ValueKind switch
+    {
+        _ when binder.Canonical.TryGetValue(path, out var canonical) => canonical,
+        JsonValueKind.Array => JsonSerializer.SerializeToElement(value.EnumerateArray().Select((item, i) => Canonical($"{path}[{i}]", item, binder))),
+        JsonValueKind.Object => JsonSerializer.SerializeToElement(
+            value.EnumerateObject().ToDictionary(p => p.Name, p => Canonical($"{path}.{p.Name}", p.Value, binder), StringComparer.Ordinal)),
+        _ => value,
+    };
 }

@@ -53,7 +53,6 @@ public sealed class BudgetsTests
     [InlineData("""{ "twoPrimaries": "0ms" }""", "twoPrimaries", "0ms", "1ms ... [out-of-range]")]
     [InlineData("""{ "freeze": { "redundancy": "0s" } }""", "freeze.redundancy", "0s", "1ms ... [out-of-range]")]
     [InlineData("""{ "acknowledgedLost": -1 }""", "acknowledgedLost", "-1", "0 ... [out-of-range]")]
-    [InlineData("""{ "staleReads": "7" }""", "staleReads", "7", "[wrong-type]")]
     [InlineData("""{ "staleReads": 1.5 }""", "staleReads", "1.5", "[wrong-type]")]
     public void What_can_not_be_meant_is_refused_with_its_path_and_what_to_write(string budgets, string path, string? found, string facts)
     {

@@ -72,7 +72,7 @@ public sealed class StackConfigTests
     public static TheoryData<string, string, string> Wrong { get; } = new()
     {
         { """{ "topology": { "kind": "cluster", "shards": 2 } }""", "topology.shards", "3 ... 100 ... [out-of-range]" },
-        { """{ "topology": { "kind": "cluster", "shards": "3" } }""", "topology.shards", "[wrong-type]" },
+        { """{ "topology": { "kind": "cluster", "shards": "three" } }""", "topology.shards", "[wrong-type]" },
         { """{ "topology": { "kind": "cluster", "shards": 3.5 } }""", "topology.shards", "[wrong-type]" },
         { """{ "topology": { "kind": "sentinel", "sentinels": 4 } }""", "topology.sentinels", "[even-sentinels]" },
         { """{ "topology": { "kind": "sentinel", "quorum": 1 } }""", "topology.quorum", "2 ... 3 ... [out-of-range]" },

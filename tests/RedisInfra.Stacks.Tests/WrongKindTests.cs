@@ -111,8 +111,8 @@ public sealed class WrongKindTests
             : SettingPath.IsMap(type) || type == typeof(object) ? value[0] != '{'
             : type == typeof(string) ? !isText
             : type == typeof(DirectiveValue) ? !isScalar
-            : type == typeof(bool) ? value is not ("true" or "false")
-            : type == typeof(int) ? !isScalar || isText || value is "true" or "false" || value.Length > 11 || value.Contains('.') || value.Contains('e')
+            : type == typeof(bool) ? value is not ("true" or "false" or "\"true\"")
+            : type == typeof(int) ? !isScalar || (isText && value != "\"7\"") || value is "true" or "false" || value.Length > 11 || value.Contains('.') || value.Contains('e')
             : type == typeof(MemorySize) ? !isScalar || value is "true" or "false" or "7.5" or "-1" or "1e999" or "\"text\"" or "\"yes\""
             : type == typeof(TimeSpan) ? value is not "\"5s\""
             : type.IsEnum || type.IsAbstract ? !isText || value is "\"text\"" or "\"yes\"" or "\"\""

@@ -9,6 +9,10 @@ internal static class Kinds<T>
 {
     public static ImmutableSortedDictionary<string, Type> All { get; private set; } = In(typeof(T).Assembly);
 
+    /// <summary>Returns the name of the kind that was written, in any letter case. Null if there is no such kind.</summary>
+    public static string? Find(string written) =>
+        All.ContainsKey(written) ? written : All.Keys.FirstOrDefault(kind => kind.Equals(written, StringComparison.OrdinalIgnoreCase));
+
     /// <summary>Adds those of another assembly.</summary>
     /// <exception cref="ArgumentException">There is another of that name.</exception>
     public static void Add(Assembly assembly) => All = All.AddRange(In(assembly));

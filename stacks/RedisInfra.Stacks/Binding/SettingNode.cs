@@ -32,12 +32,16 @@ internal sealed record SettingNode(ImmutableArray<(string Path, JsonElement Valu
     public SettingNode AsList() => new(
         [.. Layers.Select(l => l.Value.ValueKind == JsonValueKind.String ? l with { Value = JsonSerializer.SerializeToElement(new[] { l.Value }) } : l)]);
 
-    /// <summary>Only the layers that name this value under a key, or don't name any.</summary>
-    public SettingNode WithoutOther(string key, string value) =>
-        new([.. Layers.Where(layer => TextUnder(layer.Value, key) is not { } other || other == value)]);
+    /// <summary>Returns this node with all text in lower case.</summary>
+    public SettingNode ToLowerCase() => new([.. Layers.Select(l => l with { Value = JsonSerializer.SerializeToElement(JsonElement.Parse(l.Value.GetRawText().ToLowerInvariant())) })]);
 
-    /// <summary>Only the layers that name this value under a key.</summary>
-    public SettingNode Only(string key, string value) => new([.. Layers.Where(layer => TextUnder(layer.Value, key) == value)]);
+    /// <summary>Drops the layers that have another value under a key. Letter case is ignored.</summary>
+    public SettingNode WithoutOther(string key, string value) =>
+        new([.. Layers.Where(layer => TextUnder(layer.Value, key) is not { } other || other.Equals(value, StringComparison.OrdinalIgnoreCase))]);
+
+    /// <summary>Keeps only the layers that have this value under a key. Letter case is ignored.</summary>
+    public SettingNode Only(string key, string value) =>
+        new([.. Layers.Where(layer => value.Equals(TextUnder(layer.Value, key), StringComparison.OrdinalIgnoreCase))]);
 
     private static string? TextUnder(JsonElement layer, string key) =>
         layer.ValueKind == JsonValueKind.Object && layer.TryGetProperty(key, out var found) && found.ValueKind == JsonValueKind.String

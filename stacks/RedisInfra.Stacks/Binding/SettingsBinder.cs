@@ -14,6 +14,7 @@ internal sealed class SettingsBinder
     private readonly List<SettingError> _errors = [];
     private readonly HashSet<string> _secrets = new(StringComparer.Ordinal);
     private readonly HashSet<string> _texts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, JsonElement> _canonical = new(StringComparer.Ordinal);
 
     public IEnumerable<SettingError> Errors => _errors;
 
@@ -22,6 +23,9 @@ internal sealed class SettingsBinder
 
     /// <summary>Where values were written that may be any text, or hold some.</summary>
     public IReadOnlySet<string> Texts => _texts;
+
+    /// <summary>The documented spelling of each value that can be written in several ways, by path.</summary>
+    public IReadOnlyDictionary<string, JsonElement> Canonical => _canonical;
 
     /// <summary>The record at a place, or its default where an error was found.</summary>
     public T Bind<T>(SettingNode node, params string[] furtherKeys)
@@ -45,16 +49,18 @@ internal sealed class SettingsBinder
             return null;
         }
 
-        var unknown = kind.Layers.Where(l => !kinds.ContainsKey(Text(l.Value))).ToList();
+        var unknown = kind.Layers.Where(l => Kinds<T>.Find(Text(l.Value)) is null).ToList();
         _errors.AddRange(unknown.Select(l => new SettingError(l.Path, Shown(l.Value), Nearest.Message("kind", Text(l.Value), kinds.Keys)) { Code = "unknown-value" }));
         if (unknown.Count > 0)
         {
             return null;
         }
 
-        // Defaults for another kind say nothing about this one; what is wrong there is wrong all the same.
-        var name = Text(kind.Value);
-        foreach (var other in kind.Layers.Select(l => Text(l.Value)).Where(k => k != name))
+        var name = Kinds<T>.Find(Text(kind.Value))!;
+        _canonical[kind.Path] = JsonSerializer.SerializeToElement(name);
+
+        // Defaults for another kind do not apply, but their errors are still reported.
+        foreach (var other in kind.Layers.Select(l => Kinds<T>.Find(Text(l.Value))!).Where(k => k != name))
         {
             BindRecord(Activator.CreateInstance(kinds[other])!, node.Only("kind", other), "kind");
         }
@@ -80,7 +86,14 @@ internal sealed class SettingsBinder
         RefuseUnknown(node, [.. properties.Keys, .. furtherKeys]);
         foreach (var (key, property) in properties)
         {
-            var child = property.IsDefined(typeof(OneOrMoreAttribute)) ? node[key].AsList() : node[key];
+            var child = node[key];
+            if (child.IsSet && property.IsDefined(typeof(LowerCaseAttribute)))
+            {
+                child = child.ToLowerCase();
+                _canonical[child.Path] = child.Value;
+            }
+
+            child = property.IsDefined(typeof(OneOrMoreAttribute)) ? child.AsList() : child;
             if (child.IsSet && property.IsDefined(typeof(SecretAttribute)))
             {
                 _secrets.Add(child.Path);
@@ -143,6 +156,11 @@ internal sealed class SettingsBinder
 
         if (Scalar.TryRead(type, node.Value, out var value, out var allowed))
         {
+            if (Scalar.Canonical(value!) is { } canonical)
+            {
+                _canonical[node.Path] = canonical;
+            }
+
             return value;
         }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace RedisInfra.Stacks;
 
@@ -17,7 +18,7 @@ internal static class SettingSchema
             SettingType.List => new() { ["type"] = setting.OrOne ? new JsonArray("array", "string") : "array", ["items"] = Of(setting.Below[0]) },
             SettingType.Choice => Choice(setting),
             SettingType.Number => Number(setting),
-            SettingType.Flag => new() { ["type"] = "boolean" },
+            SettingType.Flag => new() { ["type"] = new JsonArray("boolean", "string"), ["pattern"] = InAnyCase(["true", "false"]) },
             SettingType.Size => new() { ["type"] = new JsonArray("string", "integer"), ["pattern"] = "^[0-9]+([KMGT]i|[kMGT])?$" },
             SettingType.Duration => new() { ["type"] = "string", ["pattern"] = "^[0-9]+(ms|s|m)$" },
             _ => new JsonObject { ["$ref"] = "#/definitions/text" },
@@ -60,14 +61,14 @@ internal static class SettingSchema
         {
             ["type"] = "object",
             ["properties"] = new JsonObject { [kind.Name] = Of(kind) },
-            ["if"] = new JsonObject { ["properties"] = new JsonObject { [kind.Name] = new JsonObject { ["enum"] = Words(kind) } } },
+            ["if"] = new JsonObject { ["properties"] = new JsonObject { [kind.Name] = Spellings(kind) } },
             ["then"] = new JsonObject { ["anyOf"] = new JsonArray([.. setting.Below.Select(Of)]) },
         };
     }
 
     private static JsonObject Number(Setting setting)
     {
-        var schema = new JsonObject { ["type"] = "integer" };
+        var schema = new JsonObject { ["type"] = new JsonArray("integer", "string"), ["pattern"] = "^[-+]?[0-9]+$" };
         Add(schema, "minimum", setting.Limits?.Least is int least ? JsonValue.Create(least) : null);
         Add(schema, "maximum", setting.Limits?.Most is int most ? JsonValue.Create(most) : null);
         return schema;
@@ -77,8 +78,16 @@ internal static class SettingSchema
     {
         var schema = new JsonObject { ["enum"] = Words(setting) };
         Add(schema, "enumDescriptions", setting.Choices.All(c => c.Meaning.Length == 0) ? null : new JsonArray([.. setting.Choices.Select(c => JsonValue.Create(c.Meaning))]));
-        return schema;
+
+        // Editors complete and report from the first alternative.
+        return new() { ["anyOf"] = new JsonArray(schema, Spellings(setting)) };
     }
+
+    private static JsonObject Spellings(Setting choice) => new() { ["type"] = "string", ["pattern"] = InAnyCase(choice.Choices.Select(c => c.Word)) };
+
+    // JSON Schema has no flag for letter case.
+    private static string InAnyCase(IEnumerable<string> words) => $"^({string.Join('|', words.Select(word => string.Concat(word.Select(
+        c => char.IsAsciiLetter(c) ? $"[{char.ToUpperInvariant(c)}{char.ToLowerInvariant(c)}]" : Regex.Escape(c.ToString())))))})$";
 
     // YAML takes `1.2` for a number, and so it may stand there.
     private static JsonArray Words(Setting choice) => new(

@@ -1,0 +1,64 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Stacks.Tests;
+
+/// <summary>Letter case and quotes change neither a deployment nor the settings that previews and proofs compare.</summary>
+public sealed class SpellingTests
+{
+    private const string Defaults = """{ "platform": { "kind": "local" }, "topology": { "kind": "sentinel", "replicas": 1 } }""";
+
+    [Theory]
+    [InlineData("""{ "topology": { "kind": "Sentinel", "sentinels": "5" } }""", """{ "topology": { "kind": "sentinel", "sentinels": 5 } }""")]
+    [InlineData("""{ "topology": { "kind": "CLUSTER", "shards": "04" } }""", """{ "topology": { "kind": "cluster", "shards": 4 } }""")]
+    [InlineData("""{ "memory": { "policy": "AllKeys-LRU" }, "persistence": { "mode": "AOF" } }""", """{ "memory": { "policy": "allkeys-lru" }, "persistence": { "mode": "aof" } }""")]
+    [InlineData("""{ "auth": { "enabled": "False" }, "tls": { "enabled": "true", "issuer": "selfsigned" } }""", """{ "auth": { "enabled": false }, "tls": { "enabled": true, "issuer": "selfSigned" } }""")]
+    [InlineData(
+        """{ "auth": { "disabledCommands": ["EVAL"], "users": { "a": { "keys": ["A:*"], "commands": "BullMQ" }, "b": { "keys": ["*"], "commands": ["Read", "+SET"] } } } }""",
+        """{ "auth": { "disabledCommands": ["eval"], "users": { "a": { "keys": ["A:*"], "commands": "bullmq" }, "b": { "keys": ["*"], "commands": ["read", "+set"] } } } }""")]
+    [InlineData("""{ "platform": { "kind": "Kubernetes", "ipFamilies": ["IPV4"] } }""", """{ "platform": { "kind": "kubernetes", "ipFamilies": ["ipv4"] } }""")]
+    public void Another_spelling_is_the_same_deployment(string typed, string documented)
+    {
+        var (actual, expected) = (Read(typed).Deployments[0], Read(documented).Deployments[0]);
+
+        Assert.Equal(expected.Topology, actual.Topology);
+        Assert.Equal(expected.Plan().Fingerprint, actual.Plan().Fingerprint);
+        Assert.Equal(expected.Written, actual.Written);
+        Assert.Equal(AclUsers.ApplicationsRules(NodeKind.Data, expected.Settings.Auth.ToSettings()), AclUsers.ApplicationsRules(NodeKind.Data, actual.Settings.Auth.ToSettings()));
+    }
+
+    [Fact]
+    public void Documented_spellings_are_recorded_as_they_were_written()
+    {
+        var written = Read("""{ "tls": { "enabled": true, "minimumVersion": 1.3 }, "auth": { "users": { "a": { "keys": ["A:*"], "commands": ["read", "+set"] } } } }""").Deployments[0].Written;
+
+        Assert.Equal(
+            ["""["read","\u002Bset"]""", """["A:*"]""", "local", "true", "1.3", "sentinel", "1"],
+            written.Values.Select(setting => setting.Value));
+    }
+
+    [Fact]
+    public void Settings_of_the_whole_stack_take_any_letter_case()
+    {
+        var config = Read("{}", ("redisinfra:environment", "Staging"), ("redisinfra:verification", """{ "drills": ["Graceful"] }"""));
+
+        Assert.Equal((StackEnvironment.Staging, DrillKind.Graceful), (config.Environment, config.Verification.Drills.Single()));
+    }
+
+    [Theory]
+    [InlineData("1", "out-of-range")]
+    [InlineData("", "wrong-type")]
+    [InlineData("3.0", "wrong-type")]
+    [InlineData("1,000", "wrong-type")]
+    public void A_number_in_quotes_is_validated_like_any_other(string shards, string code)
+    {
+        var error = Assert.Single(Assert.Throws<SettingsException>(() => Read($$"""{ "topology": { "kind": "Cluster", "shards": "{{shards}}" } }""")).Errors);
+
+        Assert.Equal(("redisinfra:deployments.x.topology.shards", code), (error.Path, error.Code));
+    }
+
+    private static StackConfig Read(string deployment, params (string Key, string Value)[] more) => JudgedConfig.Read(
+        more.Append((Key: "redisinfra:defaults", Value: Defaults)).Append((Key: "redisinfra:deployments", Value: $$"""{ "x": {{deployment}} }"""))
+            .ToDictionary(pair => pair.Key, pair => pair.Value, StringComparer.Ordinal),
+        "/",
+        "test");
+}
