@@ -58,6 +58,9 @@ public sealed class LostKeysTests
         await checkout.Succeeds("up", "--skip-drills");
         await checkout.Ask("cache-shard-2-0", "cache", "EVAL", "for i = 1, 1000 do redis.call('SET', '{x}' .. i, i) end", "1", "{x}");
         await Eventually.TrueAsync(async () => await checkout.Ask("cache-shard-2-1", "cache", "DBSIZE") == "1000");
+        // While the disk is slow, Redis holds writes back from the AOF, and a crash would lose them.
+        await Eventually.TrueAsync(async () => (await checkout.Ask("cache-shard-2-1", "cache", "INFO", "persistence")).Split("\r\n")
+            .Intersect(["aof_rewrite_scheduled:0", "aof_rewrite_in_progress:0", "aof_buffer_length:0"], StringComparer.Ordinal).Count() == 3);
 
         // As `destroy` does one after the other.
         foreach (var (verb, name) in new[] { ("dissolve", "form"), ("delete", "cache-shard-0-0"), ("delete", "cache-shard-2-0") })

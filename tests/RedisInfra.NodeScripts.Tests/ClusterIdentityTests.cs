@@ -62,6 +62,28 @@ public sealed partial class ClusterIdentityTests
         Assert.Equal(Keys, lab.Count());
     }
 
+    [RedisFact(Effort.Ci)]
+    public async Task An_empty_primary_waits_for_a_node_that_is_down_and_may_be_its_replica()
+    {
+        using var lab = await Lab.Cluster().Up();
+        lab.Write(Keys);
+        var primary = lab.Primary();
+        var replica = lab.FirstShard.Single(node => node != primary);
+        await Eventually.Equal(
+            (primary.Ask("DBSIZE"), "0", "0", "0"),
+            () => (replica.Ask("DBSIZE"), replica.Info("aof_rewrite_scheduled"), replica.Info("aof_rewrite_in_progress"), replica.Info("aof_buffer_length")));
+        replica.Kill();
+        primary.Kill();
+        primary.LoseDataset();
+        var file = Path.Combine(primary.DataDirectory, "nodes.conf");
+        File.WriteAllText(file, Following().Replace(File.ReadAllText(file), "master -"));
+        primary.Start();
+        await Eventually.Equal(expected: true, () => primary.Role is not null || primary.Said("[awaiting-replica]"));
+        replica.Start();
+        await lab.Form();
+        Assert.Equal(Keys, lab.Count());
+    }
+
     /// <summary>All that is to be spoiled of one deployment, one after the other.</summary>
     private static IEnumerable<Cell> Cells =>
         from leads in new[] { true, false }

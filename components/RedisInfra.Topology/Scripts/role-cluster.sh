@@ -8,13 +8,27 @@ let_a_replica_lead_first() {
   BEGAN=$(now) everybody=$PEERS
   find_former_self
   [ -n "$FORMER" ] || return 0
-  # Who doesn't answer yet may be the only one.
-  until followers=$(followers) || [ -n "$followers$(kin)" ] || waited 3; do sleep 0.2; done
+  find_replicas
   until nobody_has_more; do sleep 0.2; done
   PEERS=$everybody
 }
 
-# followers: who follows this node by its own word, of those whose place it never heard of: a young cluster. Fails where not all of them answer.
+# Sets $followers. Roles spread by gossip, so the nodes.conf of a young cluster can list this node's replica as a primary without slots.
+# If such a node is down, it may hold the only copy of the data.
+find_replicas() {
+  bound=3 told=no
+  ! grep -Eq '^[^ ]+ [^ ]+ master[^ ]* -( [^ ]+){4}$' "$IDENTITY" || bound=$(peer_timeout)
+  until followers=$(followers) || [ -n "$followers$(kin)" ] || waited "$bound"; do
+    [ "$told" = yes ] || say "waiting up to $bound s for a node that is down, because it may be this node's replica and have its data [awaiting-replica]"
+    told=yes
+    sleep 0.2
+  done
+}
+
+# Prints how many seconds to wait for a peer that may have more data. An empty node would wipe that peer, so it waits longer.
+peer_timeout() { if [ "$EMPTY" = yes ]; then echo 60; else echo 10; fi; }
+
+# Prints the peers of unknown role that report this node as their primary. Fails if one of those peers does not answer.
 followers() {
   answered=0 placed=$(placed | by_name | tr '\n' ' ')
   for peer in $PEERS; do
@@ -54,7 +68,7 @@ nobody_has_more() {
     call "$heir" CLUSTER FAILOVER "$how" >/dev/null || :
     wait_until_leads "$heir"
   else
-    [ -z "$MISSING" ] || waited "$(if [ "$EMPTY" = yes ]; then echo 60; else echo 10; fi)"
+    [ -z "$MISSING" ] || waited "$(peer_timeout)"
     return
   fi
   return 1
