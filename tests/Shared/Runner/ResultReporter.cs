@@ -31,7 +31,7 @@ internal static class ResultReporter
             bus.QueueMessage(new TestStarting(test));
             bus.QueueMessage(outcome.Message);
             bus.QueueMessage(new TestFinished(test, result.Seconds, result.Output));
-            Record(outcome.Status, FormattableString.Invariant($"{result.Seconds:0.00}"), testCase.MethodName(), result.Name, result.SkipReason ?? "");
+            Record(outcome.Status, FormattableString.Invariant($"{result.Seconds:0.00}"), testCase.MethodName(), result.Name, result.Failure ?? result.SkipReason ?? "");
         }
 
         bus.QueueMessage(new TestCaseFinished(testCase, summary.Time, summary.Total, summary.Failed, summary.Skipped));
