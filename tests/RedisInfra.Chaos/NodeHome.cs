@@ -49,13 +49,15 @@ internal sealed class NodeHome(string home)
     /// <summary>What it answers to INFO; empty when it doesn't.</summary>
     public async Task<ILookup<string, string>> InfoAsync()
     {
-        var (host, port) = (Address.Split(':')[0], Address.Split(':')[1]);
-        string[] user = Password is null ? [] : ["--user", "operator", "--no-auth-warning"];
-        string[] tls = Authority is { } authority ? ["--tls", "--cacert", authority] : [];
-        var reply = await Tool.RunAsync("timeout", Password, ["5", "redis-cli", "-h", host, "-p", port, .. tls, .. user, "INFO", "replication"]);
+        var reply = await AskAsync("INFO", "replication");
         return reply.Split('\n', StringSplitOptions.TrimEntries).Where(l => l.Contains(':', StringComparison.Ordinal))
             .ToLookup(l => l.Split(':')[0], l => l[(l.IndexOf(':', StringComparison.Ordinal) + 1)..], StringComparer.Ordinal);
     }
+
+    /// <summary>Returns the node's reply, or an empty string if it does not answer.</summary>
+    public Task<string> AskAsync(params string[] command) => Tool.RunAsync("timeout", Password, ["5", "redis-cli", .. ClientOptions(), .. command]);
+
+    public NodeSession Connect() => new(Tool.Start("redis-cli", Password, ClientOptions()));
 
     /// <summary>Damages one of the files that the node needs to come back.</summary>
     /// <returns>Which, and how.</returns>
@@ -91,5 +93,12 @@ internal sealed class NodeHome(string home)
         }
 
         return $"{Path.GetRelativePath(data, file)} {way}";
+    }
+
+    private string[] ClientOptions()
+    {
+        string[] user = Password is null ? [] : ["--user", "operator", "--no-auth-warning"];
+        string[] tls = Authority is { } authority ? ["--tls", "--cacert", authority] : [];
+        return ["-h", _facts["HOST"].Single(), "-p", _facts["PORT"].Single(), .. tls, .. user];
     }
 }

@@ -3,25 +3,26 @@ using System.Collections.Immutable;
 namespace RedisInfra.Chaos;
 
 /// <summary>A seed whose sequence once found a fault. CI repeats all of them.</summary>
+/// <param name="BeforeOverload">Whether it was found before sequences had busy nodes and kills during a slot migration.</param>
 /// <param name="BeforeTls">Whether it was found before sequences drew TLS. That draw would give the seed other steps.</param>
 /// <param name="Damage">Damage to the primary that leads to the fault. The dice alone would not pick it in every run.</param>
-internal sealed record Regression(int Seed, bool BeforeTls = false, FileDamage? Damage = null)
+internal sealed record Regression(int Seed, bool BeforeOverload = false, bool BeforeTls = false, FileDamage? Damage = null)
 {
     public static ImmutableArray<Regression> All { get; } =
     [
         // A cluster primary that the others considered failed accepted writes while its replica took over.
-        new(54012),
+        new(54012, BeforeOverload: true),
         // A restarting primary switched over to a replica that was about to be removed.
-        new(12000, BeforeTls: true),
+        new(12000, BeforeOverload: true, BeforeTls: true),
         // After a port change and further crashes, all nodes replicated from an old address.
-        new(41001, BeforeTls: true),
+        new(41001, BeforeOverload: true, BeforeTls: true),
         // A primary lost its data just after the clock jumped back, and the sentinels never failed over.
-        new(56008, BeforeTls: true, Damage: new(".incr.aof", DamageKind.PartlyZeroed)),
+        new(56008, BeforeOverload: true, BeforeTls: true, Damage: new(".incr.aof", DamageKind.PartlyZeroed)),
         // A password change lost writes to a failover in the second in which the primary came back.
-        new(82002),
+        new(82002, BeforeOverload: true),
         // A manifest that was cut after a line passed for intact.
-        new(83003, Damage: new(".manifest", DamageKind.CutInHalf)),
+        new(83003, BeforeOverload: true, Damage: new(".manifest", DamageKind.CutInHalf)),
         // A primary with a truncated AOF rolled its replicas back.
-        new(8203566, Damage: new(".incr.aof", DamageKind.CutInHalf)),
+        new(8203566, BeforeOverload: true, Damage: new(".incr.aof", DamageKind.CutInHalf)),
     ];
 }

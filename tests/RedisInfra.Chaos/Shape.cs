@@ -53,7 +53,7 @@ internal sealed record Shape
     public Shape Reshaped(Random random) => Kind switch
     {
         "standalone" => this with { Kind = "replication" },
-        "cluster" when random.Next(2) == 0 => this with { Shards = 7 - Shards },
+        "cluster" when random.Next(2) == 0 => Resharded(),
         "cluster" or "replication" when random.Next(2) == 0 => this with { Copies = 3 - Copies },
         "cluster" => this with { Copies = 3 - Copies },
         "replication" => this with { Kind = "sentinel" },
@@ -64,6 +64,9 @@ internal sealed record Shape
             _ => this with { Kind = "replication" },
         },
     };
+
+    /// <summary>Four shards instead of three, or three instead of four.</summary>
+    public Shape Resharded() => this with { Shards = 7 - Shards };
 
     /// <summary>For a person to read.</summary>
     public override string ToString() => string.Create(

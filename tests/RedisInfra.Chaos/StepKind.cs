@@ -23,4 +23,16 @@ internal enum StepKind
 
     /// <summary>Nothing, for a moment.</summary>
     Rest,
+
+    /// <summary>A change is applied while a data node runs an endless script.</summary>
+    UpWhileBusy,
+
+    /// <summary>A change is applied while a data node has reached <c>maxclients</c>.</summary>
+    UpAtMaxClients,
+
+    /// <summary>A shard is added or removed, and a primary is killed while it migrates a slot.</summary>
+    MigrationSourceKilled,
+
+    /// <summary>A shard is added or removed, and a primary is killed while it imports a slot.</summary>
+    MigrationTargetKilled,
 }

@@ -11,12 +11,25 @@ internal static class Tool
     /// <returns>What it prints.</returns>
     public static async Task<string> RunAsync(string program, string? password, params string[] arguments)
     {
-        var start = new ProcessStartInfo(program, arguments) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
-        start.Environment["REDISCLI_AUTH"] = password;
-        using var process = Process.Start(start)!;
-        _ = process.StandardError.ReadToEndAsync();
+        using var process = Start(program, password, arguments);
         var output = await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
         return output;
+    }
+
+    /// <summary>Starts a program with its input and output redirected. Its error output is discarded.</summary>
+    public static Process Start(string program, string? password, params string[] arguments)
+    {
+        var start = new ProcessStartInfo(program, arguments)
+        {
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        start.Environment["REDISCLI_AUTH"] = password;
+        var process = Process.Start(start)!;
+        process.BeginErrorReadLine();
+        return process;
     }
 }

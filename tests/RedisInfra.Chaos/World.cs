@@ -11,6 +11,7 @@ internal sealed class World : IAsyncDisposable
     private const int FirstWrites = 100;
 
     private static readonly TimeSpan s_clockSettles = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_demotion = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_budget = TimeSpan.FromMinutes(5);
 
     private readonly Checkout _checkout;
@@ -74,7 +75,15 @@ internal sealed class World : IAsyncDisposable
                 await Task.Delay(random.Next(6_000));
                 var (durable, shot) = (_durable, await KillAsync(random, Running().Where(n => _durable || n.IsSentinel)));
                 _durable &= durable;
-                return $"{shot}: {(await up is null ? "up succeeds" : "up fails")}";
+                return $"{shot}: {await OutcomeAsync(up)}";
+            case StepKind.UpWhileBusy:
+                return await UpWhileOverloadedAsync(step.Shape, random, Overload.RunScriptAsync);
+            case StepKind.UpAtMaxClients:
+                return await UpWhileOverloadedAsync(step.Shape, random, Overload.RefuseClientsAsync);
+            case StepKind.MigrationSourceKilled:
+                return await KillDuringMigrationAsync(step.Shape, "->-");
+            case StepKind.MigrationTargetKilled:
+                return await KillDuringMigrationAsync(step.Shape, "-<-");
             case StepKind.Kill:
                 return await KillAsync(random, await ExpendableAsync(random));
             case StepKind.Damage:
@@ -123,6 +132,63 @@ internal sealed class World : IAsyncDisposable
         run.Kill();
         await run.WaitForExitAsync();
         return ended ? "was faster" : $"after {moment.TotalSeconds:0.0} s";
+    }
+
+    private static async Task<string> OutcomeAsync(Task<string?> up) => await up is null ? "up succeeds" : "up fails";
+
+    private async Task<string> UpWhileOverloadedAsync(Shape shape, Random random, Func<NodeHome, Func<Task>, Task<bool>> overload)
+    {
+        var (pick, duration) = (random.Next(), TimeSpan.FromSeconds(random.Next(7, 16)));
+        var nodes = Running().Where(n => !n.IsSentinel).ToList();
+        Task<string?>? up = null;
+        Task Meanwhile()
+        {
+            up = UpAsync(shape);
+            return Task.Delay(duration);
+        }
+
+        if (nodes.Count == 0 || !await overload(nodes[pick % nodes.Count], Meanwhile))
+            return $"no node answers: {await OutcomeAsync(UpAsync(shape))}";
+        // Like a frozen primary, one that was replaced meanwhile accepts writes for a moment.
+        if (nodes.Count > 1)
+            _ledger.Excuse(s_demotion);
+        return $"{nodes[pick % nodes.Count].Name} for {duration.TotalSeconds:0} s: {await OutcomeAsync(up!)}";
+    }
+
+    /// <param name="marker">How CLUSTER NODES marks an open slot on the side to kill.</param>
+    private async Task<string> KillDuringMigrationAsync(Shape shape, string marker)
+    {
+        var up = UpAsync(shape);
+        while (!up.IsCompleted)
+        {
+            if (await PrimaryWithOpenSlotAsync(marker) is not { } victim)
+                continue;
+            _ledger.Excuse(TimeSpan.FromSeconds(1));
+            await victim.KillAsync();
+            return $"{victim.Name}: {await OutcomeAsync(up)}";
+        }
+
+        return $"no open slot was seen: {await OutcomeAsync(up)}";
+    }
+
+    /// <summary>Returns a primary with such a slot whose data survives its death.</summary>
+    private async Task<NodeHome?> PrimaryWithOpenSlotAsync(string marker)
+    {
+        await Task.Delay(100);
+        try
+        {
+            foreach (var primary in (await CopiesAsync()).Where(shard => _durable || shard.Count > 1).Select(shard => shard[0]))
+            {
+                if ((await primary.AskAsync("CLUSTER", "NODES")).Contains(marker, StringComparison.Ordinal))
+                    return primary;
+            }
+        }
+        catch (Exception e) when (e is IOException or InvalidOperationException)
+        {
+            // The update is writing or deleting a node's files.
+        }
+
+        return null;
     }
 
     private async Task<string> KillAsync(Random random, IEnumerable<NodeHome> candidates)
