@@ -120,9 +120,9 @@ public sealed class DecisionTests
     [MemberData(nameof(Shells))]
     public async Task A_failure_of_the_cluster_manager_is_logged_with_its_error(string shell) => Assert.Equal(
         $"log a:1 {Codes.ClusterManagerFailed}",
-        await Functions.Run(shell, "form-slots", """
-            ENDS=$(now)
-            cli() { printf '%s\n' '[ERR] Node a:1 is not empty' 'last line' && false; }
-            manage --cluster fix a:1
+        await Functions.Run(shell, "rebalance", """
+            PATIENCE=1
+            client() { printf '%s\n' '[ERR] Node a:1 is not empty' 'last line' && false; }
+            cluster_manager --cluster rebalance a:1 || :
             """));
 }

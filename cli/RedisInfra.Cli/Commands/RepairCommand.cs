@@ -11,6 +11,9 @@ internal static class RepairCommand
 {
     private static readonly TimeSpan s_reading = TimeSpan.FromMinutes(10);
 
+    // What an interrupted move of slots can leave behind. A failover may have erased the marks of an open slot.
+    private static readonly string[] s_slotCodes = ["[slot-open]", "[cluster-down]", "[slots-uncovered]", "[primary-count]", "[node-count]"];
+
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
@@ -32,11 +35,19 @@ internal static class RepairCommand
     {
         using var store = session.Open(session.Read().Salt);
         var recorded = KeyRecords.Read(store.State);
-        var (output, damaged) = (session.Services.Terminal.Out, 0);
+        var (output, damaged, unfinished) = (session.Services.Terminal.Out, 0, false);
         foreach (var (deployment, nodes) in chosen)
         {
             var then = recorded.GetValueOrDefault(deployment.Name);
-            var found = await DamageAsync(session, deployment, nodes, stop);
+            var status = await session.Services.Status(deployment);
+            var found = await DamageAsync(session, status, nodes, stop);
+            if (found.Count == 0 && status.Problems.Where(IsAboutSlots).ToList() is { Count: > 0 } problems)
+            {
+                unfinished = true;
+                problems.ForEach(problem => output.WriteLine($"{deployment.Name}: {problem}"));
+                output.WriteLine($"{deployment.Name}: no data file is damaged, but the slots are not as planned. Run the update, which finishes or rolls back an interrupted move [slots-need-update]");
+            }
+
             damaged += found.Count;
             foreach (var (node, damage) in found)
             {
@@ -54,18 +65,20 @@ internal static class RepairCommand
 
         if (accept && damaged > 0)
             store.SetCounts(KeyRecords.Write(recorded));
-        if (damaged == 0)
+        if (damaged == 0 && !unfinished)
             output.WriteLine("Nothing is damaged [nothing-damaged]");
-        else if (!accept)
+        else if (damaged > 0 && !accept)
             output.WriteLine("Another node or a backup (`redisinfra backups`) may still have the data. To continue with only the readable data, run: redisinfra repair --accept-loss");
-        return damaged == 0 || accept ? ExitCodes.Done : ExitCodes.Failed;
+        return (damaged == 0 || accept) && !unfinished ? ExitCodes.Done : ExitCodes.Failed;
     }
+
+    private static bool IsAboutSlots(string problem) => s_slotCodes.Any(code => problem.EndsWith(code, StringComparison.Ordinal));
 
     // A node that serves has read its files: only who is silent is asked what is wrong with them, for looking reads all of them.
     private static async Task<IReadOnlyList<(RunningNode Node, string Damage)>> DamageAsync(
-        Session session, RunningDeployment deployment, IReadOnlyList<RunningNode> nodes, CancellationToken stop)
+        Session session, DeploymentStatus status, IReadOnlyList<RunningNode> nodes, CancellationToken stop)
     {
-        var silent = (await session.Services.Status(deployment)).Nodes.Where(n => n.Role is null).Select(n => n.Name).ToHashSet(StringComparer.Ordinal);
+        var silent = status.Nodes.Where(n => n.Role is null).Select(n => n.Name).ToHashSet(StringComparer.Ordinal);
         var found = new List<(RunningNode, string)>();
         foreach (var node in nodes.Where(n => n is { Kind: NodeKind.Data, Control.Damage: not null } && silent.Contains(n.Name)))
         {

@@ -3,7 +3,9 @@
 # repeated, and knows nothing of a half-made cluster.
 
 repair_cluster() {
-  [ -z "$SILENT" ] || return 0 # who is missing may own what looks lost
+  # First, because the nodes disagree about an open slot after a failover, and a node that is forgotten takes its keys with it.
+  [ -z "$OPEN" ] || with_relaxed_strangers close_open_slots
+  [ -z "$SILENT" ] || return 0 # a node that does not answer may own the slots that seem lost
   if all_alone; then
     begin_cluster
     introduce
@@ -11,10 +13,11 @@ repair_cluster() {
   fi
   if [ "$COMPLETE" = no ] || scattered; then introduce; fi
   settle_the_gone
-  agree || return 0
+  [ -z "$OPEN" ] && agree || return 0
   if [ "$COMPLETE" = no ] && succeed_the_dropped; then return; fi
   place_replicas
   [ "$COMPLETE" = yes ] || forget_strangers
+  copy_functions || return 0
   assign_gaps
   move_slots
 }
@@ -29,7 +32,7 @@ all_alone() {
 }
 
 begin_cluster() {
-  epoch=0
+  epoch=0 NEW_CLUSTER=yes
   for node in $NODES; do
     epoch=$((epoch + 1))
     call "$node" CLUSTER SET-CONFIG-EPOCH "$epoch" >/dev/null || : # one that an interrupted run has set stays

@@ -3,13 +3,14 @@
 
 # What each node says of itself: IDS, the node ids as NODE=ID; LEADERS, whom it follows as NODE=ID, or '-'
 # for a primary; BUSES, where the others reach it as NODE=PORT; OWNERS, the nodes with slots, and OWNED, how many as NODE=NUMBER;
-# MOVING, those with a slot half moved; and whether the nodes know the planned number of nodes. One program reads all replies.
+# MOVING, those with a slot half moved; LIBRARIES, how many function libraries as NODE=NUMBER; and whether the nodes know the planned number of nodes. One program reads all replies.
 survey_cluster() {
-  IDS='' LEADERS='' BUSES='' OWNERS='' OWNED='' MOVING='' ALL_IDS='' COMPLETE=yes
+  IDS='' LEADERS='' BUSES='' OWNERS='' OWNED='' MOVING='' LIBRARIES='' ALL_IDS='' COMPLETE=yes
   planned=$(count $NODES)
   while read -r line; do
     case $line in
       *:cluster_known_nodes:*) [ "${line##*:}" = "$planned$CR" ] || COMPLETE=no && continue ;;
+      *:number_of_libraries:*) line=${line%"$CR"} && LIBRARIES="$LIBRARIES ${line%:*:*}=${line##*:}" && continue ;;
       '') continue ;;
     esac
     set -- $line
@@ -19,9 +20,11 @@ survey_cluster() {
     case $* in *'['*) MOVING="$MOVING $node" ;; esac
     case ${1-} in [0-9]*) OWNERS="$OWNERS $node" OWNED="$OWNED $node=$(number_of "$@")" ;; esac
   done <<LINES
-$(cd "$WORK" && grep -e '^cluster_known_nodes:' -e ' myself,' $NODES /dev/null)
+$(cd "$WORK" && grep -e '^cluster_known_nodes:' -e '^number_of_libraries:' -e ' myself,' $NODES /dev/null)
 LINES
   survey_shards
+  survey_functions
+  survey_open_slots
 }
 
 # SHARDS; PART, how many slots each is to have; HEADS, the node that leads each as SHARD=NODE, whatever the plan said at first, for failovers
@@ -90,7 +93,8 @@ unmet_cluster() {
     case $reply in *role:slave*) linked "$reply" || echo "$node has no link to its primary yet" ;; esac
   done
   [ -n "$SILENT" ] || agree || echo "the nodes disagree on slot ownership"
-  [ -z "$MOVING" ] || echo "slot migration is unfinished on$MOVING"
+  [ -z "$OPEN" ] || echo "the migration of slot ${OPEN%% *} is unfinished (open slots: $(count $OPEN)) [slot-open]"
+  for node in $WITHOUT_LIBRARIES; do echo "$node lacks the function libraries that $LIBRARY_SOURCE has [functions-missing]"; done
   [ "$COMPLETE" = yes ] || unmet_dead
   for shard in $SHARDS; do unmet_shard "$shard"; done
 }

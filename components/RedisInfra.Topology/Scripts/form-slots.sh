@@ -1,10 +1,10 @@
 # shellcheck shell=sh disable=SC2046,SC2086
-# Which slots lie where.
+# Decides which shards get which slots.
 
 # Slots that nobody owns: the planned ones to a shard that owns none (a run that was interrupted at the
 # beginning, or a shard that was lost), and what then remains to the first shard.
 assign_gaps() {
-  GAPS=$(gaps)
+  GAPS=$(slots "$WORK"/* | sed 's/^[^ ]* //' | gaps)
   [ -n "$GAPS" ] || return 0
   assigned=no
   for shard in $SHARDS; do
@@ -26,9 +26,9 @@ give() {
   call "$1" CLUSTER ADDSLOTSRANGE "$2" "$3" >/dev/null || :
 }
 
-# gaps: the ranges that no node says anybody owns, as lines of "FROM TO".
+# gaps: the slots that the ranges on standard input do not cover, as lines of "FROM TO".
 gaps() {
-  slots "$WORK"/* | sed 's/^[^ ]* //' | tr ' ' '\n' | sort -t - -k 1n -u | {
+  tr ' ' '\n' | grep . | sort -t - -k 1n -u | {
     next=0
     while IFS=- read -r from to; do
       [ "$from" -le "$next" ] || echo "$next $((from - 1))"
@@ -63,16 +63,9 @@ number_of() {
   echo "$sum"
 }
 
-# A shard gets its part of the slots, and who shouldn't own any (a removed node, a second primary of a
-# shard) gives its up.
+# Gives each shard its share of the slots, and none to a node that is being removed or is a shard's second primary.
 move_slots() {
   [ -z "$GAPS" ] || return 0
-  hub=$(head_of 0)
-  if [ -n "$MOVING" ]; then
-    say "finishing the slot migration on$MOVING"
-    move --cluster fix "$hub"
-    return
-  fi
   weights='' idle='' uneven=''
   for shard in $SHARDS; do
     head=$(head_of "$shard")
@@ -92,51 +85,44 @@ move_slots() {
   [ -n "$uneven$weights" ] || return 0
   # A primary that has just joined refuses all keys for two seconds.
   case $UNMET in *'[cluster-down]'*) return 0 ;; esac
-  weights=$weights$idle
+  replicas_in_sync || return 0
   say "rebalancing slots"
-  move --cluster rebalance "$hub" --cluster-use-empty-masters ${weights:+--cluster-weight $weights}
+  hub=$(head_of 0) USE_EMPTY_PRIMARIES=yes
+  tell_move "$hub" &
+  teller=$!
+  with_relaxed_strangers rebalance_in_time "$hub" $weights $idle
+  kill "$teller" 2>/dev/null || :
 }
 
-# move ARGUMENTS...: whoever is to give slots up can, meanwhile.
-move() {
+# Keys leave a replicated shard only for one whose replicas can take over.
+replicas_in_sync() {
+  for shard in $SHARDS; do
+    head=$(head_of "$shard")
+    for node in $(without "$head" "$(members "$shard")"); do
+      within "$node" "$OWNERS" || { within "$node=$(lookup "$head" "$IDS")" "$LEADERS" && linked "$(said "$node")"; } || return 1
+    done
+  done
+}
+
+# with_relaxed_strangers COMMAND...: while it runs, primaries that are being removed can give up their keys without a replica.
+with_relaxed_strangers() {
   relaxed=$(relax_strangers)
-  tell_move "$hub" &
-  move_on "$@"
-  kill "$!" 2>/dev/null || :
+  "$@"
   for node in $relaxed; do call "$node" CONFIG SET min-replicas-to-write 1 >/dev/null || :; done # it may be planned again
 }
 
 relax_strangers() {
   for id in $(strangers); do
     lines=$(lines_of "$id")
-    ! unreached "$lines" || continue
-    [ -z "$(echo "$lines" | slots)" ] || relax "$(address_in "$lines")"
+    unreached "$lines" || [ -z "$(echo "$lines" | slots)" ] || relax "$(address_in "$lines")"
   done
 }
 
-# relax NODE: one whose replicas are gone writes again where that takes a replica, or it couldn't give its keys up. Names it then.
-relax() {
-  case $(call "$1" INFO replication) in
-    *min_slaves_good_slaves:0*) ! call "$1" CONFIG SET min-replicas-to-write 0 >/dev/null || echo "$1" ;;
-  esac
+# rebalance_in_time ARGUMENTS...: a move gets MOVE_SECONDS, unless an earlier attempt started from the same layout and so made no progress.
+rebalance_in_time() {
+  layout=$(slots "$WORK"/* | sort -u | cksum | tr ' ' -) status=0
+  within "$layout" "${LAYOUTS-}" || ENDS=$(($(now) + ${MOVE_SECONDS:-3600}))
+  rebalance "$@" || status=$?
+  [ "$status" != 2 ] || REFUSED=yes
+  within "$layout" "${LAYOUTS-}" || LAYOUTS="${LAYOUTS-} $layout" ENDS=$(($(now) + FORM_SECONDS))
 }
-
-# move_on ARGUMENTS...: the manager gets the time that slots with data take, if they lie as they never did before its last turns.
-move_on() {
-  lying=$(slots "$WORK"/* | sort -u | cksum | tr ' ' -)
-  if within "$lying" "${LAY-}"; then manage "$@" && return; fi
-  LAY="${LAY-} $lying" ENDS=$(($(now) + ${MOVE_SECONDS:-3600}))
-  manage "$@"
-  ENDS=$(($(now) + FORM_SECONDS))
-}
-
-# manage ARGUMENTS...: redis-cli's cluster manager, for as long as there is time. Its words end in its tables; what went wrong stands before.
-manage() (
-  # shellcheck disable=SC2030
-  PATIENCE=$((ENDS - $(now) + 1))
-  # shellcheck disable=SC2030,SC2031 # local is what it is to be
-  export TERM=dumb # no colours
-  output=$(cli "$@" --cluster-yes </dev/null 2>&1) || say "redis-cli: $(echo "$output" | reason) [cluster-manager-failed]"
-)
-
-reason() { sed -n '/\[ERR\]\|ERR \|rror\|\*\*\* \|Could not/p; $p' | sed '/^$/d' | tail -n 4 | tr '\n' ' '; }

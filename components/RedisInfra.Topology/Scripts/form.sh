@@ -18,6 +18,7 @@ form() {
       cluster) repair_cluster ;;
       *) repair_replication ;;
     esac
+    [ -z "${REFUSED-}" ] || return 1 # a repair has said why it is unsafe, and waiting does not help
     keep_all_as_planned
     # On a slow host a look costs the servers that it looks at what they need to get on.
     # shellcheck disable=SC2031
@@ -57,7 +58,7 @@ begin() {
   trap 'rm -rf "$WORK"' EXIT
   trap 'exit 143' TERM INT
   if [ "$FAILOVER" = cluster ]; then
-    printf '%s\n' 'INFO replication persistence' 'CLUSTER INFO' 'CLUSTER NODES'
+    printf '%s\n' 'INFO replication persistence memory' 'CLUSTER INFO' 'CLUSTER NODES'
   else
     echo 'INFO replication persistence keyspace'
   fi >"$WORK/data.questions"

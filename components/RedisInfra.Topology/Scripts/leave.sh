@@ -81,9 +81,10 @@ leave_cluster() {
   if owns_slots; then
     say "migrating this node's slots to the other primaries [slots-moving]"
     relax "$ME" >/dev/null
-    manage --cluster rebalance "$hub" --cluster-weight "$ID=0"
+    rebalance "$hub" "$ID=0" || :
     ! owns_slots || stay "it still owns slots" slots-remain
   fi
+  case $mine in *' myself,master '*'-<-'*) ! holds_data "$(info "$ME")" || stay "it has keys of a slot whose migration is unfinished" slot-open ;; esac
   call "$ME" CLUSTER RESET >/dev/null || :
 }
 

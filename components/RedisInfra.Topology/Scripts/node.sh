@@ -61,8 +61,7 @@ case ${1-} in
   stop | savable | leave)
     load node
     . "$SCRIPTS/form-cluster.sh"
-    . "$SCRIPTS/form-slots.sh"
-    . "$SCRIPTS/form-progress.sh"
+    . "$SCRIPTS/rebalance.sh"
     . "$SCRIPTS/handover.sh"
     . "$SCRIPTS/handover-sentinel.sh"
     . "$SCRIPTS/sentinel-word.sh"
@@ -158,6 +157,9 @@ case ${1-} in
     . "$SCRIPTS/form-cluster-repair.sh"
     . "$SCRIPTS/form-cluster-gone.sh"
     . "$SCRIPTS/form-slots.sh"
+    . "$SCRIPTS/rebalance.sh"
+    . "$SCRIPTS/form-open-slots.sh"
+    . "$SCRIPTS/form-functions.sh"
     . "$SCRIPTS/form-progress.sh"
     . "$SCRIPTS/form-settings.sh"
     . "$SCRIPTS/users.sh"

@@ -114,9 +114,9 @@ learn_addresses() {
   sed "/ myself,/b$NL$places" "$IDENTITY" >"$IDENTITY.new" && mv "$IDENTITY.new" "$IDENTITY"
 }
 
-# FORMER: the id under which this node owned slots, as its nodes.conf has it.
+# FORMER: the id under which this node owned slots or was importing its first one, as its nodes.conf has it.
 find_former_self() {
-  FORMER=$(sed -n 's/^\([0-9a-f]*\) [^ ]* myself,master - [0-9]* [0-9]* [0-9]* [a-z]* [0-9].*/\1/p' "$IDENTITY" 2>/dev/null) || :
+  FORMER=$(sed -n 's/^\([0-9a-f]*\) [^ ]* myself,master - [0-9]* [0-9]* [0-9]* [a-z]* [[0-9].*/\1/p' "$IDENTITY" 2>/dev/null) || :
 }
 
 # Whether enough primaries are there to elect another, as the node sees them.

@@ -109,3 +109,42 @@ state_cluster_remains() {
   echo FAILOVER=cluster >"$DEPLOYMENT_HOME/conf/deployment.env"; holds cluster_remains
   FAILOVER=cluster; echo FAILOVER=manual >"$DEPLOYMENT_HOME/conf/deployment.env"; fails cluster_remains
 }
+
+state_fully_balanced() {
+  COMPLETE=yes MOVING='' SHARDS='0 1 2' PART=5461
+  OWNED='a:1=5461 b:1=5461 c:1=5461'; fails fully_balanced
+  OWNED='a:1=5460 b:1=5462 c:1=5462'; fails fully_balanced
+  OWNED='a:1=5461 b:1=5461 c:1=5462'; holds fully_balanced
+  MOVING=' a:1'; fails fully_balanced
+  MOVING='' COMPLETE=no; fails fully_balanced
+}
+
+state_in_ranges() {
+  for slot in 0 9 12; do holds in_ranges "$slot" "0-9 12 [10-<-$A]"; done
+  for slot in 10 13; do fails in_ranges "$slot" "0-9 12 [10-<-$A]"; done
+  fails in_ranges 0 ''
+}
+
+state_move_is_running() {
+  CLAIMS="a:1 $A , 0-9${NL}b:1 $B , 10-16383$NL"
+  tells b:1 'id=1 idle=0 db=0 cmd=get user=default' 'id=2 idle=60 db=0 cmd=migrate user=operator'; fails move_is_running
+  tells b:1 'id=1 idle=0 db=0 cmd=cluster|setslot user=operator'; holds move_is_running
+}
+
+state_replicas_in_sync() {
+  SHARDS=0 NODE_SHARDS='0 0' HEADS=0=a:1 OWNERS=a:1 IDS="a:1=$A" LEADERS="a:1=- b:1=$A"
+  reports b:1 role:slave master_link_status:down; fails replicas_in_sync
+  reports b:1 role:slave master_link_status:up; holds replicas_in_sync
+  LEADERS="a:1=- b:1=$C"; fails replicas_in_sync
+}
+
+state_small_enough() { KEY_LIMIT=100 MOST_BULK=200 MIGRATE_MS=1; holds small_enough a:1 key 100; fails small_enough a:1 key 101; }
+
+state_has_room() {
+  memory() { fields used_memory:60 "maxmemory:$1" "maxmemory_policy:$2" mem_not_counted_for_evict:10; }
+  incoming='a:1=20 b:1=45 a:1=26' most_percent=95
+  holds has_room b:1 "$(memory 100 noeviction)"
+  for policy in noeviction volatile-lru; do fails has_room a:1 "$(memory 100 "$policy")"; done
+  holds has_room a:1 "$(memory 100 allkeys-lru)"
+  holds has_room a:1 "$(memory 0 noeviction)"
+}

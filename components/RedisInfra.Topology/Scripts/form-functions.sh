@@ -1,0 +1,30 @@
+# shellcheck shell=sh
+# Function libraries are loaded per shard and do not move with slots, so a new or rebuilt shard needs a copy.
+
+# Sets LIBRARY_SOURCE, the slot owner with the most libraries, and WITHOUT_LIBRARIES, the primaries that have none although it has some.
+survey_functions() {
+  LIBRARY_SOURCE='' WITHOUT_LIBRARIES='' most=0
+  for entry in $LIBRARIES; do
+    [ "${entry#*=}" -le "$most" ] || ! within "${entry%=*}" "$OWNERS" || LIBRARY_SOURCE=${entry%=*} most=${entry#*=}
+  done
+  [ -n "$LIBRARY_SOURCE" ] || return 0
+  for shard in $SHARDS; do
+    node=$(head_of "$shard")
+    ! within "$node=0" "$LIBRARIES" || WITHOUT_LIBRARIES="$WITHOUT_LIBRARIES $node"
+  done
+}
+
+# Fails while a primary that waits for its first slots has no libraries. The dump is binary, so it stays in redis-cli's quoting.
+copy_functions() {
+  complete=0
+  for node in $WITHOUT_LIBRARIES; do
+    reply=$(dump=$(call "$LIBRARY_SOURCE" --no-raw FUNCTION DUMP) && printf 'FUNCTION RESTORE %s\n' "$dump" | call "$node") || :
+    if [ "$reply" = OK ]; then
+      say "copied the function libraries from $LIBRARY_SOURCE to $node [functions-copied]"
+    else
+      say "cannot copy the function libraries from $LIBRARY_SOURCE to $node: ${reply:-no answer} [functions-not-copied]"
+      within "$node" "$OWNERS" || complete=1
+    fi
+  done
+  return "$complete"
+}

@@ -1,0 +1,154 @@
+# shellcheck shell=sh disable=SC2030,SC2031,SC2046,SC2086
+# Closes the slots that an interrupted move left open. `redis-cli --cluster fix` relies on the importing and migrating marks, which a failover
+# loses, and refuses to work while a node is down. Here a slot is open if it has a mark, or has keys on a primary that does not own it.
+
+# Lua, after LUA_OWN_SLOTS, that returns "ID ROLE ,OPEN,SLOTS, RANGES MARKS" for the node.
+LUA_DESCRIBE_SLOTS='
+local role, open, next_owned = myself:match(" myself,(%a+)"), {""}, 1
+for slot in myself:gmatch(" %[(%d+)") do open[#open + 1] = slot end
+for slot = 0, role == "master" and 16383 or -1 do
+  if slots[next_owned] == slot then next_owned = next_owned + 1
+  elseif redis.call("CLUSTER", "COUNTKEYSINSLOT", slot) > 0 then open[#open + 1] = slot end
+end
+return myself:sub(1, 41) .. role .. " " .. table.concat(open, ",") .. "," .. myself:match(" connected(.*)")'
+
+# Sets OPEN, the open slots, and CLAIMS, a line "NODE ID ,OPEN,SLOTS, RANGES MARKS" for each primary, including those that are being removed.
+# ALL_CLAIMS is "no" if a node that may own slots did not answer.
+survey_open_slots() {
+  EARLIER_CLAIMS=${CLAIMS-} CLAIMS='' OPEN='' ALL_CLAIMS=yes
+  [ -z "${NEW_CLUSTER-}" ] && ! fully_balanced || return 0
+  [ -z "$SILENT" ] || ALL_CLAIMS=no
+  for node in $NODES; do
+    if within "$node=-" "$LEADERS" || within "$node" "$MOVING"; then add_claims "$node" "$(lookup "$node" "$IDS")" || ALL_CLAIMS=no; fi
+  done
+  for id in $(strangers); do
+    lines=$(lines_of "$id")
+    case $lines in *handshake[,\ ]*) continue ;; esac
+    ! unreached "$lines" && add_claims "$(address_in "$lines")" "$id" || [ -z "$(echo "$lines" | slots)" ] || ALL_CLAIMS=no
+  done
+  # A failover in the last step of a move can leave its slot without an owner.
+  [ "$ALL_CLAIMS" = no ] || OPEN=$OPEN$(printf %s "$CLAIMS" | sed 's/ \[.*//' | cut -d ' ' -f 4- | gaps | sed -n 's/^\([0-9]*\) \1$/,\1/p')
+  OPEN=$(echo "$OPEN" | tr ',' '\n' | grep . | sort -nu | tr '\n' ' ')
+}
+
+# The state after every completed move. A healthy cluster is not searched for misplaced keys.
+fully_balanced() {
+  [ "$COMPLETE/$MOVING" = yes/ ] || return 1
+  total=0 owners=0
+  for entry in $OWNED; do
+    [ "${entry#*=}" -ge "$PART" ] || return 1
+    total=$((total + ${entry#*=})) owners=$((owners + 1))
+  done
+  set -- $SHARDS
+  [ "$total" = 16384 ] && [ "$owners" = $# ]
+}
+
+# add_claims NODE ID
+add_claims() {
+  read -r its_id role open ranges <<REPLY
+$(call "$1" EVAL_RO "$LUA_OWN_SLOTS$LUA_DESCRIBE_SLOTS" 0)
+REPLY
+  [ "$its_id" = "$2" ] || return 1
+  OPEN=$OPEN$open
+  [ "$role" != master ] || CLAIMS="$CLAIMS$1 $2 $open $ranges$NL"
+}
+
+close_open_slots() {
+  # Every shard needs a primary, because it may hold some of the keys. And the move must be over.
+  for shard in $SHARDS; do
+    case $NL$CLAIMS in *"$NL$(head_of "$shard") "*) ;; *) return 0 ;; esac
+  done
+  [ "$CLAIMS" = "$EARLIER_CLAIMS" ] && ! move_is_running && read_move_limits "$(head_of 0)" || return 0
+  for slot in $OPEN; do
+    status=0
+    close_slot "$slot" || status=$?
+    [ "$status" != 2 ] || { say "the keys of slot $slot can move in neither direction [slot-stuck]" && REFUSED=yes; }
+    [ "$status" != 0 ] || ENDS=$(($(now) + FORM_SECONDS))
+  done
+}
+
+# Whether another client is moving slots, such as the redis-cli of an update that was killed.
+move_is_running() {
+  for node in $(printf %s "$CLAIMS" | cut -d ' ' -f 1); do call "$node" CLIENT LIST TYPE normal || :; done |
+    grep -Eq ' idle=[0-9] .* cmd=(migrate|cluster\|setslot|cluster\|getkeysinslot) '
+}
+
+# close_slot SLOT: brings its keys together. Returns 2 if they fit on neither side.
+close_slot() (
+  slot=$1 owner='' holder='' primaries='' redirects=no PATIENCE=$((PATIENCE + FORM_SECONDS))
+  while read -r node id open ranges; do
+    [ -n "$node" ] || continue
+    primaries="$primaries $node"
+    if in_ranges "$slot" "$ranges"; then
+      [ -z "$owner" ] || return 1 # the nodes settle that by their epochs
+      owner=$node owner_id=$id
+      case $ranges in *"[$slot->"*) redirects=yes ;; esac
+    else
+      case $open in *",$slot,"*) holder=$node holder_id=$id ;; esac
+    fi
+  done <<LINES
+$CLAIMS
+LINES
+  if [ -z "$owner" ]; then
+    [ "$ALL_CLAIMS" = yes ] || return 1
+    [ -n "$holder" ] || holder=$(head_of 0) holder_id=$(lookup "$holder" "$IDS")
+    say "assigning slot $slot, which has no owner, to $holder [slot-closed]"
+    set_slot "$holder" NODE "$holder_id" && call "$holder" CLUSTER BUMPEPOCH >/dev/null || return 1
+  elif [ -n "$holder" ]; then
+    # While it imports the slot, Redis ignores the news of the source's failover, and then reports that the cluster is down.
+    set_slot "$holder" NODE "$owner_id" && set_slot "$holder" IMPORTING "$owner_id" || return 1
+    # Clients reach the holder's keys only while the owner redirects them. Keep that as it is, unless the keys don't fit.
+    if [ "$redirects" = yes ]; then set -- finish_move roll_back_move; else set -- roll_back_move finish_move; fi
+    "$1" || { [ $? = 2 ] && "$2"; } || return
+  fi
+  for node in $primaries; do set_slot "$node" STABLE || return 1; done
+)
+
+# in_ranges SLOT RANGES
+in_ranges() {
+  for range in ${2%%\[*}; do [ "$1" -lt "${range%-*}" ] || [ "$1" -gt "${range#*-}" ] || return 0; done
+  return 1
+}
+
+set_slot() { target=$1 && shift && call "$target" CLUSTER SETSLOT "$slot" "$@" >/dev/null; }
+
+finish_move() {
+  set_slot "$owner" MIGRATING "$holder_id" || return 1
+  move_keys "$owner" "$holder" REPLACE || return
+  set_slot "$holder" NODE "$holder_id" || return 1
+  set_slot "$owner" NODE "$holder_id" || : # it may have become a replica with its last slot
+  say "finished moving slot $slot from $owner to $holder [slot-closed]"
+}
+
+roll_back_move() {
+  set_slot "$owner" STABLE || return 1
+  move_keys "$holder" "$owner" '' || return
+  say "returned the keys of slot $slot from $holder to its owner $owner [slot-closed]"
+}
+
+# move_keys FROM TO REPLACE|'': one key per MIGRATE. Of a key that is on both, the owner's copy stays, because clients have been using it.
+# Returns 2 if a key is too large or TO is full. Names stay in redis-cli's quoting, which is safe for any bytes.
+move_keys() {
+  migrate="MIGRATE $(ip_of "$2") ${2##*:} \"\" 0 $MIGRATE_MS $3${OPERATOR:+ AUTH2 operator \"$OPERATOR\"} KEYS" earlier=''
+  while :; do
+    keys=$(call "$1" --no-raw CLUSTER GETKEYSINSLOT "$slot" 100) || return 1
+    keys=$(printf '%s\n' "$keys" | sed -n 's/^ *[0-9]*) //p')
+    [ -n "$keys" ] || return 0
+    [ "$keys" != "$earlier" ] || return 1
+    earlier=$keys
+    largest=$(for_each_key "$1" "ASKING${NL}MEMORY USAGE" 'SAMPLES 100' | grep -vx '"OK"' | grep -n '^[0-9]' | sort -t : -k 2n | tail -n 1)
+    [ -z "$largest" ] || small_enough "$1" "$(printf '%s\n' "$keys" | sed -n "${largest%:*}p")" "${largest#*:}" || return 2
+    replies=$(for_each_key "$1" "$migrate" '')
+    if [ "$(printf '%s\n' "$replies" | grep -c '^"OK"\|^"NOKEY"\|error: BUSYKEY')" != "$(printf '%s\n' "$keys" | grep -c '')" ]; then
+      case $replies in *CLUSTERDOWN*) return 1 ;; esac # it recovers within the node timeout
+      say "cannot move the keys of slot $slot from $1 to $2: $(printf '%s\n' "$replies" | grep -v BUSYKEY | sed -n 's/^ERROR,//p' | sed 1q) [keys-not-moved]"
+      case $replies in *'error: OOM'*) return 2 ;; *) return 1 ;; esac
+    fi
+    case $replies in *BUSYKEY*) for_each_key "$1" "ASKING${NL}UNLINK" '' >/dev/null ;; esac
+  done
+}
+
+# for_each_key NODE BEFORE AFTER: sends a command for each line of $keys, and prints a line for each reply.
+for_each_key() {
+  printf '%s\n' "$keys" | while read -r key; do printf '%s %s %s\n' "$2" "$key" "$3"; done | call "$1" --csv || :
+}

@@ -1,0 +1,145 @@
+# shellcheck shell=sh disable=SC2030,SC2031,SC2046,SC2086
+# Moves slots with `redis-cli --cluster rebalance`, after checking that the move neither overfills a primary nor causes a failover.
+
+# Lua that sets `myself` to the node's own line of CLUSTER NODES, and `slots` to the slots it owns, in ascending order.
+LUA_OWN_SLOTS='
+local myself, slots = redis.call("CLUSTER", "NODES"):match("[^\n]* myself,[^\n]*"), {}
+for from, to in myself:match(" connected(.*)"):gmatch(" (%d+)%-?(%d*)") do
+  for slot = tonumber(from), tonumber(to) or tonumber(from) do slots[#slots + 1] = slot end
+end'
+
+# Lua that measures the next keys of a source. Its reply is the arguments of the next call: CURSOR, the size and the name of the largest key
+# that moves, and TARGET SLOTS BYTES for each move. redis-cli moves the lowest slots first. MEMORY USAGE omits the key's entries in two hash tables.
+LUA_MEASURE_KEYS=$LUA_OWN_SLOTS'
+local total, taken = {}, 0
+for i = 4, #ARGV, 3 do
+  for n = taken + 1, math.min(taken + ARGV[i + 1], #slots) do total[slots[n]] = i + 2 end
+  taken = taken + ARGV[i + 1]
+end
+local page = redis.call("SCAN", ARGV[1], "COUNT", 5000)
+ARGV[1] = page[1]
+for _, key in ipairs(page[2]) do
+  local i = total[redis.call("CLUSTER", "KEYSLOT", key)]
+  local size = i and redis.call("MEMORY", "USAGE", key, "SAMPLES", 100)
+  if size then
+    ARGV[i] = ARGV[i] + size + (redis.call("PTTL", key) < 0 and 12 or 48)
+    if size > tonumber(ARGV[2]) then
+      ARGV[2], ARGV[3] = size, "\"" .. key:sub(1, 200):gsub("[^%w_:{}./@#=+,|-]", function(c) return ("\\x%02x"):format(c:byte()) end) .. "\""
+    end
+  end
+end
+return ARGV'
+
+# rebalance PRIMARY [ID=0...]: gives all primaries equal shares, and the given ones none. Exits with 2 if the move is refused.
+rebalance() (
+  hub=$1 most_percent=100
+  shift
+  # Removing a shard must leave room for writes. Adding one must stay possible when all others are full.
+  [ $# -eq 0 ] || most_percent=95
+  set -- --cluster rebalance "$hub" ${USE_EMPTY_PRIMARIES:+--cluster-use-empty-masters} ${1:+--cluster-weight $*}
+  read_move_limits "$hub" || return 1
+  PATIENCE=$((ENDS - $(now) + 1))
+  moves=$(cluster_manager "$@" --cluster-simulate) || return 1
+  check_moves "$(echo "$moves" | sed -n 's/^Moving \([0-9]*\) slots from \([^ ]*\) to \([^ ]*\)$/\2 \3 \1/p')" || return
+  # One MIGRATE takes no longer than the largest key that is allowed.
+  batch=$((KEY_LIMIT / (LARGEST + 1)))
+  batch=$((batch > 10 ? 10 : batch < 1 ? 1 : batch))
+  # Clients see the source's copy of a key, so it replaces any copy that an interrupted move left on the target.
+  cluster_manager "$@" --cluster-pipeline "$batch" --cluster-timeout "$MIGRATE_MS" --cluster-replace >/dev/null
+)
+
+# read_move_limits NODE: MIGRATE blocks both primaries, and a primary that blocks for the node timeout is failed over. So MIGRATE waits for
+# at most half of that time (MIGRATE_MS), and a key may have the size that moves in that time at 25 MiB/s (KEY_LIMIT, in bytes).
+read_move_limits() {
+  limits=$(call "$1" CONFIG GET cluster-node-timeout proto-max-bulk-len) || return 1
+  MIGRATE_MS=$(($(pair "$limits" cluster-node-timeout) / 2)) MOST_BULK=$(pair "$limits" proto-max-bulk-len)
+  KEY_LIMIT=$((MIGRATE_MS * 26214 < MOST_BULK ? MIGRATE_MS * 26214 : MOST_BULK))
+}
+
+# check_moves MOVES: of lines "SOURCE TARGET SLOTS". Sets LARGEST, the size of the largest key that moves. Returns 2 if the moves are unsafe.
+check_moves() {
+  LARGEST=0 incoming='' verdict=0
+  for source in $(echo "$1" | cut -d ' ' -f 1 | uniq); do
+    measure_keys "$source" $(echo "$1" | while read -r from to number; do [ "$from" != "$source" ] || echo "$to $number 0"; done) || return 1
+  done
+  for target in $(echo "$1" | cut -d ' ' -f 2 | uniq); do
+    memory=$(call "$target" INFO memory) || return 1
+    has_room "$target" "$memory" || verdict=2
+  done
+  return "$verdict"
+}
+
+# measure_keys SOURCE TARGET SLOTS 0...: adds TARGET=BYTES to `incoming`.
+measure_keys() {
+  source=$1
+  shift
+  set -- 0 0 - "$@"
+  while :; do
+    reply=$(cli -h "${source%:*}" -p "${source##*:}" -e EVAL_RO "$LUA_MEASURE_KEYS" 0 "$@" 2>&1) ||
+      { say "cannot measure the keys on $source: $reply [keys-unmeasured]" && return 1; }
+    set -- $reply
+    [ "$1" != 0 ] || break
+  done
+  [ "$2" -le "$LARGEST" ] || LARGEST=$2
+  small_enough "$source" "$3" "$2" || verdict=2
+  shift 3
+  while [ $# -gt 0 ]; do incoming="$incoming $1=$3" && shift 3; done
+}
+
+# small_enough NODE KEY BYTES
+small_enough() {
+  [ "$3" -gt "$KEY_LIMIT" ] || return 0
+  remedy="raise failover.nodeTimeout from $((MIGRATE_MS * 2))ms to at least $(($3 / 13107000 + 1))s (the maximum is 60s)"
+  [ "$3" -le "$MOST_BULK" ] || remedy="raise redis.proto-max-bulk-len above its size"
+  say "cannot move key $2 from $1: it has $(mebibytes "$3"), and at most $(mebibytes "$KEY_LIMIT") can move without the risk of a failover." \
+    "Split or delete the key, or $remedy [key-too-large]"
+  return 1
+}
+
+# has_room TARGET INFO: for what `incoming` lists. A cache that may evict any key always has room.
+has_room() {
+  most=$(field "$2" maxmemory) needed=$(($(field "$2" used_memory) - $(field "$2" mem_not_counted_for_evict)))
+  for entry in $incoming; do [ "${entry%=*}" != "$1" ] || needed=$((needed + ${entry#*=})); done
+  case $most/$2 in 0/* | *maxmemory_policy:allkeys-*) return 0 ;; esac
+  [ $((needed * 100)) -gt $((most * most_percent)) ] || return 0
+  say "cannot move slots to $1: it would hold about $(mebibytes "$needed"), which is more than $most_percent% of its maxmemory of $(mebibytes "$most")." \
+    "Raise memory.limit or memory.maxmemory, keep more shards, or delete data first [shards-too-small]"
+  return 1
+}
+
+mebibytes() { echo "$(($1 / 1048576)).$(($1 * 10 / 1048576 % 10))Mi"; }
+
+# cluster_manager ARGUMENTS...: prints the output of redis-cli's cluster manager, or logs why it failed.
+cluster_manager() {
+  output=$(
+    export TERM=dumb # no colours
+    client "exec timeout $PATIENCE" "$@" --cluster-yes </dev/null 2>&1 &
+    manager=$!
+    stop_at_failure "$manager" >/dev/null 2>&1 &
+    status=0
+    wait "$manager" 2>/dev/null || status=$?
+    kill "$!" 2>/dev/null || :
+    exit "$status"
+  ) || { say "redis-cli: $(echo "$output" | manager_errors) [cluster-manager-failed]" && return 1; }
+  echo "$output"
+}
+
+# Its output ends with tables, and the error may come before them.
+manager_errors() { sed -n '/\[ERR\]\|ERR \|rror\|\*\*\* \|Could not/p; $p' | sed '/^$/d' | tail -n 4 | tr '\n' ' '; }
+
+# stop_at_failure PID: redis-cli would wait forever for a primary that hangs, and then continue the move with a primary that was replaced.
+stop_at_failure() {
+  PATIENCE=2 before=$(failed_primaries)
+  while sleep 1 && kill -0 "$1"; do [ "$(failed_primaries)" -le "$before" ] || kill "$1"; done
+}
+
+failed_primaries() {
+  for node in ${NODES-$PEERS}; do ! call "$node" CLUSTER NODES || break; done | grep -c ' master,fail[ ,]' || :
+}
+
+# relax NODE: lets a primary whose replicas are gone write again, because it could not give up its keys otherwise. Prints NODE if it did so.
+relax() {
+  case $(call "$1" INFO replication) in
+    *min_slaves_good_slaves:0*) ! call "$1" CONFIG SET min-replicas-to-write 0 >/dev/null || echo "$1" ;;
+  esac
+}
