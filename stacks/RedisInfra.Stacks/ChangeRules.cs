@@ -19,6 +19,8 @@ internal static class ChangeRules
     {
         if (deployment.Settings.Persistence.Mode == PersistenceMode.None && now.DataNodes.Any(IsKept))
             yield return new("persistence.mode", "the data on disk is discarded. After this change, the data is lost if all nodes that hold it stop", IsWarning: true);
+        if (deployment.Settings.Memory.EvictsAnyKey && deployment.Topology is ClusterTopology cluster && cluster.Shards < now.Shape.Primaries)
+            yield return new("topology.shards", "the remaining shards evict the keys that do not fit, as memory.policy allows [keys-may-be-evicted]", IsWarning: true);
     }
 
     /// <summary>Processes that are known differently from now on can't reach those that are still to change.</summary>

@@ -73,11 +73,11 @@ public sealed record StackConfig(
         }
     }
 
-    /// <summary>Checks that the data now in the deployments fits the configured memory limits and number of databases.</summary>
+    /// <summary>Checks that the data now in the deployments fits the configured memory limits and numbers of shards and databases.</summary>
     /// <exception cref="SettingsException">A limit is too small. The exception lists every such limit.</exception>
     public void CheckRoom(IReadOnlyDictionary<string, KeyCensus> counts)
     {
-        var errors = StackRules.Room(Deployments, counts).Concat(StackRules.Databases(Deployments, counts)).ToList();
+        var errors = StackRules.Capacity(Deployments, counts).ToList();
         if (errors.Count > 0)
         {
             throw new SettingsException(errors);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Pulumi;
 using RedisInfra.Components;
+using RedisInfra.Operations;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
@@ -10,7 +11,7 @@ namespace RedisInfra.Stacks;
 public static class StackProgram
 {
     /// <summary>
-    /// Checks the hosts, registers the resources of <paramref name="define"/>, and verifies the deployments. A deployment that changed also gets the
+    /// Checks the hosts and that the data still fits, registers the resources of <paramref name="define"/>, and verifies the deployments. A deployment that changed also gets the
     /// configured drills and workloads. A failure fails the update. The outputs <c>verification</c> and <c>verifiedDrills</c> hold the results.
     /// </summary>
     /// <param name="define"><see cref="RedisDeployments.OfStack"/>, or a method that calls it and adds its own resources.</param>
@@ -19,14 +20,16 @@ public static class StackProgram
 
     /// <summary>Does the same as <see cref="RunAsync"/>, inside a Pulumi deployment that is already running.</summary>
     /// <returns>The stack's outputs.</returns>
-    /// <exception cref="RunException">The configuration is invalid, or a host lacks a prerequisite.</exception>
+    /// <exception cref="RunException">The configuration is invalid or too small for the data, or a host lacks a prerequisite.</exception>
     public static IDictionary<string, object?> Run(Func<RedisDeployments> define)
     {
         var config = Load();
         Refuse(config.CheckHosts);
         Refuse(config.CheckCluster);
+        // The program waits here, because the engine starts on a resource as soon as it is registered.
+        var previous = Task.Run(PreviousUpdate.ReadAsync);
+        Refuse(() => Task.Run(() => CheckCapacityAsync(config, previous)).GetAwaiter().GetResult());
         var stack = define();
-        var previous = PreviousUpdate.ReadAsync();
         _ = Output.Create(ChangeLog.WriteAsync(config, previous)); // the SDK waits for the task of every output
         PostDeployment.AddOutputs(config, stack, previous);
         LongOutputs.Collapse(stack.Outputs);
@@ -52,6 +55,15 @@ public static class StackProgram
         StackConfig? read = null;
         Refuse(() => read = StackConfig.Read(values, deployment.RootDirectory, deployment.StackName));
         return read!;
+    }
+
+    private static async Task CheckCapacityAsync(StackConfig config, Task<PreviousUpdate> previous)
+    {
+        var shrinking = StackRules.Shrinking(config.Deployments, (await previous).Deployments).ToList();
+        if (shrinking.Count > 0)
+        {
+            config.CheckRoom(await VerificationRun.Create(TimeProvider.System).CountAsync(shrinking, CancellationToken.None));
+        }
     }
 
     // Pulumi shows a RunException's words alone, anything else with a stack trace.

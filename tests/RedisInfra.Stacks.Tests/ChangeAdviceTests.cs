@@ -20,6 +20,14 @@ public sealed class ChangeAdviceTests
         Snapshot.HasMessage(advice.ToString());
     }
 
+    [Fact]
+    public void A_cache_that_loses_a_shard_is_warned_of_evictions()
+    {
+        static string Shards(int shards) => $$"""{ "topology": { "kind": "cluster", "shards": {{shards}} }, "memory": { "policy": "allkeys-lru" } }""";
+        var advice = Assert.Single(Change(Shards(4), Shards(3)));
+        Assert.Equal((Cache + "topology.shards", true), (advice.Path, advice.IsWarning));
+    }
+
     [Theory]
     [InlineData("""{ "networking": { "port": 12000 } }""", """{ "networking": { "port": 12100 } }""", "networking.port")]
     [InlineData("{}", """{ "auth": { "enabled": false } }""", "auth.enabled")]

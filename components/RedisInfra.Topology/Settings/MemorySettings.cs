@@ -18,4 +18,7 @@ public sealed record MemorySettings
 
     /// <summary>Whether the policy evicts keys. Such a deployment is treated as a cache, which prefers availability to complete data.</summary>
     public bool IsCache => Policy != EvictionPolicy.NoEviction;
+
+    /// <summary>Whether the policy may evict keys without a TTL, so that a full node still accepts every write.</summary>
+    public bool EvictsAnyKey => Policy is EvictionPolicy.AllKeysLru or EvictionPolicy.AllKeysLfu or EvictionPolicy.AllKeysRandom;
 }

@@ -5,7 +5,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Every node says that the cluster is whole, and all describe the same one.</summary>
+/// <summary>Checks that every node sees the same healthy cluster, and that all primaries have the same function libraries.</summary>
 internal sealed class ClusterCheck() : Check("cluster")
 {
     public override string? NotApplicable(RunningDeployment deployment) =>
@@ -14,10 +14,13 @@ internal sealed class ClusterCheck() : Check("cluster")
     protected override async Task<Finding> ExamineAsync(Subject subject)
     {
         var views = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
+        var libraries = new ConcurrentDictionary<string, ImmutableDictionary<string, string>>(StringComparer.Ordinal);
         var problems = await EachAsync(subject.Deployment.DataNodes, async node =>
         {
             var state = InfoReply.Parse(await subject.Nodes.TextAsync(node, Login.Operator, "CLUSTER", "INFO"))["cluster_state"];
             var nodes = await subject.Nodes.ClusterNodesAsync(node);
+            if (nodes.Any(n => n is { IsMyself: true, IsPrimary: true }))
+                libraries[node.Name] = await FunctionLibraries.ReadAsync(subject.Nodes, node);
             views[node.Name] = Describe(nodes);
             return OfView(nodes, subject.Shape)
                 .Prepend(state is "ok" ? null : $"cluster_state is {state}").OfType<string>().Select(p => $"{node.Name}: {p}");
@@ -26,7 +29,7 @@ internal sealed class ClusterCheck() : Check("cluster")
         var different = views.GroupBy(v => v.Value, StringComparer.Ordinal).OrderByDescending(g => g.Count()).Skip(1).SelectMany(g => g);
         foreach (var view in different.OrderBy(v => v.Key, StringComparer.Ordinal))
             problems = problems.Add($"{view.Key} disagrees with most nodes about the cluster's layout [cluster-views-differ]");
-        return new Finding(problems, string.Create(
+        return new Finding([.. problems, .. FunctionLibraries.Differences(libraries)], string.Create(
             CultureInfo.InvariantCulture,
             $"{subject.Shape.Slots} slots on {Count(subject.Shape.Primaries, "shard")}, {Count(subject.Shape.ReplicasPerPrimary, "replica")} each"));
     }

@@ -79,7 +79,13 @@ public sealed record KeyCensus
         try
         {
             var info = await nodes.TextAsync(node, Login.Operator, "INFO", "all");
-            return InfoReply.Parse(info)["loading"] is "1" ? null : KeyCount.Parse(node, info);
+            var fields = InfoReply.Parse(info);
+            if (fields["loading"] is "1")
+                return null;
+            var count = KeyCount.Parse(node, info);
+            return count.Leads && fields["cluster_enabled"] is "1"
+                ? count with { Slots = (await nodes.ClusterNodesAsync(node)).Where(n => n.IsMyself).SelectMany(n => n.Slots).Sum(range => range.Count) }
+                : count;
         }
         catch (RedisNodeException)
         {

@@ -11,6 +11,8 @@ public sealed record KeyCount
 
     private const string NoHistory = "0000000000000000000000000000000000000000";
 
+    private static readonly string[] s_overhead = ["used_memory_startup", "mem_replication_backlog", "mem_clients_normal", "mem_cluster_links"];
+
     public required string Node { get; init; }
 
     public bool Leads { get; init; }
@@ -46,6 +48,12 @@ public sealed record KeyCount
 
     /// <summary>The memory that counts towards <c>maxmemory</c>, in bytes.</summary>
     public long Memory { get; init; }
+
+    /// <summary>The part of <see cref="Memory"/> that would move with the keys, without the empty process and its buffers; null if unknown.</summary>
+    public long? DataMemory { get; init; }
+
+    /// <summary>The number of slots that a cluster's primary owns; null for other nodes, or if unknown.</summary>
+    public int? Slots { get; init; }
 
     /// <summary>The current <c>maxmemory</c>; 0 if there is no limit.</summary>
     public long MaxMemory { get; init; }
@@ -92,6 +100,7 @@ public sealed record KeyCount
             Uptime = TimeSpan.FromSeconds(info.Number("uptime_in_seconds") ?? 0),
             Evicts = maxMemory > 0 && memory > maxMemory * Full && info["maxmemory_policy"] is not "noeviction",
             Memory = memory,
+            DataMemory = Math.Max(0, memory - s_overhead.Sum(name => info.Number(name) ?? 0)),
             MaxMemory = maxMemory,
             Process = info["run_id"],
             History = info["master_replid"],

@@ -163,7 +163,10 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
         }
     }
 
-    private static string[] Texts(RedisResult reply) => [.. ((string?[]?)reply ?? []).Select(text => text ?? "")];
+    // A list inside the list, as in FUNCTION LIST, becomes an empty text.
+    private static string[] Texts(RedisResult reply) => reply.Resp2Type == ResultType.Array
+        ? [.. ((RedisResult[]?)reply ?? []).Select(item => item.Resp2Type == ResultType.Array ? "" : (string?)item ?? "")]
+        : [.. ((string?[]?)reply ?? []).Select(text => text ?? "")];
 
     private static RedisNodeException Unreachable(RunningNode node, Exception e) =>
         new(node.Name, $"{node.Address} can't be reached ({RedisFailure.ReasonOf(e)}) [unreachable]", refused: false, e);

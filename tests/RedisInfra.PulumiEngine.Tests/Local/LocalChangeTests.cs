@@ -34,6 +34,15 @@ public sealed class LocalChangeTests
 
         await cache.Change(Cluster(4));
         Assert.Equal(8, cache.Checkout.ServerIds().Count);
+
+        // One hash tag for each shard. The refused update must not even lower maxmemory.
+        const string Fill = "for i = 1, 50 do redis.call('SET', '{' .. ARGV[1] .. '}' .. i, string.rep('x', 100000)) end";
+        await Task.WhenAll(
+            from node in cache.NodeDirectories() from tag in (string[])["k596", "b", "c", "a"] select cache.Ask(node, "EVAL", Fill, "1", $"{{{tag}}}", tag));
+        cache.Stack.WriteStack(LocalCache.File("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "memory: { maxmemory: 8Mi }"));
+        MessageAssert.Contains("topology.shards: 3 ... 8.0Mi ... [shards-too-small]", (await cache.Stack.UpFails()).ToString());
+        Assert.NotEqual("maxmemory\n8388608", await cache.Ask(original[0], "config", "get", "maxmemory"));
+
         await cache.Change(Cluster(3));
         Assert.Equal(original, cache.NodeDirectories());
 

@@ -169,6 +169,17 @@ public sealed class CheckTests
     }
 
     [Fact]
+    public async Task Primaries_with_different_function_libraries_fail_the_cluster()
+    {
+        static string[] Library(string name, string code) => ["library_name", name, "engine", "LUA", "functions", "", "library_code", code];
+        var problem = await ProblemAsync(new ClusterCheck(), Deployments.Cluster, n => n
+            .Answer("d-0 FUNCTION LIST WITHCODE", new[] { Library("same", "1"), Library("changed", "1"), Library("extra", "1") })
+            .Answer("d-2 FUNCTION LIST WITHCODE", new[] { Library("changed", "2"), Library("same", "1") }));
+        MessageAssert.Contains("changed ... d-2 ... d-0 ... [functions-differ] ... extra ... d-2 ... d-0 ... [functions-differ]", problem);
+        Assert.DoesNotContain("same", problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_primary_without_its_replica_fails_the_cluster()
     {
         var problem = await ProblemAsync(new ClusterCheck(), Deployments.Cluster, n =>

@@ -115,7 +115,7 @@ internal static class Deployments
 
     private static FakeNodes Clustered(FakeNodes nodes)
     {
-        nodes.Answer("* CLUSTER INFO", "cluster_state:ok\r\n");
+        nodes.Answer("* CLUSTER INFO", "cluster_state:ok\r\n").Answer("* FUNCTION LIST WITHCODE", Array.Empty<string[]>());
         for (var i = 0; i < 4; i++)
         {
             nodes.Answer(string.Create(CultureInfo.InvariantCulture, $"d-{i} CLUSTER NODES"), ClusterNodesSeenBy(i));

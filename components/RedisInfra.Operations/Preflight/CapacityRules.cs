@@ -1,0 +1,91 @@
+using System.Globalization;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Refuses settings that cannot hold the data that a deployment has now. The errors' paths are relative to the deployment.</summary>
+internal sealed class CapacityRules(RedisTopology topology, RedisSettings settings)
+{
+    /// <summary>The share of <c>maxmemory</c> that removing shards may fill. The rest is for writes. <c>rebalance.sh</c> uses the same value.</summary>
+    private const double MostFull = 0.95;
+
+    private const int DefaultDatabases = 16;
+
+    private static readonly long s_mebibyte = MemorySize.Mebibytes(1).Bytes;
+
+    private readonly ExpectedShape _shape = topology.Shape(settings);
+
+    private long MaxMemory => MemoryBudget.For(settings, _shape).MaxMemory.Bytes;
+
+    private string? WrittenDatabases => settings.Directives.GetValueOrDefault("databases").Text;
+
+    /// <summary>Returns whether the settings lower a limit of the running deployment. If they do not, there is no need to query its nodes.</summary>
+    public bool Lowers(RunningDeployment running) =>
+        running.Shape.Primaries > _shape.Primaries || running.DataNodes.Any(node =>
+            !long.TryParse(node.Configuration.GetValueOrDefault("maxmemory"), CultureInfo.InvariantCulture, out var maxMemory) || MaxMemory < maxMemory
+            || Databases(WrittenDatabases) < Databases(node.Configuration.GetValueOrDefault("databases")));
+
+    /// <summary>Judges the shards that the census has. A shard that is down never causes an error, so an update can still repair it.</summary>
+    public IEnumerable<SettingError> Validate(KeyCensus census) =>
+        census.Shards.IsEmpty ? [] : new[] { OfMemory(census), OfShards(census), OfDatabases(census) }.OfType<SettingError>();
+
+    private SettingError? OfMemory(KeyCensus census)
+    {
+        var fullest = census.Shards.Values.MaxBy(shard => shard.Memory)!;
+        if (MaxMemory >= fullest.Memory || (fullest.MaxMemory > 0 && MaxMemory >= fullest.MaxMemory))
+            return null;
+        var (path, found, enough) = MemorySettingFor(fullest.Memory);
+        return new(path, found.ToString(),
+            $"results in a maxmemory of {Mebibytes(MaxMemory)}, but {fullest.Node} already uses {Mebibytes(fullest.Memory)}. Set at least {enough}, or delete data first")
+        { Code = "memory-in-use" };
+    }
+
+    // Assumes that a removed shard's data is spread evenly over its slots. The node scripts measure each key before the first slot moves.
+    private SettingError? OfShards(KeyCensus census)
+    {
+        var removed = census.Shards.Where(shard => shard.Key >= _shape.Primaries && shard.Value.Keys > 0).Sum(shard => shard.Value.DataMemory ?? shard.Value.Memory);
+        if (_shape.Failover != FailoverMode.Cluster || settings.Memory.EvictsAnyKey || removed == 0)
+            return null;
+
+        // After an interrupted move, some shards have their share of the slots already.
+        var lacking = Enumerable.Range(0, _shape.Primaries)
+            .Select(shard => Math.Max(0, (_shape.Slots / _shape.Primaries) - (census.Shards.GetValueOrDefault(shard)?.Slots ?? (_shape.Slots / census.Planned)))).ToArray();
+        var (fullest, needed) = (
+            from shard in census.Shards
+            where shard.Key < _shape.Primaries && lacking[shard.Key] > 0
+            select (Count: shard.Value, Needed: shard.Value.Memory + (removed * lacking[shard.Key] / lacking.Sum()))).DefaultIfEmpty().MaxBy(shard => shard.Needed);
+        if (needed <= MaxMemory * MostFull)
+            return null;
+        var (path, _, enough) = MemorySettingFor((long)Math.Ceiling(needed / MostFull));
+        return new("topology.shards", _shape.Primaries.ToString(CultureInfo.InvariantCulture), string.Create(
+            CultureInfo.InvariantCulture,
+            $"the data does not fit. The removed shards hold {Mebibytes(removed)}, so {fullest.Node} would grow from {Mebibytes(fullest.Memory)} to about {Mebibytes(needed)}, "
+            + $"which is more than {MostFull * 100:0}% of its maxmemory of {Mebibytes(MaxMemory)}. Keep {census.Planned} shards, set {path} to at least {enough}, or delete data first"))
+        { Code = "shards-too-small" };
+    }
+
+    // A server does not start with data in a database that it does not have.
+    private SettingError? OfDatabases(KeyCensus census)
+    {
+        var last = census.Shards.Values.MaxBy(shard => shard.LastDatabase)!;
+        return last.LastDatabase < Databases(WrittenDatabases) ? null : new("redis.databases", WrittenDatabases, string.Create(
+            CultureInfo.InvariantCulture, $"{last.Node} has keys in database {last.LastDatabase}. Set at least {last.LastDatabase + 1}, or delete those keys first"))
+        { Code = "databases-in-use" };
+    }
+
+    /// <summary>Returns the setting that decides <c>maxmemory</c>, its value, and the smallest value that allows that many bytes.</summary>
+    private (string Path, MemorySize Found, MemorySize Enough) MemorySettingFor(long bytes)
+    {
+        if (settings.Memory.MaxMemory is { } maxMemory)
+            return ("memory.maxmemory", maxMemory, MemorySize.Mebibytes(Math.Ceiling(bytes / (double)s_mebibyte)));
+        var limit = settings.Memory.Limit;
+        while (MemoryBudget.For(settings with { Memory = settings.Memory with { Limit = limit } }, _shape).MaxMemory.Bytes < bytes)
+            limit = MemorySize.Mebibytes((limit.Bytes / s_mebibyte) + 1);
+        return ("memory.limit", settings.Memory.Limit, limit);
+    }
+
+    private static int Databases(string? written) => written is null ? DefaultDatabases : int.Parse(written, CultureInfo.InvariantCulture);
+
+    private static string Mebibytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / (double)s_mebibyte:0.0}Mi");
+}

@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>Compares the function libraries of a cluster's primaries. <c>FCALL</c> runs on the key's primary, so each needs the same code.</summary>
+internal static class FunctionLibraries
+{
+    /// <summary>Returns the code of each library by name. <c>FUNCTION DUMP</c> cannot be compared, because its order differs between servers.</summary>
+    public static async Task<ImmutableDictionary<string, string>> ReadAsync(IRedisNodes nodes, RunningNode node) =>
+        (await nodes.TableAsync(node, Login.Operator, "FUNCTION", "LIST", "WITHCODE"))
+        .ToImmutableDictionary(library => Field(library, "library_name"), library => Field(library, "library_code"), StringComparer.Ordinal);
+
+    /// <summary>Names each primary that lacks a library, or has other code than most primaries.</summary>
+    public static IEnumerable<string> Differences(IReadOnlyDictionary<string, ImmutableDictionary<string, string>> byPrimary) =>
+        from library in byPrimary.Values.SelectMany(libraries => libraries.Keys).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)
+        let versions = byPrimary.Keys.Order(StringComparer.Ordinal).GroupBy(primary => byPrimary[primary].GetValueOrDefault(library), StringComparer.Ordinal).ToList()
+        let usual = versions.Where(version => version.Key is not null).MaxBy(version => version.Count())!
+        from version in versions
+        where version != usual
+        select $"function library {library} {(version.Key is null ? "is missing" : "has different code")} on {string.Join(", ", version)}, "
+            + $"compared with {usual.First()}. Run FUNCTION LOAD REPLACE on every primary [functions-differ]";
+
+    private static string Field(string[] library, string name) => library.Chunk(2).First(pair => pair[0] == name)[1];
+}

@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Stacks.Tests;
+
+/// <summary>Four shards with a maxmemory of 100Mi become three. Each uses 2Mi without any data.</summary>
+public sealed class ScaleInTests
+{
+    private const string Same = """{ "limit": "1Gi", "maxmemory": "100Mi" }""";
+
+    [Fact]
+    public void Data_that_does_not_fit_is_refused_with_the_numbers()
+    {
+        var error = Assert.Single(Errors(Same, Shard(80), Shard(83), Shard(80), Shard(83)));
+        Assert.Equal(("redisinfra:deployments.cache.topology.shards", "3", "shards-too-small"), (error.Path, error.Found, error.Code));
+        MessageAssert.Contains("81.0Mi ... node-1 ... 83.0Mi ... 110.0Mi ... 100.0Mi ... 4 ... memory.maxmemory ... 116Mi", error.Message);
+    }
+
+    [Theory]
+    [InlineData(Same, 71, 71, true)]
+    [InlineData(Same, 72, 72, false)]
+    [InlineData(Same, 90, 20, false)] // the average would fit
+    [InlineData("""{ "limit": "1Gi", "maxmemory": "116Mi" }""", 83, 83, true)]
+    [InlineData("""{ "limit": "1Gi", "maxmemory": "60Mi" }""", 50, 50, false)] // either change alone would fit
+    [InlineData("""{ "limit": "1Gi", "maxmemory": "100Mi", "policy": "allkeys-lru" }""", 100, 100, true)]
+    [InlineData("""{ "limit": "1Gi", "maxmemory": "100Mi", "policy": "volatile-lru" }""", 100, 100, false)]
+    public void The_fullest_shard_must_fit_the_planned_memory(string memory, int first, int others, bool fits) =>
+        Assert.Equal(fits ? [] : ["shards-too-small"], Errors(memory, Shard(first), Shard(others), Shard(others), Shard(others)).Select(e => e.Code));
+
+    [Fact]
+    public void An_interrupted_move_can_continue() => Assert.Empty(Errors(Same, Shard(93, slots: 5461), Shard(70), Shard(70), Shard(48, slots: 2731)));
+
+    [Fact]
+    public void Shards_that_are_down_or_drained_do_not_block_the_update()
+    {
+        Assert.Empty(Errors(Same, null, null, null, null));
+        Assert.Empty(Errors(Same, null, null, null, Shard(90)));
+        Assert.Empty(Errors(Same, Shard(90), Shard(90), Shard(90), null));
+        Assert.Empty(Errors(Same, Shard(99, slots: 5461), Shard(99, slots: 5461), Shard(99, slots: 5462), Shard(3, slots: 0) with { Keys = 0 }));
+    }
+
+    private static KeyCount Shard(int mebibytes, int slots = 4096) => new()
+    {
+        Node = "",
+        Keys = 1,
+        Slots = slots,
+        Memory = MemorySize.Mebibytes(mebibytes).Bytes,
+        DataMemory = MemorySize.Mebibytes(mebibytes - 2).Bytes,
+        MaxMemory = MemorySize.Mebibytes(100).Bytes,
+    };
+
+    private static IReadOnlyList<SettingError> Errors(string memory, params KeyCount?[] shards)
+    {
+        var config = StackConfig.Read(new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["redisinfra:deployments"] = $$"""{ "cache": { "platform": { "kind": "local" }, "topology": { "kind": "cluster", "shards": 3 }, "memory": {{memory}} } }""",
+        }, "/", "test");
+        var census = new KeyCensus
+        {
+            At = default,
+            Platform = "local",
+            Nodes = [],
+            Planned = shards.Length,
+            Persistent = true,
+            Shards = shards.Index().Where(s => s.Item is not null).ToImmutableSortedDictionary(s => s.Index, s => s.Item! with { Node = $"node-{s.Index}" }),
+        };
+        var refusal = Record.Exception(() => config.CheckRoom(new Dictionary<string, KeyCensus>(StringComparer.Ordinal) { ["cache"] = census }));
+        return refusal is null ? [] : Assert.IsType<SettingsException>(refusal).Errors;
+    }
+}
