@@ -187,6 +187,7 @@ public sealed class KeyLossTests
                 Uptime = TimeSpan.FromSeconds(12),
                 Evicts = true,
                 Memory = 950,
+                DataMemory = 950,
                 MaxMemory = 1024,
                 Process = "abc",
                 History = "now",
