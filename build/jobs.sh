@@ -72,6 +72,7 @@ further_passes() {
   for server in redis-server=8.8.0 valkey-server=9.1.0; do
     tests "NodeScripts-on-${server%%-*}-${server#*=}" '' NodeScripts "CI= sh build/server.sh $server $isolate" \
       "--filter 'StateTests|DamageTests|FormatTests|ClusterIdentityTests|DirectiveTests'"
+    tests "Backups-on-${server%%-*}-${server#*=}" '' Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
   done
 }
 

@@ -51,8 +51,8 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
     {
         var began = time.GetUtcNow();
         deployment = await AnsweringAsync(deployment, nodes);
-        var census = await KeyCensus.TakeAsync(deployment, nodes, time);
         var shards = await FindAsync(deployment, nodes);
+        var primaries = await Task.WhenAll(shards.Select(async s => InfoReply.Parse(await nodes.TextAsync(s.Primary, Login.Operator, "INFO"))));
         var backup = new BackupManifest
         {
             Stack = stack,
@@ -60,8 +60,8 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
             Id = BackupManifest.IdOf(began),
             At = began,
             Topology = deployment.Topology,
-            Server = InfoReply.Parse(await nodes.TextAsync(shards[0].Primary, Login.Operator, "INFO", "server"))["redis_version"],
-            Memory = census.Shards.Values.Sum(s => s.Memory),
+            Server = primaries[0]["redis_version"],
+            Memory = primaries.Sum(ServerMemory.OfData),
             Shards = [],
         };
         var files = new BackupFile[shards.Length];

@@ -68,8 +68,8 @@ internal sealed class ShardCopy(RedisNodes nodes, IBackupStore store, TimeProvid
             {
                 foreach (var entry in reader.Read(values: false).Where(e => e.Key is not null))
                 {
-                    if (Refill.IsMarker(entry))
-                        throw new BackupException($"{source.Name}: a restore or an import is running or was interrupted; let it finish, or run it again, before taking a backup");
+                    if (RestoreMarker.Is(entry.Key))
+                        throw new BackupException($"{source.Name}: a restore or an import is running or was interrupted; let it finish, or run it again. To back up the partly loaded data, delete the key {RestoreMarker.Key} first [restore-unfinished]");
                     databases[entry.Database] = databases.GetValueOrDefault(entry.Database) + 1;
                     expiring += entry.ExpiresAt is null ? 0 : 1;
                 }

@@ -34,15 +34,16 @@ internal static class InsideBackup
     {
         var target = new InsideTarget();
         var name = new Option<string?>("--backup") { Description = "The backup to restore; default: the newest that has keys", HelpName = "BACKUP" };
-        var overwrite = new Option<bool>("--overwrite") { Description = "Delete the deployment's existing keys first" };
-        var command = new Command("restore", "Writes a backup's keys to the deployment") { s_stack, s_place, s_keep, name, overwrite };
+        var overwrite = new Option<bool>("--overwrite") { Description = "Replace the deployment's keys and function libraries, after checking that the new data can be loaded" };
+        var convert = new Option<bool>("--convert") { Description = "Convert values that the deployment's server can't read, as between Redis 8 and Valkey 9" };
+        var command = new Command("restore", "Writes a backup's keys to the deployment") { s_stack, s_place, s_keep, name, overwrite, convert };
         target.AddTo(command);
         command.SetAction((parsed, stop) => TellAsync(async () =>
         {
             var deployment = await target.ReadAsync(parsed, stop);
             var store = StoreOf(parsed);
             var backup = await new BackupCatalog(store, Console.Error.WriteLine).FindAsync(parsed.GetRequiredValue(s_stack), deployment.Name, parsed.GetValue(name), stop);
-            var tally = await new RestoreRun(store, TimeProvider.System).RestoreAsync(backup, deployment, parsed.GetValue(overwrite), _ => { }, stop);
+            var tally = await new RestoreRun(store, TimeProvider.System) { Converts = parsed.GetValue(convert) }.RestoreAsync(backup, deployment, parsed.GetValue(overwrite), _ => { }, stop);
             return string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys restored from {backup.Path}");
         }));
         return command;

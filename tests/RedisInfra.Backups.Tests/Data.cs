@@ -1,3 +1,4 @@
+using System.Globalization;
 using RedisInfra.Topology;
 using StackExchange.Redis;
 
@@ -62,7 +63,33 @@ internal sealed class Data : IAsyncDisposable
 
     public async Task<long> CountAsync() => (await Task.WhenAll(Primaries.Select(p => p.DatabaseSizeAsync()))).Sum();
 
-    public Task EmptyAsync() => Task.WhenAll(Primaries.Select(p => p.FlushAllDatabasesAsync()));
+    public Task EmptyAsync() => Task.WhenAll(Primaries.SelectMany(p => new[] { p.ExecuteAsync("FLUSHALL", "SYNC"), p.ExecuteAsync("FUNCTION", "FLUSH") }));
+
+    /// <summary>Loads a library with one function of the same name.</summary>
+    public Task LoadLibraryAsync(string name) => Task.WhenAll(Primaries.Select(
+        p => p.ExecuteAsync("FUNCTION", "LOAD", $"#!lua name={name}\nredis.register_function('{name}', function() return 1 end)")));
+
+    public async Task<List<string>> LibrariesAsync() =>
+        [.. ((RedisResult[])(await Primaries.First().ExecuteAsync("FUNCTION", "LIST"))!).Select(library => library[1].ToString())];
+
+    public async Task<long> InfoAsync(string field) =>
+        long.Parse((await Primaries.Single().InfoAsync()).SelectMany(section => section).Single(f => f.Key == field).Value, CultureInfo.InvariantCulture);
+
+    /// <summary>Sets directives on the primaries until the result is disposed.</summary>
+    public async Task<IAsyncDisposable> ConfigureAsync(params (string Name, string Value)[] directives)
+    {
+        var previous = new List<(IServer, string, string)>();
+        foreach (var primary in Primaries)
+        {
+            foreach (var (name, value) in directives)
+            {
+                previous.Add((primary, name, (await primary.ConfigGetAsync(name))[0].Value));
+                await primary.ConfigSetAsync(name, value);
+            }
+        }
+
+        return new PreviousDirectives(previous);
+    }
 
     /// <summary>Another user with the operator's password, on every node.</summary>
     public Task AllowAsync(string user, string rules) => Task.WhenAll(_connection.GetServers().Select(
@@ -102,4 +129,9 @@ internal sealed class Data : IAsyncDisposable
     }
 
     public ValueTask DisposeAsync() => _connection.DisposeAsync();
+
+    private sealed class PreviousDirectives(List<(IServer Server, string Name, string Value)> directives) : IAsyncDisposable
+    {
+        public async ValueTask DisposeAsync() => await Task.WhenAll(directives.Select(d => d.Server.ConfigSetAsync(d.Name, d.Value)));
+    }
 }

@@ -9,5 +9,13 @@ public sealed class Folder : IDisposable
 
     public IEnumerable<string> Files => Directory.EnumerateFiles(Root, "*", SearchOption.AllDirectories);
 
+    /// <summary>Writes a file to import, and returns its path.</summary>
+    public string Write(byte[] content)
+    {
+        var path = Path.Combine(Root, "dump.rdb");
+        File.WriteAllBytes(path, content);
+        return path;
+    }
+
     public void Dispose() => Directory.Delete(Root, recursive: true);
 }

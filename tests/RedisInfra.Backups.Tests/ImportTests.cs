@@ -18,6 +18,7 @@ public sealed class ImportTests(Shapes shapes) : IDisposable
         await before.EmptyAsync();
         await before.WriteEveryKindAsync();
         await before.WriteAsync(3000);
+        await before.LoadLibraryAsync("library");
         await before.AllowAsync("visitor", "~* +@all -sync -psync");
         var target = await shapes.StandaloneAsync();
         await using var after = await Data.OfAsync(target);
@@ -28,25 +29,11 @@ public sealed class ImportTests(Shapes shapes) : IDisposable
 
         var expected = await before.AllAsync();
         Assert.Equal(expected.Count, tally.Written);
+        Assert.Equal(["library"], await after.LibrariesAsync());
         var actual = await after.AllAsync();
         Assert.Equal(expected.Select(e => (e.Key, e.Value.Value)), actual.Select(a => (a.Key, a.Value.Value)));
         // Key after key comes with the time that is left, which passes on the way.
         Assert.All(expected, e => Assert.InRange((actual[e.Key].Expiry ?? DateTime.MaxValue) - (e.Value.Expiry ?? DateTime.MaxValue), TimeSpan.Zero, TimeSpan.FromSeconds(10)));
-    }
-
-    [RedisFact]
-    public async Task What_empties_the_source_while_it_is_followed_is_gone_here_too()
-    {
-        var source = await shapes.StandaloneAsync();
-        await FillAsync(source, 50);
-        await using var before = await Data.OfAsync(source);
-        var target = await shapes.SentinelAsync();
-        await FillAsync(target, 0);
-
-        await ImportAsync(source, target, follows: () => Task.WaitAll([.. Enumerable.Range(0, 50).Select(i => before.Database.KeyDeleteAsync($"key-{i}"))]));
-
-        await using var after = await Data.OfAsync(target);
-        Assert.Equal(0, await after.CountAsync());
     }
 
     [RedisFact]

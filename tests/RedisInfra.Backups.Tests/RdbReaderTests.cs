@@ -26,6 +26,15 @@ public sealed class RdbReaderTests
     }
 
     [Theory]
+    [InlineData("s")]
+    [InlineData("arr")]
+    public void A_value_that_would_lose_data_is_not_converted(string key)
+    {
+        var entry = new RdbReader(new MemoryStream(Convert.FromBase64String(Snapshot))).Read(values: true).Single(e => Encoding.ASCII.GetString(e.Key ?? []) == key);
+        Assert.Throws<NotSupportedException>(() => RdbConverter.Convert(entry, version: 80));
+    }
+
+    [Theory]
     [InlineData("aof-base")]
     [InlineData("aof-preamble")]
     public void The_beginning_of_a_log_passes_for_no_snapshot(string remark)

@@ -18,7 +18,7 @@ internal static class ImportCommand
         var password = new Option<string?>("--password-file") { Description = "A file that contains the source's password", HelpName = "FILE" };
         var authority = new Option<string?>("--authority") { Description = "The source's CA certificate (PEM), if this machine doesn't already trust it", HelpName = "FILE" };
         var follow = new Option<bool>("--follow") { Description = "Keep copying new writes until the source has had none for ten seconds" };
-        var command = new Command("import", "Copy keys into a deployment from another Redis server or an RDB file") { refill.Deployment, from, password, authority, follow, refill.Overwrite, refill.Yes };
+        var command = new Command("import", "Copy keys into a deployment from another Redis server or an RDB file") { refill.Deployment, from, password, authority, follow, refill.Overwrite, refill.Convert, refill.Yes };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
@@ -29,7 +29,7 @@ internal static class ImportCommand
             if (source is null && parsed.GetValue(follow))
                 throw CliException.Usage("conflicting-options", "--follow: can't be used with a file. Remove it, or pass a server's URL to --from");
             var target = await refill.TargetAsync(parsed, session, stop);
-            var import = new ImportRun(target, services.Time);
+            var import = new ImportRun(target, services.Time) { Converts = parsed.GetValue(refill.Convert) };
             return await refill.RunAsync(parsed, session, $"importing to {target.Name}", $"imported to {target.Name}", all: null, (overwrite, report, view) => source is null
                 ? import.FromFileAsync(Path.GetFullPath(place, services.WorkingDirectory), overwrite, report, stop)
                 : import.FromServerAsync(source, overwrite, report, stop, parsed.GetValue(follow) ? () => view.Say(Followed) : null));

@@ -12,7 +12,9 @@ internal sealed class RefillOptions
 {
     public Option<string> Deployment { get; } = new("--deployment") { Description = "The deployment to write to. It can have any topology", HelpName = "NAME", Required = true };
 
-    public Option<bool> Overwrite { get; } = new("--overwrite") { Description = "Delete the deployment's existing keys first" };
+    public Option<bool> Overwrite { get; } = new("--overwrite") { Description = "Replace the deployment's keys and function libraries, after checking that the new data can be loaded" };
+
+    public Option<bool> Convert { get; } = new("--convert") { Description = "Convert values that the deployment's server can't read, as between Redis 8 and Valkey 9" };
 
     public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for confirmation before deleting data" };
 
@@ -28,7 +30,7 @@ internal sealed class RefillOptions
     public async Task<int> RunAsync(ParseResult parsed, Session session, string doing, string done, long? all, Func<bool, Action<long>, IRunView, Task<KeyTally>> write)
     {
         var overwrite = parsed.GetValue(Overwrite);
-        if (overwrite && !parsed.GetValue(Yes) && !session.Services.Terminal.Agrees($"This deletes all keys in {parsed.GetValue(Deployment)}. Continue?"))
+        if (overwrite && !parsed.GetValue(Yes) && !session.Services.Terminal.Agrees($"This deletes all keys and function libraries in {parsed.GetValue(Deployment)}. Continue?"))
             return ExitCodes.Failed;
 
         using var held = StackLock.Take(session.Paths);

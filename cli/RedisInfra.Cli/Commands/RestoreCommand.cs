@@ -13,7 +13,7 @@ internal static class RestoreCommand
         var refill = new RefillOptions();
         var backup = new Option<string?>("--backup") { Description = "A name listed by `backups`, or STACK/DEPLOYMENT/BACKUP for another deployment or stack. Defaults to the newest backup that has keys", HelpName = "BACKUP" };
         var from = BackupPlace.Option("--from", "Where the backup is stored");
-        var command = new Command("restore", "Restore a backup's keys to a deployment and check the key count") { refill.Deployment, backup, from, refill.Overwrite, refill.Yes };
+        var command = new Command("restore", "Restore a backup's keys to a deployment and check the key count") { refill.Deployment, backup, from, refill.Overwrite, refill.Convert, refill.Yes };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
@@ -24,7 +24,7 @@ internal static class RestoreCommand
             var chosen = await new BackupCatalog(store, session.Warn).FindAsync(session.Stack, target.Name, parsed.GetValue(backup), stop);
             session.View(json: false).Say($"{chosen.Path}: {BackupText.Of(chosen)}, taken {chosen.At:u}");
             return await refill.RunAsync(parsed, session, $"restoring {target.Name}", $"restored {target.Name}", chosen.Keys, (overwrite, report, _) =>
-                new RestoreRun(store, services.Time).RestoreAsync(chosen, target, overwrite, report, stop));
+                new RestoreRun(store, services.Time) { Converts = parsed.GetValue(refill.Convert) }.RestoreAsync(chosen, target, overwrite, report, stop));
         });
         return command;
     }

@@ -14,6 +14,7 @@ internal sealed class ChangeFeed : IDisposable
     private readonly BufferedStream _told;
     private readonly Lock _noting = new();
     private HashSet<RedisKey> _changed = [];
+    private bool _flushed;
     private volatile TaskCompletionSource _answered = new();
     private Exception? _end;
 
@@ -29,17 +30,17 @@ internal sealed class ChangeFeed : IDisposable
         return feed;
     }
 
-    /// <summary>The keys that were written, or are gone, since this was asked last.</summary>
-    /// <exception cref="IOException">Some may be missing.</exception>
-    public IReadOnlyCollection<RedisKey> Take()
+    /// <summary>Returns the keys that changed since the last call, and whether a database was flushed.</summary>
+    /// <exception cref="IOException">The connection was lost, so changes may be missing.</exception>
+    public (IReadOnlyCollection<RedisKey> Keys, bool Flushed) Take()
     {
         lock (_noting)
         {
             if (_end is not null)
                 throw new IOException($"stopped reporting changed keys: {_end.Message}", _end);
-            var changed = _changed;
-            _changed = [];
-            return changed;
+            var changes = (_changed, _flushed);
+            (_changed, _flushed) = ([], false);
+            return changes;
         }
     }
 
@@ -72,9 +73,13 @@ internal sealed class ChangeFeed : IDisposable
                     _answered.TrySetResult();
                 if (heard is not object?[] { Length: 2 } told)
                     continue;
-                var keys = told[1] as object?[] ?? throw new IOException("the source was flushed");
                 lock (_noting)
-                    _changed.UnionWith(keys.OfType<byte[]>().Select(key => (RedisKey)key));
+                {
+                    if (told[1] is object?[] keys)
+                        _changed.UnionWith(keys.OfType<byte[]>().Select(key => (RedisKey)key));
+                    else
+                        _flushed = true;
+                }
             }
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException)

@@ -1,5 +1,4 @@
-using System.Net;
-using System.Runtime.CompilerServices;
+using System.Net.Sockets;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using StackExchange.Redis;
@@ -9,8 +8,11 @@ namespace RedisInfra.Backups;
 /// <summary>Imports keys into a deployment from another Redis server or from an RDB file.</summary>
 public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
 {
+    /// <summary>Whether to convert values whose RDB version the deployment cannot read, as between Redis 8 and Valkey 9. Default: such data is refused.</summary>
+    public bool Converts { get; init; }
+
     /// <param name="path">A file such as <c>dump.rdb</c>.</param>
-    /// <param name="empties">Whether the deployment's existing keys may be deleted first.</param>
+    /// <param name="empties">Whether the deployment's existing keys and function libraries may be deleted first.</param>
     /// <param name="report">Called periodically with the number of keys written.</param>
     /// <exception cref="BackupException">The file is not a valid RDB file, or the deployment cannot accept it. This is checked before anything changes.</exception>
     public async Task<KeyTally> FromFileAsync(string path, bool empties, Action<long> report, CancellationToken stop)
@@ -18,16 +20,9 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         try
         {
             await using var file = File.OpenRead(path);
-            await using var copy = new CopyingStream(file);
-            var reader = new RdbReader(copy);
-            var databases = await Task.Run(() => reader.Read(values: false).Where(e => e.Key is not null).Select(e => e.Database).Distinct().ToList(), stop);
-            IAsyncEnumerable<RdbEntry> Read()
-            {
-                file.Position = 0;
-                return new RdbReader(file).Read(values: true).ToAsyncEnumerable();
-            }
-
-            return await new Refill(deployment, time).RunAsync(new($"{path} ({copy.Sha256})", reader.Version, databases), empties, Read, report, stop);
+            var source = new RdbFileSource(path, file);
+            await source.VerifyAsync(stop);
+            return await new KeyLoader(deployment, source, empties, Converts, time).RunAsync(report, stop);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or NotSupportedException)
         {
@@ -46,56 +41,17 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
             await using var connection = await ConnectionMultiplexer.ConnectAsync(source.ToOptions());
             var primaries = await PrimariesAsync(connection, source);
             var scan = new KeyScan(connection, primaries);
-            using var following = follows is null ? null : new Following(scan, await Task.WhenAll(primaries.Select(p => ListenAsync(source, p, stop))), follows, time);
-            var slots = await SlotsAsync(primaries[0]);
-            var tally = await CopyAsync(source, primaries, scan, new Refill(deployment, time) { Following = following }, empties, report, stop);
-            // One that moved from a primary not yet copied to one that was is missing.
-            return string.Equals(await SlotsAsync(primaries[0]), slots, StringComparison.Ordinal)
-                ? tally
-                : throw new BackupException($"{source.Address}: slots moved during the import, so keys may be missing; import again with --overwrite after resharding has finished [slots-moved]");
+            using var sync = follows is null ? null : new LiveImportSync(primaries, scan, follows, time);
+            if (sync is not null)
+                await ListenAsync(sync, source, stop);
+            using var keys = new ServerSource(source, primaries, scan, await ServerSource.ReadSlotsAsync(primaries[0]));
+            var tally = await new KeyLoader(deployment, keys, empties, Converts, time) { Sync = sync }.RunAsync(report, stop);
+            await keys.RequireSameSlotsAsync();
+            return tally;
         }
-        catch (Exception e) when (RedisFailure.Is(e, stop) || e is IOException or InvalidDataException or NotSupportedException)
+        catch (Exception e) when (RedisFailure.Is(e, stop) || e is IOException or SocketException or InvalidDataException or NotSupportedException)
         {
             throw new BackupException($"{source.Address}: {RedisFailure.ReasonOf(e)}", e);
-        }
-    }
-
-    private static async Task<KeyTally> CopyAsync(
-        ImportSource source, IReadOnlyList<IServer> primaries, KeyScan scan, Refill refill, bool empties, Action<long> report, CancellationToken stop)
-    {
-        var databases = await scan.DatabasesAsync();
-        SnapshotStream first;
-        try
-        {
-            first = await OpenAsync(source, primaries[0], stop);
-        }
-        catch (RefusedException)
-        {
-            return await scan.CopyAsync(refill, source.Address.ToString(), databases, empties, report, stop);
-        }
-
-        await using var opened = first;
-        var reader = new RdbReader(first);
-        return await refill.RunAsync(
-            new(source.Address.ToString(), reader.Version, databases, Changes: true), empties,
-            writer => writer.WriteAsync(ReadAsync(reader, source, primaries.Skip(1), stop), report, stop), stop);
-    }
-
-    /// <summary>Which lie together, whoever leads there; nothing outside a cluster.</summary>
-    private static async Task<string> SlotsAsync(IServer primary) => primary.ServerType == ServerType.Cluster
-        ? string.Join('\n', (await primary.ClusterNodesAsync())!.Nodes.Where(n => !n.IsReplica).Select(n => string.Join(' ', n.Slots)).Order(StringComparer.Ordinal))
-        : "";
-
-    private static async IAsyncEnumerable<RdbEntry> ReadAsync(RdbReader first, ImportSource source, IEnumerable<IServer> others, [EnumeratorCancellation] CancellationToken stop)
-    {
-        foreach (var entry in first.Read(values: true))
-            yield return entry;
-        // One after the other: a server gives somebody up who doesn't read.
-        foreach (var primary in others)
-        {
-            await using var next = await OpenAsync(source, primary, stop);
-            foreach (var entry in new RdbReader(next).Read(values: true))
-                yield return entry;
         }
     }
 
@@ -114,29 +70,15 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
             : throw new BackupException($"{source.Address}: its cluster also has keys on {string.Join(", ", missing)}, which can't be reached from here; import from a host that reaches every node");
     }
 
-    private static async Task<SnapshotStream> OpenAsync(ImportSource source, IServer primary, CancellationToken stop) =>
-        await SnapshotStream.OpenAsync(await DialAsync(source, primary, stop), source.Credentials, stop);
-
-    private static async Task<ChangeFeed> ListenAsync(ImportSource source, IServer primary, CancellationToken stop)
+    private static async Task ListenAsync(LiveImportSync sync, ImportSource source, CancellationToken stop)
     {
         try
         {
-            return await ChangeFeed.OpenAsync(await DialAsync(source, primary, stop), source.Credentials, stop);
+            await sync.ListenAsync(source, stop);
         }
         catch (RefusedException e)
         {
             throw new BackupException($"{source.Address}: refused CLIENT TRACKING (Redis 6 and later): {e.Message}; stop writes to the source and import without --follow", e);
         }
-    }
-
-    private static Task<Stream> DialAsync(ImportSource source, IServer primary, CancellationToken stop)
-    {
-        var (host, port) = primary.EndPoint switch
-        {
-            DnsEndPoint name => (name.Host, name.Port),
-            IPEndPoint address => (address.Address.ToString(), address.Port),
-            _ => throw new NotSupportedException($"{primary.EndPoint}"),
-        };
-        return Dialing.OpenAsync(host, port, source.EncryptionFor(host), stop);
     }
 }

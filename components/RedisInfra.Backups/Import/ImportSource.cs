@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 using RedisInfra.Topology;
@@ -22,6 +23,18 @@ public sealed record ImportSource
     public string? Authority { get; init; }
 
     internal string[] Credentials => [.. new[] { Password is null ? null : User, Password }.OfType<string>()];
+
+    /// <summary>Opens a raw connection to one of the source's servers.</summary>
+    internal Task<Stream> DialAsync(IServer server, CancellationToken stop)
+    {
+        var (host, port) = server.EndPoint switch
+        {
+            DnsEndPoint name => (name.Host, name.Port),
+            IPEndPoint address => (address.Address.ToString(), address.Port),
+            _ => throw new NotSupportedException($"{server.EndPoint}"),
+        };
+        return Dialing.OpenAsync(host, port, EncryptionFor(host), stop);
+    }
 
     internal SslClientAuthenticationOptions? EncryptionFor(string host)
     {

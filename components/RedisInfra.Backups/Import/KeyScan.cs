@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using RedisInfra.Verification;
@@ -6,81 +5,96 @@ using StackExchange.Redis;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Reads a Redis key after key, while it may be written to: what changes meanwhile comes as it was or as it is, or is missed.</summary>
+/// <summary>Reads a source key by key, while clients may write to it. Failures are thrown as <see cref="IOException"/>.</summary>
 internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IServer> primaries)
 {
-    /// <summary>Asked for at once.</summary>
-    private const int AtOnce = 500;
+    private const int BatchSize = 500;
 
-    /// <summary>The format's number comes before the checksum.</summary>
-    private const int FormatFromEnd = 10;
-
-    /// <summary>Every server reads it; where there are no keys nobody says another.</summary>
-    private const int OldestFormat = 1;
-
-    private readonly SortedSet<int> _databases = [];
-
-    public async Task<KeyTally> CopyAsync(Refill refill, string source, IReadOnlyCollection<int> databases, bool empties, Action<long> report, CancellationToken stop)
+    public async IAsyncEnumerable<RdbEntry> ReadAllAsync(IServer primary, Func<DateTimeOffset> now, [EnumeratorCancellation] CancellationToken stop)
     {
-        var format = await ReadAsync(() => default, stop).FirstOrDefaultAsync(stop) is { } any ? BinaryPrimitives.ReadUInt16LittleEndian(any.Value.AsSpan(any.Value.Length - FormatFromEnd)) : OldestFormat;
-        return await refill.RunAsync(new(source, format, databases, Changes: true), empties, writer => writer.WriteAsync(ReadAsync(() => writer.Now, stop), report, stop), stop);
-    }
-
-    private async IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, [EnumeratorCancellation] CancellationToken stop)
-    {
-        foreach (var primary in primaries)
+        await foreach (var (database, keys) in ListAsync([primary], stop))
         {
-            foreach (var (database, _, _) in await CountAsync(primary))
+            foreach (var entry in await Task.WhenAll(keys.Select(key => ReadAsync(database, key, now))))
             {
-                await foreach (var keys in primary.KeysAsync(database, pageSize: AtOnce).Chunk(AtOnce).WithCancellation(stop))
-                {
-                    foreach (var entry in await Task.WhenAll(keys.Select(key => ReadAsync(database, key, now))))
-                    {
-                        if (entry.Value.Length > 0)
-                            yield return entry;
-                    }
-                }
+                if (entry.Value.Length > 0)
+                    yield return entry;
             }
         }
     }
 
-    /// <summary>Those that have keys, or had some when this was asked before.</summary>
-    public async Task<IReadOnlyList<int>> DatabasesAsync()
+    /// <summary>Lists the source's keys in batches.</summary>
+    public async IAsyncEnumerable<(int Database, RedisKey[] Keys)> ListAsync([EnumeratorCancellation] CancellationToken stop)
     {
-        _databases.UnionWith((await CountAsync()).Select(d => d.Database));
-        return [.. _databases];
+        await using var batches = ListAsync(primaries, stop).GetAsyncEnumerator(stop);
+        while (await AskSourceAsync(() => batches.MoveNextAsync().AsTask(), stop))
+            yield return batches.Current;
     }
 
-    /// <summary>How many keys each primary has in each database, and how many of them have a time to live.</summary>
-    public async Task<IEnumerable<(int Database, long Keys, long Expiring)>> CountAsync() => (await Task.WhenAll(primaries.Select(CountAsync))).SelectMany(d => d);
-
-    /// <summary>Databases that have keys. How many there may be services don't tell everybody.</summary>
-    private static Task<List<(int Database, long Keys, long Expiring)>> CountAsync(IServer server) => TellAsync(async () =>
-        (await server.InfoAsync("keyspace")).SelectMany(section => section).Select(field =>
+    /// <summary>Lists the keys in all databases of any servers, in batches.</summary>
+    public static async IAsyncEnumerable<(int Database, RedisKey[] Keys)> ListAsync(IEnumerable<IServer> servers, [EnumeratorCancellation] CancellationToken stop)
+    {
+        foreach (var server in servers)
         {
-            var count = InfoReply.Parse(field.Value.Replace(',', '\n').Replace('=', ':'));
-            return (int.Parse(field.Key.AsSpan("db".Length), CultureInfo.InvariantCulture), count.Number("keys") ?? 0, count.Number("expires") ?? 0);
-        }).ToList());
+            foreach (var (database, _, _) in await CountAsync(server))
+            {
+                await foreach (var keys in server.KeysAsync(database, pageSize: BatchSize).Chunk(BatchSize).WithCancellation(stop))
+                    yield return (database, keys);
+            }
+        }
+    }
 
-    /// <summary>Asked together: between them a key may expire. Without a value it isn't there.</summary>
-    /// <param name="now">By the clock of who takes it.</param>
-    public Task<RdbEntry> ReadAsync(int database, RedisKey key, Func<DateTimeOffset> now) => TellAsync(async () =>
+    /// <summary>Counts the keys, and the keys with a TTL, in each database of each primary.</summary>
+    public Task<List<(int Database, long Keys, long Expiring)>> CountAsync() =>
+        AskSourceAsync(async () => (await Task.WhenAll(primaries.Select(CountAsync))).SelectMany(d => d).ToList());
+
+    /// <summary>Reads a key. The value is empty if the key does not exist.</summary>
+    /// <param name="now">The deployment's clock.</param>
+    public Task<RdbEntry> ReadAsync(int database, RedisKey key, Func<DateTimeOffset> now) => AskSourceAsync(async () =>
     {
         var from = connection.GetDatabase(database);
-        var (value, expiry) = (from.KeyDumpAsync(key, CommandFlags.DemandMaster), from.KeyTimeToLiveAsync(key, CommandFlags.DemandMaster));
+        // The TTL is read first. Otherwise a key that expires between the two commands would be copied without a TTL.
+        var (expiry, value) = (from.KeyTimeToLiveAsync(key, CommandFlags.DemandMaster), from.KeyDumpAsync(key, CommandFlags.DemandMaster));
+        await Task.WhenAll(expiry, value);
         return new RdbEntry(database, key, await expiry is { } left ? (now() + left).ToUnixTimeMilliseconds() : null, await value ?? []);
     });
 
-    /// <summary>What the source can't do isn't the deployment's failure, which is written to meanwhile.</summary>
-    private static async Task<T> TellAsync<T>(Func<Task<T>> ask)
+    /// <summary>Returns the function libraries, or null if the source refuses to show them.</summary>
+    public Task<FunctionLibraries?> ReadLibrariesAsync() => AskSourceAsync(async () =>
+    {
+        var libraries = new FunctionLibraries();
+        try
+        {
+            foreach (var primary in primaries)
+                libraries.AddDump((byte[])(await primary.ExecuteAsync("FUNCTION", "DUMP"))!);
+            return libraries;
+        }
+        catch (RedisServerException e) when (!KeyWriter.IsTransient(e))
+        {
+            // Redis 6 has no functions.
+            return ServerVersion.Of(await InfoAsync(primaries[0])).Number.Major < 7 ? libraries : null;
+        }
+    });
+
+    public static async Task<InfoReply> InfoAsync(IServer server, RedisValue section = default) => InfoReply.Parse(await server.InfoRawAsync(section) ?? "");
+
+    /// <summary>Turns a failure of the source into an <see cref="IOException"/>, so that it is not reported as the deployment's.</summary>
+    public static async Task<T> AskSourceAsync<T>(Func<Task<T>> ask, CancellationToken stop = default)
     {
         try
         {
             return await ask();
         }
-        catch (Exception e) when (RedisFailure.Is(e))
+        catch (Exception e) when (RedisFailure.Is(e, stop))
         {
             throw new IOException(RedisFailure.ReasonOf(e), e);
         }
     }
+
+    // INFO, because managed services do not allow CONFIG GET databases.
+    private static async Task<List<(int Database, long Keys, long Expiring)>> CountAsync(IServer server) =>
+        [.. (await server.InfoAsync("keyspace")).SelectMany(section => section).Select(field =>
+        {
+            var count = InfoReply.Parse(field.Value.Replace(',', '\n').Replace('=', ':'));
+            return (int.Parse(field.Key.AsSpan("db".Length), CultureInfo.InvariantCulture), count.Number("keys") ?? 0, count.Number("expires") ?? 0);
+        })];
 }

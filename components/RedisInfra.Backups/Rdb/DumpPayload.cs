@@ -6,16 +6,21 @@ namespace RedisInfra.Backups;
 /// <summary>A value as <c>DUMP</c> gives it and <c>RESTORE</c> takes it: as in a snapshot, with the format's number and a checksum.</summary>
 internal static class DumpPayload
 {
+    private const int FooterLength = sizeof(ushort) + sizeof(ulong);
+
     /// <summary>Redis' own, by Jones.</summary>
     public static Crc64ParameterSet Checksum { get; } = Crc64ParameterSet.Create(0xAD93D23594C935A9, initialValue: 0, finalXorValue: 0, reflectValues: true);
 
-    /// <param name="text">Up to 16,383 bytes.</param>
-    public static byte[] OfText(ReadOnlySpan<byte> text, int version) =>
-        Of([0, (byte)(0x40 | (text.Length >> 8)), (byte)text.Length, .. text], version);
+    public static byte[] OfText(ReadOnlySpan<byte> text) => new RdbOutput().Byte(RdbType.Text).Text(text).ToPayload(RdbFormat.Oldest);
+
+    /// <summary>Returns the type and the value, without the version and the checksum.</summary>
+    public static ReadOnlySpan<byte> ValueOf(byte[] payload) => payload.AsSpan(..^FooterLength);
+
+    public static int VersionOf(byte[] payload) => BinaryPrimitives.ReadUInt16LittleEndian(payload.AsSpan(^FooterLength));
 
     public static byte[] Of(ReadOnlySpan<byte> typeAndValue, int version)
     {
-        var payload = new byte[typeAndValue.Length + sizeof(ushort) + sizeof(ulong)];
+        var payload = new byte[typeAndValue.Length + FooterLength];
         typeAndValue.CopyTo(payload);
         BinaryPrimitives.WriteUInt16LittleEndian(payload.AsSpan(typeAndValue.Length), (ushort)version);
         var checksum = Crc64.HashToUInt64(Checksum, payload.AsSpan(0, payload.Length - sizeof(ulong)));

@@ -6,9 +6,21 @@ internal static class Lzf
     private const int LeastCopied = 2;
     private const int LongCopy = 7;
 
+    /// <exception cref="InvalidDataException">The data is damaged.</exception>
     public static byte[] Unpack(ReadOnlySpan<byte> packed, ulong length)
     {
-        var text = length <= (ulong)Array.MaxLength ? new byte[length] : throw new InvalidDataException($"invalid string length of {length} bytes");
+        try
+        {
+            return Unpack(packed, length <= (ulong)Array.MaxLength ? new byte[length] : throw new InvalidDataException($"invalid string length of {length} bytes"));
+        }
+        catch (Exception e) when (e is IndexOutOfRangeException or ArgumentException)
+        {
+            throw new InvalidDataException("a compressed string is damaged", e);
+        }
+    }
+
+    private static byte[] Unpack(ReadOnlySpan<byte> packed, byte[] text)
+    {
         var (from, to) = (0, 0);
         while (from < packed.Length)
         {

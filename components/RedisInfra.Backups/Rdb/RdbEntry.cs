@@ -2,21 +2,36 @@ using System.Buffers.Binary;
 
 namespace RedisInfra.Backups;
 
-/// <summary>A key of a snapshot, or a library of functions.</summary>
+/// <summary>A key or a function library of a snapshot.</summary>
 /// <param name="Key">Null for a library.</param>
-/// <param name="ExpiresAt">In milliseconds since 1970; null for what stays.</param>
-/// <param name="Value">As <c>RESTORE</c> takes it, or the library's code; empty where only keys are counted.</param>
+/// <param name="ExpiresAt">Unix time in milliseconds; null if the key has no TTL.</param>
+/// <param name="Value">The <c>RESTORE</c> payload, or the library's code. Empty if only keys were read.</param>
 internal sealed record RdbEntry(int Database, byte[]? Key, long? ExpiresAt, byte[] Value)
 {
-    /// <summary>
-    /// Of a hash whose fields expire, when the first of them does, in milliseconds since 1970, where that is written: with the last the key is gone. Null for others.
-    /// </summary>
-    public long? FadesAt => Value switch
+    public byte Type => Value[0];
+
+    /// <summary>The RDB version of the value.</summary>
+    public int Format => DumpPayload.VersionOf(Value);
+
+    public bool IsStream => RdbValue.StreamVersionOf(Type) > 0 && (Type <= RdbType.LastShared || !RdbFormat.IsValkey(Format));
+
+    public bool HasFieldTtls => RdbFormat.IsValkey(Format) ? Type is RdbType.ValkeyHashWithTtls : Type is RdbType.RedisHashWithTtls or RdbType.RedisHashListpackWithTtls;
+
+    /// <summary>When the first field of a hash expires, as Unix time in milliseconds. From then on the key may be gone. Null without field TTLs.</summary>
+    public long? FadesAt => Type switch
     {
-        [24 or 25, ..] => BinaryPrimitives.ReadInt64LittleEndian(Value.AsSpan(1)),
-        [22 or 23, ..] => 0,
-        _ => null,
+        _ when !HasFieldTtls => null,
+        RdbType.ValkeyHashWithTtls => HashField.Read(Value).Min(f => f.ExpiresAt),
+        _ => BinaryPrimitives.ReadInt64LittleEndian(Value.AsSpan(1)),
     };
 
-    public bool IsStream => Value is [var type, ..] && RdbValue.StreamVersionOf(type) > 0;
+    /// <summary>The ID of a module's data type with its encoding version; 0 for a built-in type.</summary>
+    public ulong ModuleType => Type == RdbType.Module ? BinaryPrimitives.ReadUInt64BigEndian(Value.AsSpan(2)) : 0;
+
+    /// <summary>The name of a module's data type, such as <c>ReJSON-RL</c>. The ID holds nine characters of six bits each.</summary>
+    public string ModuleTypeName => string.Concat(Enumerable.Range(0, 9).Select(
+        i => "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"[(int)((ModuleType >> (58 - (6 * i))) & 63)]));
+
+    /// <summary>The key in quotes for a message, shortened, with unprintable bytes escaped as <c>redis-cli</c> does.</summary>
+    public string QuotedKey => $"\"{string.Concat(Key!.Take(100).Select(b => b is >= 32 and < 127 and not ((byte)'"' or (byte)'\\') ? $"{(char)b}" : $"\\x{b:x2}"))}\"{(Key!.Length > 100 ? "..." : "")}";
 }

@@ -5,16 +5,30 @@ using System.Text;
 
 namespace RedisInfra.Backups;
 
-/// <summary>The elements that a snapshot is made of: bytes, lengths and texts. Keeps what was read, where asked to.</summary>
-internal sealed class RdbInput(Stream stream)
+/// <summary>Reads the elements of RDB data: bytes, lengths and strings.</summary>
+internal sealed class RdbInput
 {
-    private readonly byte[] _buffer = new byte[64 * 1024];
+    /// <summary>The limit of a .NET array, less room for the command around a value.</summary>
+    private const int LargestValue = 2_000_000_000;
+
+    private readonly Stream _stream;
+    private readonly byte[] _buffer;
     private readonly ArrayBufferWriter<byte> _kept = new();
     private readonly Crc64 _sum = new(DumpPayload.Checksum);
     private int _summed;
     private int _next;
     private int _end;
     private bool _keeps;
+
+    public RdbInput(Stream stream) => (_stream, _buffer) = (stream, new byte[64 * 1024]);
+
+    public RdbInput(byte[] payload) => (_stream, _buffer, _end) = (Stream.Null, payload, payload.Length);
+
+    /// <summary>The offset of the next byte, when reading a payload.</summary>
+    public int Position => _next;
+
+    /// <summary>Called with the uncompressed length of each skipped string.</summary>
+    public Action<long>? OnSkippedText { get; init; }
 
     public byte Byte()
     {
@@ -69,13 +83,10 @@ internal sealed class RdbInput(Stream stream)
     public void SkipText()
     {
         var (length, form) = Measure();
-        if (form == TextForm.Packed)
-        {
-            length = Length();
-            Length();
-        }
-
-        Skip(form is null or TextForm.Packed ? length : 1UL << (int)form);
+        var stored = form switch { null => length, TextForm.Packed => Length(), _ => 1UL << (int)form };
+        length = form == TextForm.Packed ? Length() : stored;
+        Skip(stored);
+        OnSkippedText?.Invoke((long)length);
     }
 
     /// <summary>What was read meanwhile, after <paramref name="first"/>.</summary>
@@ -115,7 +126,7 @@ internal sealed class RdbInput(Stream stream)
         var taken = _buffer.AsSpan(_next, Math.Min(most, _end - _next));
         _next += taken.Length;
         if (_keeps)
-            _kept.Write(taken);
+            _kept.Write(_kept.WrittenCount < LargestValue ? taken : throw new NotSupportedException("a value is larger than 2 GB [value-too-large]"));
         return taken;
     }
 
@@ -123,9 +134,9 @@ internal sealed class RdbInput(Stream stream)
     {
         _sum.Append(_buffer.AsSpan(_summed, _end - _summed));
         _summed = 0;
-        (_next, _end) = (0, stream.Read(_buffer));
+        (_next, _end) = (0, _stream.Read(_buffer));
         if (_end == 0)
-            throw new InvalidDataException("the RDB data is truncated");
+            throw new InvalidDataException("the RDB data is truncated [rdb-damaged]");
     }
 
     /// <summary>A text that isn't written as it is: numbers of one, two and four bytes, or packed.</summary>

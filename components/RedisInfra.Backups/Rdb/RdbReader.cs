@@ -15,6 +15,15 @@ internal sealed class RdbReader(Stream stream)
     /// <summary>The format's number: servers read those up to their own.</summary>
     public int Version => _version ??= ReadHead();
 
+    /// <summary>The server that wrote the snapshot. Known once the first key has been read.</summary>
+    public ServerVersion? Server { get; private set; }
+
+    /// <summary>That server's <c>used_memory</c>; 0 if the snapshot does not say.</summary>
+    public long UsedMemory { get; private set; }
+
+    /// <summary>Whether the snapshot ended with a checksum. Known once it has been read completely.</summary>
+    public bool HasChecksum { get; private set; }
+
     /// <param name="values">Whether to read values, too.</param>
     /// <exception cref="InvalidDataException">It is no snapshot, or a damaged one.</exception>
     /// <exception cref="NotSupportedException">It is of a server newer than this.</exception>
@@ -30,12 +39,13 @@ internal sealed class RdbReader(Stream stream)
             {
                 case 255: // the end
                     var sum = _input.Checksum();
-                    // A server that was told not to sum writes 0.
-                    if (version >= Checksummed && (ulong)_input.Int64() is not 0 and var written && written != sum)
-                        throw new InvalidDataException("the RDB data is damaged: its checksum does not match");
+                    var written = version >= Checksummed ? (ulong)_input.Int64() : 0;
+                    HasChecksum = written != 0; // 0 with `rdbchecksum no`
+                    if (HasChecksum && written != sum)
+                        throw new InvalidDataException("the RDB data is damaged: its checksum does not match [rdb-damaged]");
                     yield break;
                 case 254:
-                    database = (int)_input.Length();
+                    database = _input.Length() is < int.MaxValue and var index ? (int)index : throw new InvalidDataException("invalid database number");
                     break;
                 case 253: // seconds
                     expiry = BitConverter.ToUInt32(_input.Bytes(sizeof(uint))) * 1000L;
@@ -46,7 +56,7 @@ internal sealed class RdbReader(Stream stream)
                 case 251 or 250 or 249 or 248 or 247 or 244:
                     SkipRemark(code);
                     break;
-                case 245:
+                case RdbType.Library:
                     yield return new(database, Key: null, ExpiresAt: null, _input.Text());
                     break;
                 case >= 200:
@@ -77,6 +87,21 @@ internal sealed class RdbReader(Stream stream)
         return [];
     }
 
+    private void ReadAuxiliaryField(string name, string value)
+    {
+        switch (name)
+        {
+            case "redis-ver" or "valkey-ver":
+                Server = ServerVersion.Parse(isValkey: name is "valkey-ver", value);
+                break;
+            case "used-mem" when long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes):
+                UsedMemory = bytes;
+                break;
+            case "aof-base" or "aof-preamble" when value is "1": // the second name is from before Redis 7
+                throw new InvalidDataException("this is only the base of an AOF and lacks later writes. Load the complete AOF into a server and import from that server [aof-base-file]");
+        }
+    }
+
     // Hints about sizes and use, and what a module says outside of keys.
     private void SkipRemark(byte code)
     {
@@ -87,10 +112,7 @@ internal sealed class RdbReader(Stream stream)
                 _input.Length();
                 break;
             case 250:
-                // Redis 7 and later say the former, earlier ones the latter.
-                var (name, value) = (Encoding.ASCII.GetString(_input.Text()), _input.Text());
-                if (name is "aof-base" or "aof-preamble" && value is [(byte)'1'])
-                    throw new InvalidDataException("this is only the base of an AOF and lacks later writes. Load the complete AOF into a server and import from that server [aof-base-file]");
+                ReadAuxiliaryField(Encoding.ASCII.GetString(_input.Text()), Encoding.ASCII.GetString(_input.Text()));
                 break;
             case 249:
                 _input.Byte();

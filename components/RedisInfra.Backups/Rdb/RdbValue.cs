@@ -8,6 +8,8 @@ internal static class RdbValue
     /// <exception cref="NotSupportedException">Servers newer than Redis 8.8 and Valkey 9 know this type.</exception>
     public static void Skip(RdbInput input, byte type, bool ofValkey)
     {
+        if (ofValkey && type > RdbType.ValkeyHashWithTtls)
+            throw new NotSupportedException($"unsupported RDB value type {type}");
         switch (type)
         {
             case 0 or 9 or 10 or 11 or 12 or 13 or 16 or 17 or 20: // a text, or what is packed into one
@@ -35,7 +37,7 @@ internal static class RdbValue
                 SkipModule(input);
                 break;
             case var _ when StreamVersionOf(type) is > 0 and var version:
-                SkipStream(input, version);
+                SkipStream(input, version, static (_, skip) => skip());
                 break;
             case 18: // lists of packed nodes and plain ones
                 Repeat(input.Length(), () =>
@@ -109,7 +111,10 @@ internal static class RdbValue
         }
     }
 
-    private static void SkipStream(RdbInput input, int version)
+    /// <param name="laterPart">
+    /// Must call its second argument, which skips a part that older streams lack and returns the number of items in it. The first argument is the stream version that added the part.
+    /// </param>
+    public static void SkipStream(RdbInput input, int version, Action<int, Func<ulong>> laterPart)
     {
         Repeat(input.Length(), () =>
         {
@@ -128,16 +133,37 @@ internal static class RdbValue
             });
             Repeat(input.Length(), () =>
             {
-                SkipTextAnd(input, version >= 3 ? 2 * sizeof(long) : sizeof(long));
-                input.Skip(PackedStreamId * input.Length());
+                SkipTextAnd(input, sizeof(long));
+                if (version >= 3)
+                    laterPart(3, () => SkipActiveTime(input));
+                SkipStreamIds(input);
             });
             if (version >= 5)
-                input.Skip(PackedStreamId * input.Length()); // given back by consumers
+                laterPart(5, () => SkipStreamIds(input)); // released with XNACK
         });
-        if (version < 4)
-            return;
+        if (version >= 4)
+            laterPart(4, () => SkipProducers(input));
+    }
+
+    private static ulong SkipActiveTime(RdbInput input)
+    {
+        input.Skip(sizeof(long));
+        return 0;
+    }
+
+    private static ulong SkipStreamIds(RdbInput input)
+    {
+        var count = input.Length();
+        input.Skip(PackedStreamId * count);
+        return count;
+    }
+
+    /// <summary>Skips the settings, the idempotent producers with their message IDs, and the statistics.</summary>
+    private static ulong SkipProducers(RdbInput input)
+    {
         SkipLengths(input, 2);
-        Repeat(input.Length(), () => // producers, and what each wrote once
+        var producers = input.Length();
+        Repeat(producers, () =>
         {
             input.SkipText();
             Repeat(input.Length(), () =>
@@ -147,6 +173,7 @@ internal static class RdbValue
             });
         });
         SkipLengths(input, 2);
+        return producers;
     }
 
     private static void SkipTextAnd(RdbInput input, int count)

@@ -33,15 +33,17 @@ internal sealed class SnapshotStream : ReadOnlyStream
         return await Task.Run(() => Open(connection, credentials), CancellationToken.None);
     }
 
-    /// <exception cref="RefusedException">The node refuses, with its words.</exception>
+    /// <exception cref="RefusedException">The server refused. The message is its reply.</exception>
     private static SnapshotStream Open(Stream connection, string[] credentials)
     {
         var snapshot = new SnapshotStream(connection);
         if (credentials.Length > 0)
             snapshot.Ask(["AUTH", .. credentials]);
-        // Before Redis 7.0 a node doesn't know the second, and goes on sending what is written: nobody reads that.
         snapshot.Ask("REPLCONF", "capa", "eof");
+        // Before Redis 7.0, a server does not know this option and also sends later writes, which are ignored.
         snapshot.Try("REPLCONF", "rdb-only", "1");
+        // Without a version, Valkey 9 writes RDB 11, and aborts at the first value that needs a later format. Redis does not know the option.
+        snapshot.Try("REPLCONF", "version", "255.255.255");
         var head = snapshot.Ask("SYNC");
         if (head.StartsWith(EndsWith, StringComparison.Ordinal))
             snapshot._mark = Encoding.ASCII.GetBytes(head[EndsWith.Length..]);

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.State;
+using RedisInfra.Engine.Core;
+using RedisInfra.Engine.State;
 
 namespace RedisInfra.Cli.Tests.Rendering;
 

@@ -14,15 +14,16 @@ internal sealed class KeyWriter : IAsyncDisposable
     private const int MostCommands = 2000;
     private const long MostBytes = 16 * 1024 * 1024;
 
-    /// <summary>What a deployment says while it fails over, loads, or moves slots.</summary>
-    private static readonly HashSet<string> s_passing = new(StringComparer.Ordinal)
+    /// <summary>The errors of a deployment that fails over, loads its data or moves slots.</summary>
+    private static readonly HashSet<string> s_transient = new(StringComparer.Ordinal)
     {
         "connection", "timeout", "READONLY", "LOADING", "MASTERDOWN", "NOREPLICAS", "CLUSTERDOWN", "TRYAGAIN", "MOVED", "ASK", "BUSY", "NOAUTH",
     };
 
     private readonly ConnectionMultiplexer _connection;
-    private readonly LargeValues _large;
-    private readonly ResiliencePipeline _patience;
+    private readonly TemporaryLimits _limits;
+    private readonly ResiliencePipeline _retries;
+    private readonly ResiliencePipeline _probeRetries;
     private readonly TimeProvider _time;
     private readonly long _asked;
     private readonly DateTimeOffset _then;
@@ -33,17 +34,14 @@ internal sealed class KeyWriter : IAsyncDisposable
     /// <summary>The same of the first of a hash's fields.</summary>
     private readonly Dictionary<long, long> _fades = [];
 
+    private IReadOnlyCollection<string> _loadedLibraries = [];
+
     private KeyWriter(ConnectionMultiplexer connection, DateTimeOffset then, long asked, TimeProvider time)
     {
-        (_connection, _large, _then, _asked, _time) = (connection, new(connection), then, asked, time);
-        _patience = new ResiliencePipelineBuilder { TimeProvider = time }.AddRetry(new RetryStrategyOptions
-        {
-            ShouldHandle = new PredicateBuilder().Handle<Exception>(e => RedisFailure.Is(e) && s_passing.Contains(RedisFailure.WordOf(e))),
-            BackoffType = DelayBackoffType.Exponential,
-            Delay = TimeSpan.FromMilliseconds(50),
-            MaxDelay = TimeSpan.FromSeconds(5),
-            MaxRetryAttempts = 20,
-        }).Build();
+        (_connection, _limits, _then, _asked, _time) = (connection, new(connection), then, asked, time);
+        _retries = Retry(attempts: 20, IsTransient);
+        // About ten seconds. A probe has changed nothing, so giving up is cheap.
+        _probeRetries = Retry(attempts: 8, e => IsTransient(e) && !RedisFailure.IsLate(e));
     }
 
     /// <summary>As the operator: an application may not restore.</summary>
@@ -68,19 +66,30 @@ internal sealed class KeyWriter : IAsyncDisposable
     /// <summary>How many of the keys that were written may have gone with their fields.</summary>
     public long Fading => Passed(_fades);
 
+    /// <summary>The streams that were written.</summary>
     public HashSet<RedisKey> Streams { get; } = [];
+
+    /// <summary>The databases that were written to.</summary>
+    public HashSet<int> Databases { get; } = [];
+
+    public IEnumerable<IServer> Primaries => _connection.GetServers().Where(s => s is { IsConnected: true, IsReplica: false });
+
+    /// <summary>Returns whether the same command may succeed later.</summary>
+    public static bool IsTransient(Exception e) => RedisFailure.Is(e) && s_transient.Contains(RedisFailure.WordOf(e));
 
     private long Passed(Dictionary<long, long> moments) => moments.Where(m => m.Key <= Now.ToUnixTimeSeconds()).Sum(m => m.Value);
 
-    /// <param name="report">Told how many keys are written, every now and then.</param>
-    /// <exception cref="RedisServerException">The deployment refuses for good.</exception>
-    public async Task<KeyTally> WriteAsync(IAsyncEnumerable<RdbEntry> entries, Action<long> report, CancellationToken stop)
+    /// <summary>Writes the keys among the entries, in batches.</summary>
+    /// <param name="replaces">Whether to replace existing keys.</param>
+    /// <param name="report">Called after each batch with the number of keys written.</param>
+    /// <exception cref="RedisServerException">The deployment refused a key.</exception>
+    public async Task<KeyTally> WriteAsync(IAsyncEnumerable<RdbEntry> entries, bool replaces, Action<long> report, CancellationToken stop)
     {
         var (tally, bytes) = (new KeyTally(), 0L);
         var sent = new List<Task>(MostCommands);
         await foreach (var entry in entries.WithCancellation(stop))
         {
-            if (Refill.IsMarker(entry))
+            if (entry.Key is null || RestoreMarker.Is(entry.Key))
                 continue;
             if (entry.ExpiresAt is { } end && end <= Now.ToUnixTimeMilliseconds())
             {
@@ -88,12 +97,9 @@ internal sealed class KeyWriter : IAsyncDisposable
                 continue;
             }
 
-            await _large.MakeRoomAsync(entry.Value.Length);
-            sent.Add(entry.Key is null ? LoadAsync(entry, stop) : RestoreAsync(entry, replaces: false, stop));
-            if (entry.Key is not null && entry.FadesAt is { } fades)
-                _fades[fades / 1000] = _fades.GetValueOrDefault(fades / 1000) + 1;
+            sent.Add(RestoreAsync(entry, replaces, stop));
             bytes += entry.Value.Length;
-            tally += new KeyTally(entry.Key is null ? 0 : 1, entry.ExpiresAt is null ? 0 : 1);
+            tally += new KeyTally(1, entry.ExpiresAt is null ? 0 : 1);
             if (sent.Count == MostCommands || bytes > MostBytes)
             {
                 await Task.WhenAll(sent);
@@ -108,8 +114,25 @@ internal sealed class KeyWriter : IAsyncDisposable
         return tally;
     }
 
-    /// <summary>Has the servers take a value of so many bytes.</summary>
-    public Task MakeRoomAsync(long bytes) => _large.MakeRoomAsync(bytes);
+    /// <inheritdoc cref="TemporaryLimits.AllowValueAsync"/>
+    public Task AllowValueAsync(long bytes) => _limits.AllowValueAsync(bytes);
+
+    /// <summary>Has the key's primary check and parse a value as for any write. The expiry time is in the past, so nothing is stored or replicated.</summary>
+    public async Task TryRestoreAsync(RedisKey key, byte[] value, CancellationToken stop) =>
+        await _probeRetries.ExecuteAsync(async _ => await _connection.GetDatabase(0).ExecuteAsync("RESTORE", [key, "1", value, "ABSTTL"], CommandFlags.DemandMaster), stop);
+
+    /// <summary>Loads the libraries on each primary, and deletes those of an earlier call that are no longer among them.</summary>
+    /// <param name="deletesOthers">Whether to delete all other libraries too.</param>
+    public async Task LoadLibrariesAsync(FunctionLibraries libraries, bool deletesOthers, CancellationToken stop)
+    {
+        foreach (var name in _loadedLibraries.Except(libraries.Names, StringComparer.Ordinal))
+            await OnEachPrimaryAsync(primary => primary.ExecuteAsync("FUNCTION", "DELETE", name), stop);
+        _loadedLibraries = libraries.Names;
+        if (!deletesOthers && libraries.Names.Count == 0)
+            return;
+        var payload = libraries.Write().ToPayload(RdbFormat.Oldest);
+        await OnEachPrimaryAsync(primary => primary.ExecuteAsync("FUNCTION", "RESTORE", payload, deletesOthers ? "FLUSH" : "REPLACE"), stop);
+    }
 
     public Task WriteAsync(RdbEntry entry, CancellationToken stop) => RestoreAsync(entry, replaces: true, stop);
 
@@ -117,7 +140,7 @@ internal sealed class KeyWriter : IAsyncDisposable
     public async Task<long> CountMissingAsync(IAsyncEnumerable<RdbEntry> entries, CancellationToken stop)
     {
         var missing = 0L;
-        await foreach (var some in entries.Where(e => e.Key is not null && !Refill.IsMarker(e)).Chunk(MostCommands).WithCancellation(stop))
+        await foreach (var some in entries.Where(e => e.Key is not null && !RestoreMarker.Is(e.Key)).Chunk(MostCommands).WithCancellation(stop))
         {
             var there = await Task.WhenAll(some.Select(entry =>
                 AskAsync(entry.Database, keys => keys.KeyExistsAsync(entry.Key, CommandFlags.DemandMaster), stop)));
@@ -133,24 +156,43 @@ internal sealed class KeyWriter : IAsyncDisposable
     public Task DeleteAsync(RedisKey key, int database, CancellationToken stop) =>
         AskAsync(database, keys => keys.KeyDeleteAsync(key), stop);
 
-    public Task EmptyAsync() => Task.WhenAll(Primaries.Select(p => p.FlushAllDatabasesAsync()));
+    /// <summary>Deletes all keys, and waits until their memory is free. A synchronous flush could block a primary long enough to cause a failover.</summary>
+    public async Task FlushAsync(CancellationToken stop)
+    {
+        await OnEachPrimaryAsync(primary => primary.ExecuteAsync("FLUSHALL", "ASYNC"), stop);
+        await OnEachPrimaryAsync(primary => Eventually.LookAsync(
+            () => KeyScan.InfoAsync(primary, "memory"), info => info["lazyfree_pending_objects"] is "0", TimeSpan.FromMinutes(10), TimeSpan.FromMilliseconds(20), _time, stop), stop);
+    }
 
     public async ValueTask DisposeAsync()
     {
-        await _large.DisposeAsync();
+        await _limits.DisposeAsync();
         await _connection.DisposeAsync();
     }
 
-    private IEnumerable<IServer> Primaries => _connection.GetServers().Where(s => s is { IsConnected: true, IsReplica: false });
+    private ResiliencePipeline Retry(int attempts, Func<Exception, bool> handles) => new ResiliencePipelineBuilder { TimeProvider = _time }.AddRetry(new RetryStrategyOptions
+    {
+        ShouldHandle = new PredicateBuilder().Handle(handles),
+        BackoffType = DelayBackoffType.Exponential,
+        Delay = TimeSpan.FromMilliseconds(50),
+        MaxDelay = TimeSpan.FromSeconds(5),
+        MaxRetryAttempts = attempts,
+    }).Build();
+
+    private Task OnEachPrimaryAsync(Func<IServer, Task> command, CancellationToken stop) =>
+        _retries.ExecuteAsync(async _ => await Task.WhenAll(Primaries.Select(command)), stop).AsTask();
 
     private async Task<T> AskAsync<T>(int database, Func<IDatabase, Task<T>> command, CancellationToken stop) =>
-        await _patience.ExecuteAsync(async _ => await command(_connection.GetDatabase(database)), stop);
+        await _retries.ExecuteAsync(async _ => await command(_connection.GetDatabase(database)), stop);
 
-    /// <param name="replaces">Else what is there stays: it was written before an interruption, or by a client since.</param>
+    /// <param name="replaces">If false, an existing key is kept. It was written before an interruption, or by a client since.</param>
     private async Task RestoreAsync(RdbEntry entry, bool replaces, CancellationToken stop)
     {
         if (entry.ExpiresAt / 1000 is { } end)
             _ends[end] = _ends.GetValueOrDefault(end) + 1;
+        if (entry.FadesAt / 1000 is { } fades)
+            _fades[fades] = _fades.GetValueOrDefault(fades) + 1;
+        Databases.Add(entry.Database);
         if (entry.IsStream)
             Streams.Add(entry.Key);
         object[] words = [(RedisKey)entry.Key, (entry.ExpiresAt ?? 0).ToString(CultureInfo.InvariantCulture), entry.Value, "ABSTTL", .. replaces ? ["REPLACE"] : Array.Empty<string>()];
@@ -162,8 +204,4 @@ internal sealed class KeyWriter : IAsyncDisposable
         {
         }
     }
-
-    // Functions aren't keys: each primary needs them.
-    private Task<RedisResult[]> LoadAsync(RdbEntry library, CancellationToken stop) => Task.WhenAll(Primaries.Select(primary =>
-        _patience.ExecuteAsync(async _ => await primary.ExecuteAsync("FUNCTION", "LOAD", "REPLACE", library.Value), stop).AsTask()));
 }

@@ -1,0 +1,64 @@
+namespace RedisInfra.Backups;
+
+/// <summary>Keeps entries in a temporary file. The file is unlinked at once, so that even a killed process leaves no data behind.</summary>
+internal sealed class EntrySpool : IDisposable
+{
+    private const int None = -1;
+
+    private readonly FileStream _file;
+    private readonly BufferedStream _buffered;
+    private readonly BinaryWriter _writer;
+    private long _count;
+
+    public EntrySpool()
+    {
+        _file = Guarded(() =>
+        {
+            var path = Path.GetTempFileName(); // readable only by its owner
+            var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
+            File.Delete(path);
+            return file;
+        });
+        _buffered = new(_file, 256 * 1024);
+        _writer = new(_buffered);
+    }
+
+    public void Add(RdbEntry entry) => _count = Guarded(() =>
+    {
+        _writer.Write(entry.Database);
+        Write(entry.Key);
+        _writer.Write(entry.ExpiresAt ?? None);
+        Write(entry.Value);
+        return _count + 1;
+    });
+
+    public IEnumerable<RdbEntry> Read()
+    {
+        Guarded(() => _buffered.Seek(0, SeekOrigin.Begin));
+        var reader = new BinaryReader(_buffered);
+        byte[]? ReadBytes() => reader.ReadInt32() is not None and var length ? reader.ReadBytes(length) : null;
+        for (var i = 0L; i < _count; i++)
+            yield return new(reader.ReadInt32(), ReadBytes(), reader.ReadInt64() is not None and var at ? at : null, ReadBytes()!);
+    }
+
+    // Disposing the buffer would flush it, which fails again on a full disk.
+    public void Dispose() => _file.Dispose();
+
+    private void Write(byte[]? bytes)
+    {
+        _writer.Write(bytes?.Length ?? None);
+        _writer.Write(bytes ?? []);
+    }
+
+    private static T Guarded<T>(Func<T> access)
+    {
+        try
+        {
+            return access();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new BackupException($"{Path.GetTempPath()}: can't hold a temporary copy of the source ({e.Message}); set TMPDIR to a directory with room for it [temporary-copy-failed]", e);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+using System.Runtime.CompilerServices;
+using RedisInfra.Verification;
+using StackExchange.Redis;
+
+namespace RedisInfra.Backups;
+
+/// <summary>Downloads a server's keys once, so that they can be checked first, and so that a failure of the source cannot interrupt the load.</summary>
+/// <param name="slots">The source's slot assignment when the import began.</param>
+internal sealed class ServerSource(ImportSource source, IReadOnlyList<IServer> primaries, KeyScan scan, string slots) : IKeySource, IDisposable
+{
+    private EntrySpool? _spool;
+
+    public string Name => source.Address.ToString();
+
+    public bool IsLive => true;
+
+    public SourceFacts Facts { get; private set; } = new();
+
+    public async IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, [EnumeratorCancellation] CancellationToken stop)
+    {
+        if (_spool is null)
+        {
+            _spool = new();
+            await KeyScan.AskSourceAsync(() => DownloadAsync(_spool, now, stop), stop);
+        }
+
+        foreach (var entry in _spool.Read())
+            yield return entry;
+    }
+
+    /// <summary>Returns which slots share a primary; empty outside a cluster.</summary>
+    public static async Task<string> ReadSlotsAsync(IServer primary) => primary.ServerType == ServerType.Cluster
+        ? string.Join('\n', (await primary.ClusterNodesAsync())!.Nodes.Where(n => !n.IsReplica).Select(n => string.Join(' ', n.Slots)).Order(StringComparer.Ordinal))
+        : "";
+
+    /// <summary>Fails if slots have moved. A slot that moved to a primary that was already copied is missing from the copy.</summary>
+    public async Task RequireSameSlotsAsync()
+    {
+        if (!string.Equals(await ReadSlotsAsync(primaries[0]), slots, StringComparison.Ordinal))
+            throw new BackupException($"{source.Address}: slots moved during the import, so keys may be missing; import again with --overwrite after resharding has finished [slots-moved]");
+    }
+
+    public void Dispose() => _spool?.Dispose();
+
+    private async Task<SourceFacts> DownloadAsync(EntrySpool spool, Func<DateTimeOffset> now, CancellationToken stop)
+    {
+        var before = await Task.WhenAll(primaries.Select(p => KeyScan.InfoAsync(p)));
+        var listsLibraries = true;
+        // One at a time, because a server disconnects a replica that does not read.
+        foreach (var primary in primaries)
+        {
+            if (await TryCopySnapshotAsync(primary, spool, stop))
+                continue;
+            await foreach (var entry in scan.ReadAllAsync(primary, now, stop))
+                spool.Add(entry);
+            var libraries = await scan.ReadLibrariesAsync();
+            listsLibraries &= libraries is not null;
+            foreach (var code in libraries?.Code ?? [])
+                spool.Add(new(Database: 0, Key: null, ExpiresAt: null, code));
+        }
+
+        await RequireSameSlotsAsync();
+        var after = await Task.WhenAll(primaries.Select(p => KeyScan.InfoAsync(p)));
+        return Facts = new(
+            ServerVersion.Of(before[0]), Math.Max(before.Sum(ServerMemory.OfData), after.Sum(ServerMemory.OfData)), IsCluster: slots.Length > 0, ListsLibraries: listsLibraries);
+    }
+
+    /// <summary>Returns false if the server refuses to send a snapshot, as managed services do.</summary>
+    private async Task<bool> TryCopySnapshotAsync(IServer primary, EntrySpool spool, CancellationToken stop)
+    {
+        await using var connection = await source.DialAsync(primary, stop);
+        try
+        {
+            await using var snapshot = await SnapshotStream.OpenAsync(connection, source.Credentials, stop);
+            foreach (var entry in new RdbReader(snapshot).Read(values: true))
+            {
+                stop.ThrowIfCancellationRequested();
+                spool.Add(entry);
+            }
+
+            return true;
+        }
+        catch (RefusedException)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using RedisInfra.Verification;
+using StackExchange.Redis;
+
+namespace RedisInfra.Backups;
+
+/// <summary>A primary's counters that every client write changes, and that its own expiry and eviction do not. Null counters are not reported by the server.</summary>
+/// <param name="Changes">Changes to the data since the last save, by any command, script or module.</param>
+/// <param name="Calls">Calls of write commands, including those that changed nothing.</param>
+/// <param name="Swaps">Calls of <c>SWAPDB</c>, which client tracking does not report.</param>
+internal sealed record WriteCounters(long? Changes, long? Calls, long Swaps)
+{
+    public bool AreReported => Changes is not null || Calls is not null;
+
+    /// <summary>Returns the commands that a server counts as writes; none if it refuses to list them.</summary>
+    public static async Task<ImmutableHashSet<string>> ListWriteCommandsAsync(IServer server)
+    {
+        try
+        {
+            return [.. ((string[])(await server.ExecuteAsync("ACL", "CAT", "write"))!).Select(command => command.ToLowerInvariant())];
+        }
+        catch (RedisServerException)
+        {
+            return [];
+        }
+    }
+
+    public static async Task<WriteCounters> ReadAsync(IServer server, ImmutableHashSet<string> writeCommands)
+    {
+        // Redis 6 takes one section at a time.
+        var sections = await Task.WhenAll(KeyScan.InfoAsync(server, "persistence"), KeyScan.InfoAsync(server, "commandstats"));
+        return new(
+            sections[0].Number("rdb_changes_since_last_save"),
+            writeCommands.IsEmpty || !sections[1].Names.Any() ? null : Removals.Calls(sections[1], writeCommands),
+            Removals.Calls(sections[1], ["swapdb"]));
+    }
+}

@@ -1,0 +1,38 @@
+using System.Runtime.CompilerServices;
+
+namespace RedisInfra.Backups;
+
+/// <summary>Reads the keys in the files of a backup.</summary>
+internal sealed class BackupSource(IBackupStore store, BackupManifest backup) : IKeySource
+{
+    private RdbReader? _reader;
+
+    public string Name => backup.Path;
+
+    public bool IsLive => false;
+
+    public SourceFacts Facts => new(_reader?.Server, backup.Memory, IsCluster: backup.Shards[0].Slots is not null);
+
+    public async IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, [EnumeratorCancellation] CancellationToken stop)
+    {
+        foreach (var shard in backup.Shards)
+        {
+            await using var file = await store.ReadAsync($"{backup.Path}/{shard.Name}", stop);
+            foreach (var entry in (_reader = new(file)).Read(values: true))
+                yield return entry;
+        }
+    }
+
+    /// <summary>Verifies the checksums before any value is parsed, because a damaged length could exhaust the memory.</summary>
+    public async Task VerifyAsync(CancellationToken stop)
+    {
+        foreach (var shard in backup.Shards)
+        {
+            await using var file = await store.ReadAsync($"{backup.Path}/{shard.Name}", stop);
+            await using var copy = new CopyingStream(file);
+            await Task.Run(() => copy.CopyTo(Stream.Null), stop);
+            if (!string.Equals(copy.Sha256, shard.Sha256, StringComparison.Ordinal))
+                throw new BackupException($"{store.Address}/{backup.Path}/{shard.Name} is damaged: its checksum does not match the manifest; use another backup [backup-damaged]");
+        }
+    }
+}

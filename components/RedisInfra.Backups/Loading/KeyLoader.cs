@@ -1,0 +1,176 @@
+using System.Globalization;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Backups;
+
+/// <summary>Loads a source's keys and function libraries into a deployment. Nothing is changed until the whole source has been read and checked.</summary>
+/// <param name="overwrites">Whether the deployment's keys and libraries may be deleted.</param>
+/// <param name="converts">Whether values may be converted to the deployment's RDB version.</param>
+internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source, bool overwrites, bool converts, TimeProvider time)
+{
+    private static readonly TimeSpan s_cleanupTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly Verifier _verifier = new(time);
+    private bool _hasChangedKeys;
+
+    /// <summary>Copies later changes after all keys are written; null without <c>--follow</c>.</summary>
+    public LiveImportSync? Sync { get; init; }
+
+    public async Task<KeyTally> RunAsync(Action<long> report, CancellationToken stop)
+    {
+        if (!deployment.ReachableFromHere || deployment.Service is not null)
+            throw new BackupException($"{deployment.Name}: its nodes can't be reached from here");
+        try
+        {
+            await CountAsync(stop);
+            await using var writer = await KeyWriter.ConnectAsync(deployment, time);
+            // Reading a live source is a load on it, so refuse early where possible.
+            if (source.IsLive)
+                await CountKeysToDeleteAsync(writer, stop);
+            var target = await TargetFacts.ReadAsync(deployment.Name, writer.Primaries);
+            var formats = new FormatAdapter(target, source, converts);
+            IAsyncEnumerable<RdbEntry> Read() => source.ReadAsync(() => writer.Now, stop).Select(formats.Adapt);
+
+            var survey = new SourceSurvey(target);
+            await foreach (var entry in Read().WithCancellation(stop))
+                survey.Add(entry, writer.Now);
+            formats.RequirePermission();
+            var deletes = await CheckAsync(target, survey, writer, Read, stop);
+
+            stop.ThrowIfCancellationRequested();
+            if (deletes)
+                await DeleteKeysAsync(writer, stop);
+            if (source.Facts.ListsLibraries)
+                await writer.LoadLibrariesAsync(survey.Libraries, deletesOthers: overwrites, stop);
+            try
+            {
+                return await LoadAsync(writer, formats, Read, report, stop);
+            }
+            catch when (!deletes)
+            {
+                await RemoveLoneMarkerAsync(writer);
+                throw;
+            }
+        }
+        catch (Exception e) when (RedisFailure.Is(e, stop))
+        {
+            throw new BackupException($"{deployment.Name}: {RedisFailure.ReasonOf(e).TrimEnd('.')}. {AdviceAfter(e)}", e);
+        }
+    }
+
+    /// <summary>Runs the preflight checks, and returns whether there are keys to delete.</summary>
+    private async Task<bool> CheckAsync(TargetFacts target, SourceSurvey survey, KeyWriter writer, Func<IAsyncEnumerable<RdbEntry>> read, CancellationToken stop)
+    {
+        var preflight = new LoadPreflight(target, survey, writer);
+        preflight.CheckDatabases();
+        var existing = await CountKeysToDeleteAsync(writer, stop);
+        if (existing > 0 && survey.Keys == 0)
+            throw new BackupException($"{deployment.Name}: holds {existing} keys, but {source.Name} is empty, so nothing was deleted; to empty the deployment, run FLUSHALL (`redisinfra connect`) [source-empty]");
+        preflight.CheckMemory(source.Facts, deletes: existing > 0);
+        await preflight.ProbeAsync(source.Facts.IsVerified ? null : read(), stop);
+        return existing > 0;
+    }
+
+    /// <summary>Returns 0 if the deployment is empty or an interrupted restore resumes. Refuses other keys without <c>--overwrite</c>.</summary>
+    private async Task<long> CountKeysToDeleteAsync(KeyWriter writer, CancellationToken stop)
+    {
+        var keys = (await CountAsync(stop)).Keys;
+        var marker = keys > 0 ? await writer.ReadAsync(RestoreMarker.Key, stop) : null;
+        var wasInterrupted = marker == source.Name;
+        if (wasInterrupted && !source.IsLive && !overwrites)
+            return 0;
+        keys -= marker is null ? 0 : 1;
+        return keys == 0 || overwrites
+            ? keys
+            : throw new BackupException($"{deployment.Name}: holds {keys} keys{(wasInterrupted ? " from an interrupted import, whose source may have changed since [import-interrupted]" : "")}; add --overwrite to delete them first, or choose an empty deployment [target-not-empty]");
+    }
+
+    private async Task DeleteKeysAsync(KeyWriter writer, CancellationToken stop)
+    {
+        var before = await CountAsync(stop);
+        _hasChangedKeys = true;
+        await writer.FlushAsync(stop);
+        // Clients may have written new keys already, so the key count does not show whether each primary was flushed.
+        if ((await CountAsync(stop)).Shards.Any(s => s.Value.Keys > 0 && (s.Value.Process != before.Shards[s.Key].Process || s.Value.Flushed == before.Shards[s.Key].Flushed)))
+            throw new BackupException($"{deployment.Name}: a primary changed while the keys were deleted; run the same command again [failover-during-restore]");
+    }
+
+    private async Task<KeyTally> LoadAsync(KeyWriter writer, FormatAdapter formats, Func<IAsyncEnumerable<RdbEntry>> read, Action<long> report, CancellationToken stop)
+    {
+        var before = await CountAsync(stop);
+        _hasChangedKeys = true;
+        await writer.WriteAsync(RestoreMarker.For(source.Name), stop);
+        var tally = await writer.WriteAsync(read(), replaces: overwrites, report, stop);
+        if (Sync is not null)
+            tally = await Sync.RunAsync(writer, formats, tally, stop);
+        var now = await CountAsync(stop);
+        tally = CompareCounts(tally, before, now, markers: await writer.ReadAsync(RestoreMarker.Key, stop) is null ? 0 : 1, writer);
+        if (now.Shards.Any(s => s.Value.Process != before.Shards[s.Key].Process))
+        {
+            // A promoted replica may lack keys, which clients' new keys would hide in the count. It may also have older values of followed keys.
+            if (Sync is not null)
+                throw new BackupException($"{deployment.Name}: a primary changed while keys were loaded, so some may be missing or stale; run the command again with --overwrite [failover-during-restore]");
+            if (await writer.CountMissingAsync(read(), stop) is > 0 and var missing)
+                throw new BackupException($"{deployment.Name}: a primary changed while keys were loaded, and {missing} of them are missing; run the command again with --overwrite [keys-missing]");
+        }
+
+        await writer.DeleteAsync(RestoreMarker.Key, database: 0, stop);
+        return tally;
+    }
+
+    /// <summary>A run that neither deleted nor wrote a key must not block backups.</summary>
+    private async Task RemoveLoneMarkerAsync(KeyWriter writer)
+    {
+        using var timeout = new CancellationTokenSource(s_cleanupTimeout, time);
+        try
+        {
+            if (await _verifier.CountAsync(deployment, settles: false, timeout.Token) is { IsWhole: true, Keys: 1 })
+                await writer.DeleteAsync(RestoreMarker.Key, database: 0, timeout.Token);
+        }
+        catch (Exception e) when (RedisFailure.Is(e))
+        {
+            // The first failure is the one to report.
+        }
+    }
+
+    private string AdviceAfter(Exception failure)
+    {
+        var state = _hasChangedKeys ? "The deployment is only partly loaded" : "No keys were changed";
+        var again = $"run the same command again{(!_hasChangedKeys || overwrites ? "" : source.IsLive ? " with --overwrite" : " to resume")}";
+        return RedisFailure.WordOf(failure) switch
+        {
+            _ when KeyWriter.IsTransient(failure) => $"{state}. When the deployment is healthy, {again} [load-interrupted]",
+            "OOM" => $"{state}. Raise `memory.limit` and deploy, then {again} [data-too-large]",
+            "MISCONF" => $"{state}. Make the nodes' disks writable, then {again} [target-rejects-writes]",
+            _ => $"{state}. The server will refuse the same data again; change the source, or choose another deployment [load-refused]",
+        };
+    }
+
+    private async Task<KeyCensus> CountAsync(CancellationToken stop)
+    {
+        var census = await _verifier.CountAsync(deployment, settles: true, stop);
+        return census is { IsWhole: true }
+            ? census
+            : throw new BackupException($"{deployment.Name}: is not healthy ({census!.Shards.Count(s => s.Value.Leads)} of {census.Planned} shards have a primary); run `redisinfra up` to repair it");
+    }
+
+    /// <summary>Fails if keys are missing that neither expired nor were deleted by clients.</summary>
+    /// <param name="markers">1 if the restore marker is among the counted keys.</param>
+    private KeyTally CompareCounts(KeyTally tally, KeyCensus before, KeyCensus now, long markers, KeyWriter writer)
+    {
+        // The counters of a newly promoted primary cannot be compared.
+        var same = now.Shards.Where(s => s.Value.Process == before.Shards[s.Key].Process).Select(s => (Is: s.Value, Was: before.Shards[s.Key])).ToList();
+        var evicted = same.Sum(s => s.Is.Evicted - s.Was.Evicted);
+        // With --follow, all deletions are the import's own.
+        var deleted = Sync is null ? same.Sum(s => Math.Max(0, s.Is.Deletions - s.Was.Deletions)) : 0;
+        var found = now.Keys - markers;
+        var expired = Math.Clamp(tally.Written - found, 0, writer.Ended + writer.Fading);
+        var missing = Math.Max(tally.Written - expired - found, tally.Written - tally.Expiring - writer.Fading - (found - now.Shards.Values.Sum(s => s.Expiring)));
+        if (evicted <= 0 && missing <= deleted)
+            return tally with { Written = tally.Written - expired, Expiring = Math.Max(0, tally.Expiring - expired), Expired = tally.Expired + expired };
+        throw new BackupException(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys were written but {found} were found: ")
+            + (evicted > 0 ? $"{evicted} were evicted; raise `memory.limit` and deploy, then" : "a failover may have lost some;")
+            + " run the command again with --overwrite [key-count-differs]");
+    }
+}

@@ -1,0 +1,120 @@
+using System.Globalization;
+using RedisInfra.Verification;
+using StackExchange.Redis;
+
+namespace RedisInfra.Backups;
+
+/// <summary>Checks that a deployment can take a source's data, without changing the deployment's data. Each check throws <see cref="BackupException"/>.</summary>
+internal sealed class LoadPreflight(TargetFacts target, SourceSurvey survey, KeyWriter writer)
+{
+    private const long Mebibyte = 1024 * 1024;
+
+    /// <summary>Memory for the load's own connection and the server's command statistics.</summary>
+    private const long WorkingMemory = Mebibyte / 2;
+
+    /// <summary>Allows for errors of the memory estimate where a failed load would cost the existing keys.</summary>
+    private const double SafetyMargin = 1.05;
+
+    private const int ProbesAtOnce = 100;
+
+    public void CheckDatabases()
+    {
+        var missing = survey.Databases.Where(d => d >= target.Databases).ToList();
+        if (missing.Count == 0)
+            return;
+        throw new BackupException(target.IsCluster
+            ? $"{target.Name}: a cluster has only database 0, but the source has keys in {string.Join(", ", missing)}; choose another topology [cluster-databases]"
+            : $"{target.Name}: has {target.Databases} databases, but the source has keys in database {string.Join(", ", missing)}; set `redis.databases` to at least {missing[^1] + 1L} and deploy [database-missing]");
+    }
+
+    /// <param name="deletes">Whether existing keys are deleted before the load.</param>
+    public void CheckMemory(SourceFacts source, bool deletes)
+    {
+        if (survey.Memory.Slots.Count(slot => !target.Shards.Any(s => s.Slots.Contains(slot))) is > 0 and var unowned)
+            throw new BackupException($"{target.Name}: is not healthy (no reachable primary has {unowned} of the hash slots that the keys need); run `redisinfra up` to repair it");
+
+        var (shard, needed, limit) = target.Shards.Select(s => (
+            Shard: s,
+            Needed: (long)(survey.Memory.BytesIn(s, source) * (deletes ? SafetyMargin : 1)) + ServerMemory.Overhead(s.Info) + WorkingMemory,
+            Limit: s.Info.Number("maxmemory") is > 0 and var max ? max : long.MaxValue)).MaxBy(s => s.Needed - s.Limit);
+        if (needed <= limit)
+            return;
+        var outcome = shard.Info["maxmemory_policy"] is "noeviction" ? "rejected" : "evicted";
+        throw new BackupException(string.Create(CultureInfo.InvariantCulture,
+            $"{target.Name}: the primary {shard.Address} would need about {(double)needed / Mebibyte:0.0} MiB, but its `maxmemory` is {(double)limit / Mebibyte:0.0} MiB, so keys would be {outcome}; raise `memory.limit`, and `memory.maxmemory` if it is set, and deploy [data-too-large]"));
+    }
+
+    /// <summary>Has each primary parse sample values and compile the function libraries.</summary>
+    /// <param name="unverified">All values, if they may be damaged.</param>
+    public async Task ProbeAsync(IAsyncEnumerable<RdbEntry>? unverified, CancellationToken stop)
+    {
+        await writer.AllowValueAsync(Math.Max(survey.Largest, survey.Libraries.Write().ToPayload(RdbFormat.Oldest).Length));
+        // A large value would add to the memory of the existing keys. For a built-in type, the RDB version already shows that the servers read it.
+        var samples = survey.Samples.Where(s => s.Type == RdbType.Module || s.Value.Length <= Mebibyte).Prepend(RestoreMarker.For("")).ToList();
+        foreach (var shard in target.Shards)
+        {
+            await DespiteFullMemoryAsync(shard, async () =>
+            {
+                foreach (var sample in samples)
+                    await ProbeValueAsync(shard, sample, stop);
+                await ProbeLibrariesAsync(shard);
+            });
+        }
+
+        if (unverified is null)
+            return;
+        await DespiteFullMemoryAsync(target.Shards[0], async () =>
+        {
+            await foreach (var entries in unverified.Where(e => e.Key is not null && !(e.ExpiresAt <= writer.Now.ToUnixTimeMilliseconds())).Chunk(ProbesAtOnce).WithCancellation(stop))
+                await Task.WhenAll(entries.Select(entry => ProbeValueAsync(target.Shards[0], entry, stop)));
+        });
+    }
+
+    /// <summary>A full primary rejects the probes, although it will have room once its keys are deleted.</summary>
+    private static async Task DespiteFullMemoryAsync(TargetShard shard, Func<Task> probe)
+    {
+        try
+        {
+            await probe();
+        }
+        catch (RedisServerException e) when (RedisFailure.WordOf(e) is "OOM")
+        {
+            await using var limits = new TemporaryLimits(shard.Server.Multiplexer);
+            await limits.RaiseAsync(shard.Server, "maxmemory", value: null);
+            await probe();
+        }
+    }
+
+    private async Task ProbeValueAsync(TargetShard shard, RdbEntry entry, CancellationToken stop)
+    {
+        try
+        {
+            await writer.TryRestoreAsync(shard.ProbeKey, entry.Value, stop);
+        }
+        catch (RedisServerException e) when (RedisFailure.WordOf(e) is not "OOM")
+        {
+            throw new BackupException($"{target.Name}: " + (RedisFailure.WordOf(e), entry.Type) switch
+            {
+                (not "ERR", _) => $"the primary {shard.Address} rejects writes ({RedisFailure.ReasonOf(e)}); fix that first, with the help of `redisinfra status` [target-rejects-writes]",
+                (_, RdbType.Module) => $"can't read the key {entry.QuotedKey}, which has the module data type {entry.ModuleTypeName}; add that module to `modules`, in the source's version or later, and deploy [module-missing]",
+                _ => $"{target.Server} can't read the key {entry.QuotedKey} ({RedisFailure.ReasonOf(e)}); the value is damaged, so use another copy of the data [value-unreadable]",
+            }, e);
+        }
+    }
+
+    private async Task ProbeLibrariesAsync(TargetShard shard)
+    {
+        if (survey.Libraries.Names.Count == 0)
+            return;
+        try
+        {
+            // The server compiles the libraries in order, and installs none of them because the last item is not a library.
+            await shard.Server.ExecuteAsync("FUNCTION", "RESTORE", survey.Libraries.Write().Byte(RdbType.Text).ToPayload(RdbFormat.Oldest));
+        }
+        catch (RedisServerException e) when (RedisFailure.WordOf(e) is "ERR")
+        {
+            if (!e.Message.Contains("given type is not a function", StringComparison.Ordinal))
+                throw new BackupException($"{target.Name}: {target.Server} can't load the source's function libraries ({RedisFailure.ReasonOf(e)}); fix the library at the source, or choose a deployment that runs the source's server and modules [functions-unloadable]", e);
+        }
+    }
+}

@@ -1,0 +1,9 @@
+namespace RedisInfra.Backups;
+
+/// <summary>What is known about a source besides its keys.</summary>
+/// <param name="Server">The server that held the data; null if unknown.</param>
+/// <param name="Memory">The bytes that the data used there, at most; 0 if unknown.</param>
+/// <param name="IsCluster">Whether that server is known to be a Redis Cluster.</param>
+/// <param name="IsVerified">False for a file without a checksum, whose values may be damaged.</param>
+/// <param name="ListsLibraries">False for a server that refuses to show its function libraries.</param>
+internal sealed record SourceFacts(ServerVersion? Server = null, long Memory = 0, bool IsCluster = false, bool IsVerified = true, bool ListsLibraries = true);

@@ -1,0 +1,25 @@
+using System.Globalization;
+using RedisInfra.Verification;
+using StackExchange.Redis;
+
+namespace RedisInfra.Backups;
+
+/// <summary>A primary of the deployment that is about to be loaded.</summary>
+/// <param name="Slots">Its hash slots. Outside a cluster, all keys count as slot 0.</param>
+/// <param name="ProbeKey">An unused key that belongs to this primary.</param>
+internal sealed record TargetShard(IServer Server, InfoReply Info, IReadOnlySet<int> Slots, string ProbeKey)
+{
+    public string Address => EndPointCollection.ToString(Server.EndPoint);
+
+    public static async Task<TargetShard?> ReadAsync(IServer primary)
+    {
+        HashSet<int> slots = primary.ServerType == ServerType.Cluster
+            ? [.. (await primary.ClusterNodesAsync())!.Nodes.Single(n => n.IsMyself).Slots.SelectMany(r => Enumerable.Range(r.From, r.To - r.From + 1))]
+            : [0];
+        if (slots.Count == 0)
+            return null;
+        var probeKey = Enumerable.Range(0, int.MaxValue).Select(i => string.Create(CultureInfo.InvariantCulture, $"redisinfra:probe:{i}"))
+            .First(key => primary.ServerType != ServerType.Cluster || slots.Contains(primary.Multiplexer.HashSlot(key)));
+        return new(primary, InfoReply.Parse(await primary.InfoRawAsync() ?? ""), slots, probeKey);
+    }
+}

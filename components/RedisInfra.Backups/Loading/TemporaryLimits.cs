@@ -1,0 +1,63 @@
+using System.Globalization;
+using RedisInfra.Verification;
+using StackExchange.Redis;
+
+namespace RedisInfra.Backups;
+
+/// <summary>Raises the servers' limits until it is disposed.</summary>
+internal sealed class TemporaryLimits(IConnectionMultiplexer connection) : IAsyncDisposable
+{
+    /// <summary>The lowest size limit that a server allows.</summary>
+    private const long LowestLimit = 1024 * 1024;
+
+    private readonly List<(IServer Server, string Directive, string Previous)> _changed = [];
+    private long _allowed = LowestLimit / 2;
+
+    /// <summary>Lets the servers accept a value of this size. A collection that grew by small writes can exceed <c>proto-max-bulk-len</c> as a whole.</summary>
+    public async Task AllowValueAsync(long bytes)
+    {
+        if (bytes <= _allowed)
+            return;
+        foreach (var server in connection.GetServers().Where(s => s.IsConnected))
+        {
+            try
+            {
+                await RaiseAsync(server, "proto-max-bulk-len", bytes);
+                await RaiseAsync(server, "client-query-buffer-limit", bytes + LowestLimit); // with the rest of the command
+                await RaiseAsync(server, "maxmemory-clients", value: null);
+            }
+            catch (Exception e) when (server.IsReplica && RedisFailure.Is(e))
+            {
+                // A replica needs the limits only if it is promoted.
+            }
+        }
+
+        _allowed = bytes;
+    }
+
+    /// <summary>Raises a limit for which 0 means no limit.</summary>
+    /// <param name="value">Null removes the limit.</param>
+    public async Task RaiseAsync(IServer server, string directive, long? value)
+    {
+        var previous = (await server.ConfigGetAsync(directive))[0].Value;
+        if (previous is "0" || (value is not null && long.Parse(previous, CultureInfo.InvariantCulture) >= value))
+            return;
+        _changed.Add((server, directive, previous));
+        await server.ConfigSetAsync(directive, value ?? 0);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var (server, directive, previous) in Enumerable.Reverse(_changed).Where(c => c.Server.IsConnected))
+        {
+            try
+            {
+                await server.ConfigSetAsync(directive, previous);
+            }
+            catch (Exception e) when (RedisFailure.Is(e))
+            {
+                // Verification reports the changed directive.
+            }
+        }
+    }
+}

@@ -1,0 +1,55 @@
+namespace RedisInfra.Backups;
+
+/// <summary>Rewrites a value for a server that cannot read its RDB version. Most types are the same in all versions, and only get another version number.</summary>
+internal static class RdbConverter
+{
+    /// <summary>Returns the <c>RESTORE</c> payload in the given version.</summary>
+    /// <exception cref="NotSupportedException">That version cannot hold the value. The message says what the value is.</exception>
+    public static byte[] Convert(RdbEntry entry, int version) => entry.Type switch
+    {
+        _ when entry.HasFieldTtls => ConvertHash(HashField.Read(entry.Value), version).ToPayload(version),
+        _ when entry.IsStream => ConvertStream(entry, version).ToPayload(version),
+        RdbType.SetListpack when version < RdbFormat.LastShared => ExpandSet(entry.Value).ToPayload(version),
+        <= RdbType.LastShared => DumpPayload.Of(DumpPayload.ValueOf(entry.Value), version),
+        var type => throw new NotSupportedException($"a value of RDB type {type}"),
+    };
+
+    private static RdbOutput ConvertHash(List<HashField> fields, int version)
+    {
+        if (version > RdbFormat.LastShared && fields.Exists(f => f.ExpiresAt is not null))
+            return RdbFormat.IsValkey(version) ? HashField.WriteForValkey(fields) : HashField.WriteForRedis(fields);
+
+        // Redis keeps the encoding after the last TTL was removed.
+        var output = new RdbOutput().Byte(RdbType.Hash).Length(fields.Count);
+        foreach (var field in fields)
+            _ = field.ExpiresAt is null ? output.Text(field.Name).Text(field.Value) : throw new NotSupportedException("a hash with field TTLs");
+        return output;
+    }
+
+    private static RdbOutput ExpandSet(byte[] payload)
+    {
+        var input = new RdbInput(payload);
+        input.Byte();
+        var members = Listpack.Read(input.Text());
+        return members.Aggregate(new RdbOutput().Byte(RdbType.Set).Length(members.Count), (output, member) => output.Text(member));
+    }
+
+    /// <summary>Copies a stream without the parts that later versions added.</summary>
+    private static RdbOutput ConvertStream(RdbEntry entry, int version)
+    {
+        var type = Math.Min(entry.Type, version < RdbFormat.LastShared ? RdbType.Stream2 : RdbType.Stream3);
+        var (input, output, copied) = (new RdbInput(entry.Value), new RdbOutput().Byte(type), 1);
+        RdbValue.SkipStream(input, RdbValue.StreamVersionOf(input.Byte()), (addedIn, skip) =>
+        {
+            var start = input.Position;
+            var items = skip();
+            if (addedIn <= RdbValue.StreamVersionOf(type))
+                return;
+            if (items > 0)
+                throw new NotSupportedException("a stream with idempotent producers or with entries released by XNACK");
+            output.Bytes(entry.Value.AsSpan(copied..start));
+            copied = input.Position;
+        });
+        return output.Bytes(DumpPayload.ValueOf(entry.Value)[copied..]);
+    }
+}

@@ -1,0 +1,17 @@
+namespace RedisInfra.Backups;
+
+/// <summary>RDB versions. Redis and Valkey share those up to 11. Redis 7.4 continued with 12, and Valkey 9 with 80.</summary>
+internal static class RdbFormat
+{
+    /// <summary>The version of Redis 7.0, which every deployment reads.</summary>
+    public const int Oldest = 10;
+
+    public const int LastShared = 11;
+
+    private const int FirstOfValkey = 80;
+
+    public static bool IsValkey(int version) => version >= FirstOfValkey;
+
+    /// <summary>Returns whether a server that writes version <paramref name="reader"/> accepts values of version <paramref name="written"/>.</summary>
+    public static bool CanRead(int reader, int written) => written <= reader && (written <= LastShared || IsValkey(written) == IsValkey(reader));
+}

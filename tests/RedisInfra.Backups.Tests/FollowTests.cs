@@ -1,0 +1,120 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Backups.Tests;
+
+/// <summary><c>import --follow</c> ends only when the source's clients have stopped writing.</summary>
+[Collection("shapes")]
+public sealed class FollowTests(Shapes shapes)
+{
+    private static readonly string[][] s_writes =
+    [
+        ["DEL", "key-0"],
+        ["UNLINK", "key-1"],
+        ["DEL", "no-such-key"],
+        ["EXPIRE", "key-2", "0"],
+        ["EVAL", "redis.call('DEL', 'key-3')", "0"],
+        ["MOVE", "key-4", "2"],
+        ["FUNCTION", "LOAD", "#!lua name=new\nredis.register_function('new', function() return 1 end)"],
+        ["FUNCTION", "DELETE", "old"],
+        ["XREADGROUP", "GROUP", "group", "consumer", "STREAMS", "stream", ">"],
+        ["FLUSHDB"],
+        ["SWAPDB", "0", "2"],
+    ];
+
+    [RedisFact]
+    public async Task Every_kind_of_write_keeps_the_import_running_and_is_copied()
+    {
+        await using var from = await Data.OfAsync(await shapes.StandaloneAsync());
+        await from.EmptyAsync();
+        await from.WriteAsync(10);
+        await from.LoadLibraryAsync("old");
+        await from.Database.StreamAddAsync("stream", "field", "value");
+        await from.Database.StreamCreateConsumerGroupAsync("stream", "group", "0");
+        var time = new SkippingTime();
+        var (import, target) = await FollowAsync(time);
+
+        foreach (var write in s_writes)
+        {
+            await from.Database.ExecuteAsync(write[0], [.. write.Skip(1)]);
+            // Two such steps exceed the quiet period, so the import ends if it overlooks one write.
+            await time.SkipAsync(TimeSpan.FromSeconds(5), import);
+            Assert.False(import.IsCompleted, $"the import ended after {string.Join(' ', write)}: {import.Exception}");
+        }
+
+        await time.SkipAsync(TimeSpan.FromSeconds(10), import);
+        Assert.Equal(1, (await import).Written);
+        await using var data = await Data.OfAsync(target);
+        Assert.Equal(await from.AllAsync(), await data.AllAsync());
+        Assert.Equal(0, await data.Database.Multiplexer.GetServer("127.0.0.1", data.PrimaryPort).DatabaseSizeAsync(2));
+        Assert.Equal(["new"], await data.LibrariesAsync());
+    }
+
+    [RedisFact]
+    public async Task Expiry_eviction_and_reads_do_not_keep_the_import_running()
+    {
+        await using var from = await Data.OfAsync(await shapes.StandaloneAsync());
+        await from.EmptyAsync();
+        await from.WriteAsync(10);
+        // One key expires every 50 ms, for ten minutes.
+        await from.Database.ExecuteAsync("EVAL", "for i = 1, 12000 do redis.call('SET', 'expiring-' .. i, i, 'PX', 50 * i) end", 0);
+        var time = new SkippingTime();
+        var (import, target) = await FollowAsync(time);
+        var evicted = await from.InfoAsync("evicted_keys");
+
+        for (var step = 0; step < 10 && !import.IsCompleted; step++)
+        {
+            await using var eviction = await from.ConfigureAsync(("maxmemory-policy", "volatile-random"), ("maxmemory", $"{await from.InfoAsync("used_memory") - await from.InfoAsync("mem_not_counted_for_evict") - 100_000}"));
+            await from.Database.StringGetAsync("key-0");
+            await time.SkipAsync(TimeSpan.FromSeconds(3), import);
+        }
+
+        Assert.True(import.IsCompleted);
+        Assert.NotEqual(evicted, await from.InfoAsync("evicted_keys"));
+        await import;
+        await using var data = await Data.OfAsync(target);
+        Assert.Equal("value-0", await data.Database.StringGetAsync("key-0"));
+    }
+
+    /// <summary>Starts an import from the standalone deployment, and returns when the initial copy is complete.</summary>
+    private async Task<(Task<KeyTally> Import, RunningDeployment Target)> FollowAsync(TimeProvider time)
+    {
+        var (source, target) = (await shapes.StandaloneAsync(), await shapes.SentinelAsync());
+        var copied = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var import = new ImportRun(target, time).FromServerAsync(
+            new() { Address = source.Nodes[0].Address, User = AclUsers.Operator, Password = source.OperatorPassword }, empties: true, _ => { }, CancellationToken.None, copied.SetResult);
+        await await Task.WhenAny(copied.Task, import);
+        return (import, target);
+    }
+
+    /// <summary>A clock that moves only when the test says so. Its timers run in real time.</summary>
+    private sealed class SkippingTime : TimeProvider
+    {
+        private static readonly TimeSpan s_pauseBetweenChecks = TimeSpan.FromMilliseconds(100);
+
+        private long _timestamp;
+        private volatile TaskCompletionSource _paused = new();
+
+        public override long GetTimestamp() => Interlocked.Read(ref _timestamp);
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            if (dueTime == s_pauseBetweenChecks)
+                _paused.TrySetResult();
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
+
+        /// <summary>Lets the import check the source, moves the clock, and lets it check again.</summary>
+        public async Task SkipAsync(TimeSpan span, Task import)
+        {
+            await WaitForCompleteCheckAsync(import);
+            Interlocked.Add(ref _timestamp, (long)(span.TotalSeconds * TimestampFrequency));
+            await WaitForCompleteCheckAsync(import);
+        }
+
+        private async Task WaitForCompleteCheckAsync(Task import)
+        {
+            for (var pauses = 0; pauses < 2; pauses++)
+                await Task.WhenAny((_paused = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task, import);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+using System.Text;
+
+namespace RedisInfra.Backups.Tests;
+
+/// <summary>Builds RDB files with content that the installed server cannot write itself.</summary>
+internal sealed class RdbFile
+{
+    private readonly RdbOutput _output = new RdbOutput().Bytes("REDIS0010"u8);
+
+    public RdbFile Database(int index)
+    {
+        _output.Byte(254).Length(index);
+        return this;
+    }
+
+    public RdbFile Key(string key, byte type, Action<RdbOutput> writeValue)
+    {
+        writeValue(_output.Byte(type).Text(Encoding.UTF8.GetBytes(key)));
+        return this;
+    }
+
+    public RdbFile Text(string key, int length = 1) => Key(key, RdbType.Text, value => value.Text(new byte[length]));
+
+    public RdbFile Library(string name, string body)
+    {
+        _output.Byte(RdbType.Library).Text(Encoding.UTF8.GetBytes($"#!lua name={name}\n{body}"));
+        return this;
+    }
+
+    public byte[] ToBytes(bool checksum = true)
+    {
+        byte[] content = [.. DumpPayload.ValueOf(_output.ToPayload(RdbFormat.Oldest)), 255];
+        return [.. content, .. BitConverter.GetBytes(checksum ? System.IO.Hashing.Crc64.HashToUInt64(DumpPayload.Checksum, content) : 0)];
+    }
+}

@@ -1,0 +1,100 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Backups.Tests;
+
+/// <summary>Data moves between RDB versions. CI runs these tests on Redis 7.0, Redis 8.8 and Valkey 9.1.</summary>
+[Collection("shapes")]
+public sealed class ServerFormatTests(Shapes shapes) : IDisposable
+{
+    private const long Early = 4102444800000, Late = Early + 500;
+
+    private readonly Folder _folder = new();
+
+    [RedisTheory]
+    [InlineData(14)]
+    [InlineData(80)]
+    public async Task Data_of_another_server_is_loaded_by_following_the_advice(int format)
+    {
+        var target = await shapes.StandaloneAsync();
+        await using var data = await Data.OfAsync(target);
+
+        // Valkey 9's backups could always be restored to Redis 7.2 or later if they had only these types.
+        var needsConversion = format == 80 ? await FormatOfAsync(data) < 11 : await FormatOfAsync(data) is < 14 or >= 80;
+        await ImportAsync(target, data, format, format == 80 ? RdbSamples.Valkey9 : RdbSamples.Redis8, needsConversion);
+
+        Assert.Equal("value", await data.Database.StringGetAsync("text"));
+        Assert.Equal(
+            ["-300", "-8000000", "2000000000", "30000", "4000", "7", "9000000000", "a"],
+            (await data.Database.SetMembersAsync("set")).Select(m => m.ToString()).Order(StringComparer.Ordinal));
+        Assert.Equal("consumer", Assert.Single((await data.Database.StreamPendingAsync("stream", "group")).Consumers).Name);
+        Assert.Equal(1, (int)await data.Database.ExecuteAsync("FCALL", "one", 0));
+    }
+
+    [RedisTheory]
+    [InlineData(14)]
+    [InlineData(80)]
+    public async Task Field_TTLs_survive_an_import_a_backup_and_a_restore_on_servers_that_have_them(int format)
+    {
+        var target = await shapes.StandaloneAsync();
+        await using var data = await Data.OfAsync(target);
+        var (own, sample) = (await FormatOfAsync(data), format == 80 ? RdbSamples.Valkey9FieldTtls : RdbSamples.Redis8FieldTtls);
+        if (own <= 11)
+        {
+            var refused = await Assert.ThrowsAsync<BackupException>(() => ImportAsync(target, sample, converts: false));
+            MessageAssert.Contains($"field TTLs ... {CodeFor(format, data)}", refused.Message);
+            Assert.DoesNotContain("--convert", refused.Message, StringComparison.Ordinal);
+            return;
+        }
+
+        await ImportAsync(target, data, format, sample, needsConversion: !RdbFormat.CanRead(own, format));
+        await AssertFieldTtlsAsync(data);
+
+        var backup = await new BackupRun("test", _folder.Store, TimeProvider.System).TakeAsync(target, keep: 1, CancellationToken.None);
+        await new RestoreRun(_folder.Store, TimeProvider.System).RestoreAsync(backup, target, empties: true, _ => { }, CancellationToken.None);
+        await AssertFieldTtlsAsync(data);
+
+        await data.AllowAsync("visitor", "~* +@all -sync -psync");
+        foreach (var user in new[] { AclUsers.Operator, "visitor" })
+        {
+            // The source is read completely before anything is deleted, so a server can be its own source.
+            await new ImportRun(target, TimeProvider.System).FromServerAsync(
+                new() { Address = target.Nodes[0].Address, User = user, Password = target.OperatorPassword }, empties: true, _ => { }, CancellationToken.None);
+            await AssertFieldTtlsAsync(data);
+        }
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static async Task<int> FormatOfAsync(Data data) => DumpPayload.VersionOf((byte[])(await data.Database.ExecuteAsync("FUNCTION", "DUMP"))!);
+
+    private static string CodeFor(int format, Data data) =>
+        data.Database.Multiplexer.GetServers()[0].InfoRaw("server")!.Contains("valkey_version", StringComparison.Ordinal) == (format == 80) ? "[rdb-too-new]" : "[rdb-incompatible]";
+
+    private static async Task AssertFieldTtlsAsync(Data data)
+    {
+        foreach (var (key, length) in new[] { ("small", 1), ("large", 70) })
+        {
+            var values = await data.Database.HashGetAsync(key, ["kept", "early", "late"]);
+            var expiries = (long[])(await data.Database.ExecuteAsync("HPEXPIRETIME", key, "FIELDS", 3, "kept", "early", "late"))!;
+            Assert.Equal([new string('x', length), "1", "2"], values.Select(v => v.ToString()));
+            Assert.Equal([-1, Early, Late], expiries);
+        }
+    }
+
+    private async Task ImportAsync(RunningDeployment target, Data data, int format, string sample, bool needsConversion)
+    {
+        await data.EmptyAsync();
+        await data.WriteAsync(10);
+        if (needsConversion)
+        {
+            var refused = await Assert.ThrowsAsync<BackupException>(() => ImportAsync(target, sample, converts: false));
+            MessageAssert.Contains($"{(format == 80 ? "Valkey 9.1.0" : "Redis 8.8.0")} ... --convert ... {CodeFor(format, data)}", refused.Message);
+            Assert.Equal(10, await data.CountAsync());
+        }
+
+        await ImportAsync(target, sample, converts: needsConversion);
+    }
+
+    private Task<KeyTally> ImportAsync(RunningDeployment target, string sample, bool converts) => new ImportRun(target, TimeProvider.System) { Converts = converts }
+        .FromFileAsync(_folder.Write(Convert.FromBase64String(sample)), empties: true, _ => { }, CancellationToken.None);
+}
