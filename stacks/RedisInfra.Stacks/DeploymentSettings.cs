@@ -31,6 +31,9 @@ public sealed record DeploymentSettings
     /// <inheritdoc cref="RedisSettings.Modules"/>
     public ImmutableArray<string> Modules { get; init; } = [];
 
+    /// <inheritdoc cref="RedisSettings.BundledModules"/>
+    public bool BundledModules { get; init; }
+
     /// <summary>Returns a copy whose relative file paths are resolved against the project directory.</summary>
     public DeploymentSettings In(string rootDirectory) =>
         Tls.Files is { } files ? this with { Tls = Tls with { Files = files.In(rootDirectory) } } : this;
@@ -47,5 +50,6 @@ public sealed record DeploymentSettings
         Backup = Backup,
         Directives = Directives,
         Modules = Modules,
+        BundledModules = BundledModules,
     };
 }

@@ -1,13 +1,15 @@
 namespace RedisInfra.Docker.Tests;
 
-/// <summary>Removing a module from a deployment that holds data.</summary>
+/// <summary>Adding and removing modules on a deployment that holds data.</summary>
 public sealed class DockerModuleTests
 {
+    private const string Bundled = "bundledModules: true";
+
     [DockerFact(Effort.Ci)]
-    public async Task It_goes_with_its_image_only_after_its_keys_and_until_then_no_node_stops()
+    public async Task Bundled_modules_are_removed_only_after_their_keys_and_until_then_no_node_stops()
     {
         using var image = await NotesImage.BuildAsync();
-        await using var cache = await CacheStack.DeployAsync(CacheStack.Replication, "modules: [/notes.so]", image.Name);
+        await using var cache = await CacheStack.DeployAsync(CacheStack.Replication, Bundled, image.Name);
         Assert.Equal("OK", cache.Ask("cache-node-0", "NOTE.SET note text"));
 
         (cache.Settings, cache.Image) = ("", TestImage.Name);
@@ -16,5 +18,21 @@ public sealed class DockerModuleTests
         Assert.Equal("1", cache.Ask("cache-node-0", "DEL note"));
         await cache.Up();
         cache.AssertHasAllKeys();
+    }
+
+    [DockerFact(Effort.Thorough)]
+    public async Task Bundled_modules_are_added_only_if_the_image_has_them()
+    {
+        using var image = await NotesImage.BuildAsync();
+        await using var cache = await CacheStack.DeployAsync(CacheStack.Standalone);
+
+        cache.Settings = Bundled;
+        MessageAssert.Contains("/usr/local/lib/redis/modules/redisbloom.so ... [config-rejected]", await cache.RefusedUp());
+
+        cache.Image = image.Name;
+        await cache.Up();
+        cache.AssertHasAllKeys();
+        Assert.Equal("OK", cache.Ask("cache-node-0", "NOTE.SET note text"));
+        await cache.Succeeds("verify", "--drill", "restore");
     }
 }

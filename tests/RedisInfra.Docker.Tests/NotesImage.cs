@@ -1,6 +1,6 @@
 namespace RedisInfra.Docker.Tests;
 
-/// <summary>The test image with <see cref="NotesModule"/> added as /notes.so. Each test builds its own, which is removed afterwards.</summary>
+/// <summary>The test image with <see cref="NotesModule"/> added where the official Redis 8 image has its modules. Each test builds its own, which is removed afterwards.</summary>
 internal sealed class NotesImage : IDisposable
 {
     private NotesImage()
@@ -14,8 +14,8 @@ internal sealed class NotesImage : IDisposable
         var (image, context) = (new NotesImage(), Directory.CreateTempSubdirectory("redisinfra-notes-"));
         try
         {
-            await NotesModule.BuildIn(context.FullName);
-            await File.WriteAllTextAsync(Path.Combine(context.FullName, "Dockerfile"), $"FROM {TestImage.Name}\nCOPY --chown=999 notes.so /\n");
+            await NotesModule.BuildAsBundleIn(context.FullName);
+            await File.WriteAllTextAsync(Path.Combine(context.FullName, "Dockerfile"), $"FROM {TestImage.Name}\nCOPY --chown=999 lib /usr/local/lib\n");
             DockerDaemon.Do("build", "--tag", image.Name, context.FullName);
             return image;
         }

@@ -1,4 +1,5 @@
-/* A module with a type of its own, for tests: NOTE.SET key text, NOTE.GET key. Built without any header. */
+/* A module with a type of its own, for tests: NOTE.SET key text, NOTE.GET key. Built without any header.
+   With -DEMPTY='"name"' it is a module of that name without types and commands. */
 typedef struct {
   unsigned long long version;
   void *(*load)(void *io, int encoding);
@@ -80,6 +81,10 @@ int RedisModule_OnLoad(void *ctx, void **argv, int argc) {
     for (unsigned long c = 0; c <= length; c++) full[12 + c] = needed[i].name[c];
     if (get_api(full, needed[i].function)) return 1;
   }
+#ifdef EMPTY
+  name(ctx, EMPTY, 1, 1);
+  return 0;
+#endif
   name(ctx, "notes", 1, 1);
   own.free = release;
   type = create_type(ctx, "testnotes", 0, &own);

@@ -39,7 +39,7 @@ internal sealed class Foresight(Plan plan, StackState state, StackFile file, IRe
         var parted = next.PartedBy(now) is not null || now.Platform != next.Platform.Kind;
         var planned = next.Plan();
         ImmutableArray<SettingChange> settings = [.. SettingsOf(next)];
-        var nodes = NodesOf(now.Nodes, planned.Nodes, kind => parted || settings.Any(s => s.Path == LocalPlatform.ServerSetting || (kind == NodeKind.Data && s.Path.StartsWith("modules", StringComparison.Ordinal))));
+        var nodes = NodesOf(now.Nodes, planned.Nodes, kind => parted || settings.Any(s => s.Path == LocalPlatform.ServerSetting || (kind == NodeKind.Data && ChangesModules(s))));
         var walks = parted ? [] : Walk(now, planned, nodes);
         return new(next.Name)
         {
@@ -50,6 +50,8 @@ internal sealed class Foresight(Plan plan, StackState state, StackFile file, IRe
             Data = DataOf(now, nodes),
         };
     }
+
+    private static bool ChangesModules(SettingChange change) => change is { Path: "modules" } or ({ Path: "bundledModules" } and ({ From: "true" } or { To: "true" }));
 
     /// <summary>A stack that was deployed before settings were kept has none to compare with.</summary>
     private IEnumerable<SettingChange> SettingsOf(DeploymentConfig next)

@@ -20,6 +20,7 @@ internal static class PromotionRules
         ("platform.redisVersion", Same, "a different server build was verified"),
         ("platform.modules", Same, "different modules were verified"),
         ("modules", (from, to) => Items(from).Select(FileName).SequenceEqual(Items(to).Select(FileName), StringComparer.Ordinal), "different modules were verified"),
+        ("bundledModules", Same, "different modules were verified"),
         ("platform.clusteringPolicy", Same, "clients would connect to the shards differently"),
         ("platform.access.keys", (from, to) => IsAtLeast(from, to, "true", "false"), "allows access keys, which the verified stack did not"),
         ("platform.network.publicAccess", (from, to) => IsAtLeast(from, to, "true", "false"), "allows public access, which the verified stack did not"),

@@ -27,6 +27,9 @@ public abstract record NodePlatform : RedisPlatform
     /// <summary>Returns the addressing of a deployment's nodes on this platform.</summary>
     protected abstract Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings);
 
+    /// <summary>The modules that <see cref="RedisSettings.BundledModules"/> loads on this platform.</summary>
+    private protected abstract ModuleBundle Bundle { get; }
+
     /// <summary>Registers the nodes and what forms them.</summary>
     private protected abstract FormedNodes DeployNodes(PlatformRequest request, RedisPlan plan, Credentials credentials);
 
@@ -66,7 +69,7 @@ public abstract record NodePlatform : RedisPlatform
         .Concat(plan.Exporter is { } exporter ? [new("monitoring.port", exporter.ToString(), $"{plan.Deployment}'s exporter")] : []);
 
     public override RedisPlan Plan(string name, RedisArgs args) =>
-        args.Topology.Plan(name, args.Settings, AddressingFor(name, args.Topology, args.Settings));
+        args.Topology.Plan(name, WithBundledModules(args.Settings), AddressingFor(name, args.Topology, args.Settings));
 
     internal override PlatformDeployment Deploy(PlatformRequest request)
     {
@@ -92,7 +95,7 @@ public abstract record NodePlatform : RedisPlatform
                 ? new() { Authority = client.Authority, Certificate = client.Certificate, Key = client.Key }
                 : null,
             Exporter = plan.Exporter?.ToString(),
-            Rehearsal = RehearsalOf(plan, request.Args.Settings),
+            Rehearsal = RehearsalOf(plan, WithBundledModules(request.Args.Settings)),
             Budgets = request.Args.Settings.Verification.Budgets,
         });
         VerifyInside(request, plan, credentials, running);
@@ -103,6 +106,8 @@ public abstract record NodePlatform : RedisPlatform
             Revision = deployed.Revision,
         };
     }
+
+    private RedisSettings WithBundledModules(RedisSettings settings) => settings.BundledModules ? Bundle.AddTo(settings) : settings;
 
     private static ImmutableSortedDictionary<string, RunningUser>? UsersOf(AuthSettings auth, ImmutableSortedDictionary<string, string> passwords) =>
         auth.Users.IsEmpty ? null : auth.Users.ToImmutableSortedDictionary(

@@ -38,5 +38,12 @@ public sealed record RedisSettings
     /// <example>["/usr/local/lib/redis/modules/redisbloom.so"]</example>
     public ImmutableArray<string> Modules { get; init; } = [];
 
+    /// <summary>
+    /// Whether data nodes load the modules that come with Redis 8: JSON, search, Bloom and time series. With a <c>valkey-bundle</c> image they load its
+    /// JSON, search and Bloom modules. Delete the modules' keys and indexes before you turn this off. Default false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] // the names of Kubernetes Jobs are a hash of the settings
+    public bool BundledModules { get; init; }
+
     public VerificationSettings Verification { get; init; } = new();
 }

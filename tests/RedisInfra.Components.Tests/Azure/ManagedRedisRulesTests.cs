@@ -36,6 +36,7 @@ public sealed class ManagedRedisRulesTests
         new("A10", "platform.tags", ManagedPlan(platform: Managed with { Tags = Managed.Tags.Add("a/b", "c") }), ManagedPlan(platform: Managed with { Tags = Managed.Tags.Add("a.b", "c") })),
         new("A11", "platform.access.entra", ManagedPlan(platform: With(new EntraAssignment { Name = "app", ObjectId = "x" })), ManagedPlan(platform: With(App("app")))),
         new("A12", "auth.users", ManagedPlan(settings: Small with { Auth = new() { Users = new AuthSettings().Users.Add("shop", new() { Keys = ["*"] }) } }), ManagedPlan()),
+        new("A12", "bundledModules", ManagedPlan(settings: Small with { BundledModules = true }), ManagedPlan()),
         new("A12", "networking.allow", ManagedPlan(settings: Small with { Networking = new() { Allow = ["10.0.0.0/8"] } }), ManagedPlan()),
         new("A12", "auth.rotation", ManagedPlan(settings: Small with { Auth = new() { Rotation = 1 } }), ManagedPlan()),
         new("A12", "auth.disabledCommands", ManagedPlan(settings: Small with { Auth = new() { DisabledCommands = ["eval"] } }), ManagedPlan()),

@@ -125,6 +125,8 @@ public sealed record DockerPlatform : NodePlatform
         HasIpv6 = Ipv6Subnet is not null,
     };
 
+    private protected override ModuleBundle Bundle => ModuleBundle.OfImage(Image);
+
     private protected override FormedNodes DeployNodes(PlatformRequest request, RedisPlan plan, Credentials credentials) =>
         new DockerResources(request, plan, credentials, this).Register();
 

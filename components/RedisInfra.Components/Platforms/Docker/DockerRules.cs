@@ -14,6 +14,7 @@ internal static partial class DockerRules
             .Concat(Image("platform.exporterImage", platform.ExporterImage))
             .Concat(Image("platform.prometheusImage", platform.PrometheusImage))
             .Concat(Image("platform.uiImage", platform.UiImage))
+            .Concat(ModuleBundle.ValidateImage(platform.Image, settings))
             .Concat(Subnet(platform.Subnet))
             .Concat(Ipv6Subnet(platform.Ipv6Subnet))
             .Concat(HostAddress(platform, topology, settings))

@@ -181,6 +181,8 @@ public sealed record KubernetesPlatform : NodePlatform
     protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
         new KubernetesAddressing(new KubernetesNames(deployment, Namespace, ClusterDomain), settings);
 
+    private protected override ModuleBundle Bundle => ModuleBundle.OfImage(Image);
+
     private protected override FormedNodes DeployNodes(
         PlatformRequest request, RedisPlan plan, Credentials credentials) =>
         new(new KubernetesResources(request, plan, credentials, this).Register());

@@ -14,6 +14,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         .. Names(), .. Images(), .. Storage(), .. Leads(), .. Families(), .. Labels(), .. Tolerations(), .. Draining(), .. Allowed(),
         .. new OutsideRules(platform, topology.Shape(settings), settings.Networking).Errors(),
         .. AdditionRules.Errors(platform, topology.Shape(settings)), .. ResourceRules.Errors(platform),
+        .. ModuleBundle.ValidateImage(platform.Image, settings),
     ];
 
     private IEnumerable<SettingError> Allowed()

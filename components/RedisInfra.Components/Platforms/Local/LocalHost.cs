@@ -49,14 +49,32 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
                 $"needs an exporter on the PATH; install it (Debian: {Exporter.Remedy})");
         }
 
-        foreach (var module in plan.DataNodes.First().Directives.Where(d => d.Name == "loadmodule").Select(d => d.Value.Split(' ')[0]).Where(path => !File.Exists(path)))
-        {
-            yield return new SettingError("modules", module, "does not exist; use the path of a module on this machine") { Code = "file-not-found" };
-        }
-
-        foreach (var error in plan.Nodes.SelectMany(Ports).Concat(ExporterPort(plan)))
+        foreach (var error in Modules(plan).Concat(plan.Nodes.SelectMany(Ports)).Concat(ExporterPort(plan)))
         {
             yield return error;
+        }
+    }
+
+    /// <summary>Returns the modules that are installed with a server: <c>PREFIX/bin/redis-server</c> has them under <c>PREFIX/lib</c>.</summary>
+    public static ModuleBundle BundleOf(string? server) => ModuleBundle.OfRedis(Path.GetFullPath($"{server ?? Server.Found}/../.."));
+
+    private IEnumerable<SettingError> Modules(RedisPlan plan)
+    {
+        var planned = plan.DataNodes.First().Directives.Where(d => d.Name == "loadmodule").Select(d => d.Value.Split(' ')[0]).ToList();
+        var bundle = BundleOf(server);
+        var isBundlePlanned = !bundle.Files.Except(planned.Select(Path.GetFileName), StringComparer.Ordinal).Any();
+        var missing = planned.Where(path => !File.Exists(path)).ToLookup(path => isBundlePlanned && bundle.Paths.Contains(path, StringComparer.Ordinal));
+        if (missing[true].Any())
+        {
+            yield return new(ModuleBundle.Setting, "true",
+                $"{bundle.Directory} lacks {string.Join(", ", missing[true].Select(Path.GetFileName))}; set `{LocalPlatform.ServerSetting}` to a Redis 8 that was "
+                + "installed with its modules, list the modules' paths in `modules`, or use the `docker` platform")
+            { Code = "no-bundled-modules" };
+        }
+
+        foreach (var module in missing[false])
+        {
+            yield return new("modules", module, "does not exist; use the path of a module on this machine") { Code = "file-not-found" };
         }
     }
 

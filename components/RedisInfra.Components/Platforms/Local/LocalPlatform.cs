@@ -57,6 +57,8 @@ public sealed record LocalPlatform : NodePlatform
     protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
         new SharedHostAddressing(LoopbackHost, topology, settings);
 
+    private protected override ModuleBundle Bundle => LocalHost.BundleOf(Server);
+
     private protected override FormedNodes DeployNodes(
         PlatformRequest request, RedisPlan plan, Credentials credentials) =>
         new LocalResources(request, ServerFact is not { } fact ? plan : plan with

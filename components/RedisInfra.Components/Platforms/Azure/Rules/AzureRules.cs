@@ -59,6 +59,8 @@ internal static partial class AzureRules
             "Azure controls the Redis configuration; remove this setting, or move it from the defaults to the self-hosted deployments"),
         new("A12", "modules", p => !p.Settings.Modules.IsEmpty, p => string.Join(", ", p.Settings.Modules),
             "the service cannot load your own modules; remove this setting. On azure-managed-redis, list the built-in modules in `platform.modules`"),
+        new("A12", ModuleBundle.Setting, p => p.Settings.BundledModules, _ => "true",
+            "the service has its own modules; remove this setting. On azure-managed-redis, list the modules in `platform.modules`"),
         new("A12", "persistence.savePoints", p => p.Settings.Persistence.SavePoints != new PersistenceSettings().SavePoints, p => p.Settings.Persistence.SavePoints,
             "Azure controls when snapshots are written; remove this setting, or move it from the defaults to the self-hosted deployments"),
         new("A12", "networking.allow", p => !p.Settings.Networking.Allow.IsEmpty, p => string.Join(", ", p.Settings.Networking.Allow),
