@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace RedisInfra.Topology;
 
 /// <summary>
@@ -15,9 +17,17 @@ public sealed record ClusterTopology : RedisTopology
     [Between(0, MostReplicas, Because = "the default is 1")]
     public int ReplicasPerShard { get; init; } = 1;
 
+    /// <summary>
+    /// The number of ports that each shard reserves when the nodes share a host. Set it to <c>replicasPerShard</c> + 1 for consecutive ports, which
+    /// leaves no room for more replicas. Default: six, the most nodes that a shard can have.
+    /// </summary>
+    /// <example>2</example>
+    [Between(1, Topology.Layout.PlacesOfShard, Because = "a shard has at most six nodes")]
+    public int? PortsPerShard { get; init; }
+
     public override string Kind => "cluster";
 
-    public override HostPorts HostPorts => new(Data: 7001, Sentinel: 0, Exporter: 9124);
+    public override HostPorts HostPorts => new(Data: 7001, Sentinel: 0, Exporter: 9124) { PerShard = PortsPerShard };
 
     public override ExpectedShape Shape(RedisSettings settings) => new()
     {
@@ -34,4 +44,18 @@ public sealed record ClusterTopology : RedisTopology
 
     public override IEnumerable<(string Purpose, NodeAddress Address)> Endpoints(
         IReadOnlyCollection<NodePlan> nodes) => nodes.Select(n => (EndpointPurpose.Seed, n.Address));
+
+    public override IEnumerable<SettingError> Validate()
+    {
+        var errors = base.Validate().ToList();
+        if (errors.Count == 0 && PortsPerShard is { } ports && ports <= ReplicasPerShard)
+        {
+            errors.Add(TopologyRules.Error("topology.portsPerShard", ports, string.Create(
+                CultureInfo.InvariantCulture,
+                $"must be at least {ReplicasPerShard + 1}, one for each node of a shard; raise it, or lower `replicasPerShard`. Raising it moves the nodes of a running cluster")) with
+            { Code = "too-few-ports" });
+        }
+
+        return errors;
+    }
 }

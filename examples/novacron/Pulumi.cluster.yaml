@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../redisinfra.schema.json
-# The cluster profile: three primaries and three replicas.
+# The cluster profile: three primaries and three replicas, on ports 7001 to 7006.
 config:
   redisinfra:defaults:
     platform: { kind: local }
@@ -8,7 +8,7 @@ config:
     failover: { nodeTimeout: 2s }
   redisinfra:deployments:
     jobs:
-      topology: { kind: cluster, shards: 3, replicasPerShard: 1 }
+      topology: { kind: cluster, shards: 3, replicasPerShard: 1, portsPerShard: 2 }
       networking: { port: 7001 }
   redisinfra:verification:
     workloads:

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Pulumi;
 using RedisInfra.Topology;
 
@@ -33,6 +34,13 @@ public abstract record RedisPlatform
         if (settings.Monitoring.Ui.Enabled && !HasUi)
         {
             yield return new("monitoring.ui.enabled", "true", "the web UI is available only on Docker, for development; remove this setting and use redis-cli or your own UI") { Code = "unsupported-on-platform" };
+        }
+
+        if (topology.HostPorts.PerShard is { } ports && !SharesHostPorts)
+        {
+            yield return new("topology.portsPerShard", ports.ToString(CultureInfo.InvariantCulture),
+                "applies only to nodes that share a host's ports, on `local` or on Docker with `platform.hostPorts: true`; remove this setting")
+            { Code = "unsupported-on-platform" };
         }
 
         if (Issuers.IsEmpty && settings.Tls with { Enabled = true, Because = null } != new TlsSettings { Enabled = true })
@@ -98,6 +106,9 @@ public abstract record RedisPlatform
 
     /// <summary>Whether a deployment's data is still stored after the deployment was removed.</summary>
     internal virtual bool RetainsData => false;
+
+    /// <summary>Whether the nodes listen on one host, so that each needs its own port.</summary>
+    internal virtual bool SharesHostPorts => false;
 
     /// <summary>Whether the platform checks a deployment from inside, because this machine cannot reach the nodes.</summary>
     internal virtual bool VerifiesInside => false;

@@ -5,16 +5,13 @@ public sealed class SharedHostAddressing(string host, HostPorts ports) : Address
 {
     /// <summary>Uses the topology's default ports unless the settings override them.</summary>
     public SharedHostAddressing(string host, RedisTopology topology, RedisSettings settings)
-        : this(host, new HostPorts(
-            settings.Networking.Port ?? topology.HostPorts.Data,
-            settings.Networking.SentinelPort ?? topology.HostPorts.Sentinel,
-            settings.Monitoring.Port ?? topology.HostPorts.Exporter))
+        : this(host, topology.HostPorts.With(settings))
     {
     }
 
     public override string Bind => host;
 
-    public override NodeAddress DataNode(string name, int place) => new(host, ports.Data + place);
+    public override NodeAddress DataNode(string name, int place) => new(host, ports.OfDataNode(place));
 
     public override NodeAddress Sentinel(string name, int place) => new(host, ports.Sentinel + place);
 

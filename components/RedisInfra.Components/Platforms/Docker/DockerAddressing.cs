@@ -17,7 +17,7 @@ internal sealed class DockerAddressing(DockerSubnet subnet, string? hostAddress,
     public override string Bind => HasIpv6 ? "0.0.0.0 ::" : "0.0.0.0";
 
     public override NodeAddress DataNode(string name, int place) =>
-        new(hostAddress ?? subnet.DataNode(place), hostPorts?.Data + place ?? ownPorts.Data);
+        new(hostAddress ?? subnet.DataNode(place), hostPorts?.OfDataNode(place) ?? ownPorts.Data);
 
     public override NodeAddress Sentinel(string name, int place) =>
         new(hostAddress ?? subnet.Sentinel(place), hostPorts?.Sentinel + place ?? ownPorts.Sentinel);

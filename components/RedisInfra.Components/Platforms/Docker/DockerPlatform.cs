@@ -96,6 +96,8 @@ public sealed record DockerPlatform : NodePlatform
 
     internal override bool RetainsData => true;
 
+    internal override bool SharesHostPorts => HostPorts;
+
     public override string? InsteadOfPrometheus => null;
 
     public override IEnumerable<Claim> Claims(RedisPlan plan) =>
@@ -120,7 +122,7 @@ public sealed record DockerPlatform : NodePlatform
         (int)Math.Ceiling(plan.Shape.Handover.TotalSeconds) + plan.Shape.StopSecondsOf(node.Kind);
 
     protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) => new DockerAddressing(
-        SubnetOf(deployment), HostAddress, HostPorts ? Ports(topology.HostPorts, settings) : null, Ports(s_ownPorts, settings))
+        SubnetOf(deployment), HostAddress, HostPorts ? topology.HostPorts.With(settings) : null, s_ownPorts.With(settings))
     {
         HasIpv6 = Ipv6Subnet is not null,
     };
@@ -198,9 +200,4 @@ public sealed record DockerPlatform : NodePlatform
     internal string Docker(string words) => Host is null ? $"docker {words}" : $"docker --host {ShellWord.Of(Host)} {words}";
 
     private string StackName => Stack ?? Deployment.Instance.StackName;
-
-    private static HostPorts Ports(HostPorts defaults, RedisSettings settings) => new(
-        settings.Networking.Port ?? defaults.Data,
-        settings.Networking.SentinelPort ?? defaults.Sentinel,
-        settings.Monitoring.Port ?? defaults.Exporter);
 }

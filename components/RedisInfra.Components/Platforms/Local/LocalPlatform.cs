@@ -43,6 +43,8 @@ public sealed record LocalPlatform : NodePlatform
 
     public override IEnumerable<HostNeed> Needs => LocalHost.Needs;
 
+    internal override bool SharesHostPorts => true;
+
     public override string? InsteadOfPrometheus => null;
 
     public override IEnumerable<SettingError> CheckPrometheus(string name, int port) => PrometheusNamed(name).Check(port);
