@@ -132,6 +132,16 @@ public sealed class DockerGraphTests
     }
 
     [Fact]
+    public async Task The_files_of_the_web_ui_are_prepared_with_the_redis_image()
+    {
+        var deployed = await Deployed.Of(new StandaloneTopology(), new() { Monitoring = new() { Ui = new() { Enabled = true } } }, platform: s_platform);
+        string ImageOf(string container) => GraphText.Of(deployed.Mocks.OfType(Container).Single(c => c.Name == container).Inputs["image"]);
+
+        Assert.Equal(ImageOf("orders-node-0"), ImageOf("orders-ui-files"));
+        Assert.NotEqual(ImageOf("orders-node-0"), ImageOf("orders-ui"));
+    }
+
+    [Fact]
     public async Task Labels_limits_and_logs_are_every_containers_and_tried_before_a_node_stops()
     {
         var map = ImmutableSortedDictionary<string, string>.Empty;

@@ -6,7 +6,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Docker;
 
-/// <summary>redis-commander's container, with a file of its own: it has the application's password alone.</summary>
+/// <summary>Registers redis-commander. It has its own configuration volume, so that it sees only the application's password.</summary>
 internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, Credentials credentials, DockerPlatform platform)
 {
     private const int Port = 8081;
@@ -16,7 +16,8 @@ internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, C
 
     private readonly DockerNames _names = platform.NamesOf(plan.Deployment);
 
-    public Container Register(Network network, Resource after)
+    /// <param name="redisImage">Prepares the files, because redis-commander's own image has no <c>chown</c>.</param>
+    public Container Register(RemoteImage redisImage, Network network, Resource after)
     {
         var labels = new DockerLabels(_names, platform);
         var image = new RemoteImage($"{request.Name}-ui-image", new RemoteImageArgs { Name = platform.UiImage, KeepLocally = true }, request.Child());
@@ -28,7 +29,7 @@ internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, C
             request.Replaced(),
             $"{request.Name}-ui-files",
             $"{_names.Ui}-files",
-            image,
+            redisImage,
             labels,
             [DockerFiles.Mount(volume, DockerNames.Root)],
             $"chown -R {DockerSandbox.HelperUser} {DockerNames.Root}",
@@ -37,7 +38,7 @@ internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, C
 
         var args = DockerSandbox.Args(platform, _names.Ui, s_limit, DockerSandbox.HelperUser);
         args.Image = image.ImageId;
-        // Not by the image's own script: that writes passwords where anybody sees them.
+        // The image's entry point script would expose the passwords.
         args.Entrypoints = ["node", $"{Program}/bin/redis-commander.js"];
         args.Envs = [$"NODE_CONFIG_DIR={Program}/config:{DockerNames.Root}"];
         var where = credentials.Fingerprint($"{platform.RangesOf(plan.Deployment)} {string.Join(' ', plan.Nodes.Select(n => n.Address))}");

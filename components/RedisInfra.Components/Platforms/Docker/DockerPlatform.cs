@@ -29,9 +29,9 @@ public sealed record DockerPlatform : NodePlatform
     public string PrometheusImage { get; init; } = "prom/prometheus:v3.5.0";
 
     /// <summary>
-    /// The image of the web UI. It must contain node, and redis-commander in /redis-commander. Default <c>ghcr.io/joeferner/redis-commander:latest</c>.
+    /// The image of the web UI. It must contain node, and redis-commander in /redis-commander. Default <c>ghcr.io/joeferner/redis-commander:0.9.1</c>.
     /// </summary>
-    public string UiImage { get; init; } = "ghcr.io/joeferner/redis-commander:latest";
+    public string UiImage { get; init; } = "ghcr.io/joeferner/redis-commander:0.9.1";
 
     /// <summary>The IPv4 range, /8 to /24. Each deployment gets a /24 from it, derived from the deployment's name. Default <c>10.192.0.0/10</c>.</summary>
     public string Subnet { get; init; } = "10.192.0.0/10";

@@ -60,7 +60,7 @@ internal sealed class DockerResources
 
         if (_request.Args.Settings.Monitoring.Ui.Enabled)
         {
-            beside.Add(new DockerCommander(_request, _plan, _credentials, _platform).Register(network, form));
+            beside.Add(new DockerCommander(_request, _plan, _credentials, _platform).Register(image, network, form));
         }
 
         return new(beside.Aggregate(formed, (known, container) => Output.Tuple(known, container.Name).Apply(t => t.Item1)), network.Name!) { Revision = revision };
