@@ -9,3 +9,5 @@ config:
     sessions:
       topology: { kind: sentinel, replicas: 1, sentinels: 3 }
       networking: { port: 6479, sentinelPort: 26479 }
+  redisinfra:verification:
+    drills: [graceful, crash]

@@ -142,7 +142,7 @@ public sealed record KubernetesPlatform : NodePlatform
 
     internal override bool VerifiesInside => VerificationImage is not null;
 
-    // Not what the platform is: the Jobs' names follow from that, and each machine has its own programs.
+    // The names of the Jobs are a hash of this record's JSON, and must not depend on the programs that a machine has.
     [JsonIgnore]
     public override IEnumerable<HostNeed> Needs =>
     [
@@ -168,7 +168,15 @@ public sealed record KubernetesPlatform : NodePlatform
     public override IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) =>
         [.. InsideDrills.Advise(this, settings.Verification), .. new OutsideRules(this, topology.Shape(settings), settings.Networking).Advice()];
 
+    [JsonIgnore]
     public override string InsteadOfPrometheus =>
+        "on Kubernetes, the cluster's own Prometheus scrapes the pods; remove this setting. With the Prometheus Operator, set `platform.scrape: podMonitor`. "
+        + "Otherwise add the files from `redisinfra monitor` to your Prometheus";
+
+    // The names of the Jobs are a hash of this record's JSON, which has always included this text. Any edit would rename them and run them again.
+    [JsonInclude]
+    [JsonPropertyName(nameof(InsteadOfPrometheus))]
+    internal string JobNameSalt { get; } =
         "the cluster's own Prometheus looks at pods: write `platform.scrape: podMonitor` where its operator runs, or give it what `redisinfra monitor` writes, and leave this out";
 
     public override JsonObject ScrapeJobOf(WatchedDeployment deployment) => ScrapeJob.OfPods(deployment, Namespace);
