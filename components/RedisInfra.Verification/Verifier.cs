@@ -28,6 +28,14 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
         return await new CheckRun(SubjectOf(deployment, use.Nodes), time).RunAsync(CheckList.All, s_settling, cancellation);
     }
 
+    /// <summary>Runs the checks that compare the deployment with its plan, once and without writing: shape and configuration, or a service's state.</summary>
+    public async Task<ImmutableArray<CheckResult>> CompareAsync(RunningDeployment deployment, CancellationToken cancellation)
+    {
+        using var use = _shared.Use(deployment);
+        IEnumerable<Check> checks = deployment.Service is null ? [.. CheckList.Shape, new ConfigurationCheck()] : [new ServiceStateCheck(time)];
+        return await new CheckRun(SubjectOf(deployment, use.Nodes), time).RunAsync(checks, TimeSpan.Zero, cancellation);
+    }
+
     /// <summary>
     /// Counts the keys, optionally waiting until each shard has a primary or the timeout expires. Returns null if the nodes cannot be queried from
     /// here.

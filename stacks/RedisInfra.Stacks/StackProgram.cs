@@ -24,6 +24,7 @@ public static class StackProgram
     public static IDictionary<string, object?> Run(Func<RedisDeployments> define)
     {
         var config = Load();
+        UpdateLock.Hold();
         Refuse(config.CheckHosts);
         Refuse(config.CheckCluster);
         // The program waits here, because the engine starts on a resource as soon as it is registered.
@@ -38,7 +39,8 @@ public static class StackProgram
 
     /// <summary>Parses the JSON of the stack output <c>targets</c>.</summary>
     public static ImmutableArray<RunningDeployment> ReadTargets(string targets) =>
-        [.. JsonSerializer.Deserialize<Dictionary<string, string>>(targets)!.Values.Select(RunningDeployment.FromJson)];
+        [.. (JsonSerializer.Deserialize<Dictionary<string, string>>(targets) ?? []).Values
+            .Select(json => RunningDeployment.FromJson(json ?? "null") ?? throw new JsonException("a deployment is null"))];
 
     internal static StackConfig Load()
     {

@@ -81,10 +81,10 @@ internal sealed class Checkout : IAsyncDisposable
     public string Cli { get; set; } = DefaultCli;
 
     /// <summary>What starts the command, and ends with running its arguments: another user, a limit. Default: nothing.</summary>
-    public string[] Through { get; init; } = [];
+    public string[] Through { get; set; } = [];
 
     /// <summary>Whether commands are told which stack. Default: yes.</summary>
-    public bool NamesStack { get; init; } = true;
+    public bool NamesStack { get; set; } = true;
 
     /// <summary>False for a test that removes its containers by a quicker way.</summary>
     public bool DestroysOnDispose { get; init; } = true;
@@ -108,6 +108,7 @@ internal sealed class Checkout : IAsyncDisposable
             RedirectStandardInput = true,
         };
         start.Environment.Remove("GITHUB_ACTIONS"); // there it speaks otherwise
+        start.Environment["PULUMI_BACKEND_URL"] = $"file://{_directory.FullName}"; // an installed Pulumi CLI must not contact the developer's backend
         return Process.Start(start)!;
     }
 

@@ -40,6 +40,13 @@ internal sealed class PulumiStack : IAsyncDisposable
     public void WriteStack(string stack) =>
         Checkout.WriteStack(string.Join('\n', [stack, .. File.ReadAllLines(StackFile).Where(line => line.StartsWith("encryptionsalt:", StringComparison.Ordinal))]));
 
+    /// <summary>Gives the following <c>redisinfra</c> commands the Pulumi CLI, this stack's backend and the current <see cref="Environment"/>.</summary>
+    public Checkout WithPulumiOnPath()
+    {
+        Checkout.Through = ["env", .. Variables().Select(v => $"{v.Key}={v.Value}"), "sh", Repository.Path("build/pulumi.sh")];
+        return Checkout;
+    }
+
     public PulumiRun Start(params string[] arguments)
     {
         var start = new ProcessStartInfo("sh", [Repository.Path("build/pulumi.sh"), "pulumi", "--non-interactive", "--color=never", .. arguments])
@@ -49,14 +56,8 @@ internal sealed class PulumiStack : IAsyncDisposable
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            Environment =
-            {
-                ["REDISINFRA_PULUMI_HOME"] = Path.Combine(Checkout.Root, ".pulumi-home"),
-                ["REDISINFRA_BRIDGE"] = BuildOf("tests/RedisInfra.PulumiBridge"),
-                ["PULUMI_CONFIG_PASSPHRASE"] = "test",
-            },
         };
-        foreach (var (name, value) in Environment)
+        foreach (var (name, value) in Variables())
             start.Environment[name] = value;
         return new(start);
     }
@@ -96,4 +97,12 @@ internal sealed class PulumiStack : IAsyncDisposable
 
     /// <summary>Kills the stack's local processes and removes its directory. It leaves containers to the test.</summary>
     public ValueTask DisposeAsync() => Checkout.DisposeAsync();
+
+    private IEnumerable<KeyValuePair<string, string>> Variables() =>
+    [
+        new("REDISINFRA_PULUMI_HOME", Path.Combine(Checkout.Root, ".pulumi-home")),
+        new("REDISINFRA_BRIDGE", BuildOf("tests/RedisInfra.PulumiBridge")),
+        new("PULUMI_CONFIG_PASSPHRASE", "test"),
+        .. Environment,
+    ];
 }

@@ -13,14 +13,14 @@ internal static class BackupsCommand
 {
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var deployment = new Option<string?>("--deployment") { Description = "List only this deployment's backups", HelpName = "NAME" };
         var from = BackupPlace.Option("--from", "Where the backups are stored");
         var json = new Option<bool>("--json") { Description = "Print JSON (docs/backups.md)" };
         var command = new Command("backups", "List the stack's backups, newest first") { deployment, from, json };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
-            await RunAsync(common.Open(parsed, services), parsed.GetValue(deployment), parsed.GetValue(from), parsed.GetValue(json), stop));
+            await RunAsync((await common.OpenAsync(parsed, services, stop)).Session, parsed.GetValue(deployment), parsed.GetValue(from), parsed.GetValue(json), stop));
         return command;
     }
 

@@ -48,9 +48,11 @@ internal sealed class CommonOptions
 
     public bool IsStackGiven(ParseResult parsed) => parsed.GetResult(_stack) is { Implicit: false };
 
-    public Session Open(ParseResult parsed, Services services)
+    /// <param name="project">The project to use instead of the one around the working directory.</param>
+    /// <param name="stack">The stack to use instead of the one that <c>--stack</c> names.</param>
+    public Session Open(ParseResult parsed, Services services, ProjectFile? project = null, string? stack = null)
     {
         var overrides = (parsed.GetValue(_config) ?? []).Select(ConfigOverride.Parse).ToList();
-        return new(services, FindProject(parsed, services), parsed.GetValue(_stack)!, overrides);
+        return new(services, project ?? FindProject(parsed, services), stack ?? parsed.GetValue(_stack)!, overrides);
     }
 }

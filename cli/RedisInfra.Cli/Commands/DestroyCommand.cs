@@ -15,7 +15,13 @@ internal static class DestroyCommand
         var data = DataOption.Create();
         var command = new Command("destroy", "Delete everything that `up` created. Docker volumes that hold data are kept unless you pass --delete-data") { yes, data };
         common.AddTo(command);
-        command.SetAction(async (parsed, stop) => await RunAsync(common.Open(parsed, services), parsed.GetValue(yes), parsed.GetValue(data), stop));
+        command.SetAction(async (parsed, stop) =>
+        {
+            var session = common.Open(parsed, services);
+            return await PulumiDelegation.ForDestroyAsync(session, parsed, stop) is { } pulumi
+                ? await pulumi.DestroyAsync(parsed.GetValue(yes), stop)
+                : await RunAsync(session, parsed.GetValue(yes), parsed.GetValue(data), stop);
+        });
         return command;
     }
 

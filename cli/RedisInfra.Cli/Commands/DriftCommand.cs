@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine.Core;
 using Spectre.Console;
@@ -8,30 +9,66 @@ namespace RedisInfra.Cli.Commands;
 /// <summary><c>redisinfra drift</c></summary>
 internal static class DriftCommand
 {
+    private const string ComponentType = "redisinfra:index:Redis";
+
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var json = new Option<bool>("--json") { Description = "Print JSON" };
         var command = new Command("drift", "Show resources that have changed since the last `up`. Exit 3 if there are any") { json };
         common.AddPlaceTo(command);
-        command.SetAction(async (parsed, _) => await RunAsync(common.Open(parsed, services), parsed.GetValue(json)));
+        command.SetAction(async (parsed, stop) => await RunAsync(await common.FindAsync(parsed, services, stop), parsed.GetValue(json), stop));
         return command;
     }
 
-    private static async Task<int> RunAsync(Session session, bool json)
+    private static async Task<int> RunAsync(DeployedStack stack, bool json, CancellationToken stop)
     {
-        var state = session.ReadDeployed().State;
-        using var engine = session.Engine();
-        var found = await session.View(json).WhileAsync("comparing", () => engine.CompareAsync(state));
+        var session = stack.Session;
+        var found = await CompareAsync(stack, session.View(json), stop);
         if (json)
             session.Services.Terminal.Out.WriteLine(RunJson.Text(RunJson.Of(session.Stack, found with { Operations = [.. found.Changes] })));
         else
-            Write(session, found);
+            Write(stack, found);
         return found.Changes.Any() ? ExitCodes.Differs : ExitCodes.Done;
     }
 
-    private static void Write(Session session, Plan found)
+    private static async Task<Plan> CompareAsync(DeployedStack stack, IRunView view, CancellationToken stop)
     {
+        var session = stack.Session;
+        if (stack.Source == StackSource.Embedded)
+        {
+            using var engine = session.Engine();
+            return await view.WhileAsync("comparing", () => engine.CompareAsync(stack.State));
+        }
+
+        // Pulumi's preview would also list the stack file's edits, which are no drift.
+        if (stack.Source == StackSource.Pulumi && File.Exists(session.Project.StackFile(session.Stack)) && stack.Outputs["settings"] is JsonObject deployed)
+        {
+            if (DeployedSettings.Match(deployed, session.ReadConfiguration().Config))
+                return await CompareWithPulumiAsync(session, view, stop);
+            session.Warn("the stack file has unapplied changes, so only the running servers are compared with the last update [changes-not-applied]");
+        }
+
+        PlatformSupport.Require(DayTwoOperation.Drift, stack.Deployments);
+        var differences = await view.WhileAsync("comparing", () => Task.WhenAll(stack.Deployments.Select(d => LiveDrift.FindAsync(d, session.Services.Time, stop))));
+        return new([.. stack.Deployments.Zip(differences, (deployment, lines) => lines.IsEmpty
+            ? new Operation(OperationKind.Same, new(ComponentType, deployment.Name))
+            : new(OperationKind.Repair, new(ComponentType, deployment.Name)) { Difference = string.Join('\n', lines) })], []);
+    }
+
+    private static async Task<Plan> CompareWithPulumiAsync(Session session, IRunView view, CancellationToken stop)
+    {
+        var (plan, advice) = await new PulumiEngine(session).PlanQuietlyAsync(view, refresh: true, stop);
+        // The program's probes report what differs, in lines that start with the node's name.
+        var findings = advice.Where(a => a.Message.Contains("[repair-needed]", StringComparison.Ordinal)).SelectMany(a => a.Message.Split('\n').SkipLast(1)).Distinct(StringComparer.Ordinal).ToList();
+        var changes = plan.Changes.ToList();
+        var owners = findings.ToLookup(line => changes.Find(o => line.StartsWith($"{o.Resource.Name}:", StringComparison.Ordinal)) ?? changes.LastOrDefault());
+        return plan with { Operations = [.. plan.Operations.Select(o => owners.Contains(o) ? o with { Kind = OperationKind.Repair, Difference = string.Join('\n', owners[o]) } : o)] };
+    }
+
+    private static void Write(DeployedStack stack, Plan found)
+    {
+        var session = stack.Session;
         foreach (var operation in found.Changes)
         {
             session.Console.MarkupLine($"  [yellow]![/] {Markup.Escape(operation.Resource.ToString())}");
@@ -39,7 +76,7 @@ internal static class DriftCommand
         }
 
         session.Console.MarkupLine(Markup.Escape(found.Changes.Any()
-            ? $"{found.Changes.Count()} of {found.Operations.Length} resources have changed since the last `up`. Run `redisinfra up --stack {session.Stack}` to restore them"
+            ? $"{found.Changes.Count()} of {found.Operations.Length} resources have changed since the last `up`. Run `{stack.UpCommand}{(stack.Source == StackSource.Embedded ? "" : " --refresh")}` to restore them"
             : $"{found.Operations.Length} resources are unchanged since the last `up`"));
     }
 }

@@ -12,7 +12,7 @@ internal static class ImportCommand
 
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var refill = new RefillOptions();
         var from = new Option<string>("--from") { Description = "An RDB file, or a server as rediss://[USER@]HOST[:PORT] (redis:// without TLS). For a cluster, give any one node", HelpName = "URL|FILE", Required = true };
         var password = new Option<string?>("--password-file") { Description = "A file that contains the source's password", HelpName = "FILE" };
@@ -22,15 +22,15 @@ internal static class ImportCommand
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var session = common.Open(parsed, services);
             string? Read(Option<string?> file) => parsed.GetValue(file) is { } path ? ReadFile(file.Name, Path.GetFullPath(path, services.WorkingDirectory)) : null;
             var place = parsed.GetRequiredValue(from);
             var source = SourceOf(place) is { } server ? server with { Password = Read(password), Authority = Read(authority) } : null;
             if (source is null && parsed.GetValue(follow))
                 throw CliException.Usage("conflicting-options", "--follow: can't be used with a file. Remove it, or pass a server's URL to --from");
-            var target = await refill.TargetAsync(parsed, session, stop);
+            var stack = await common.FindAsync(parsed, services, stop);
+            var target = refill.Target(parsed, stack, DayTwoOperation.Import);
             var import = new ImportRun(target, services.Time) { Converts = parsed.GetValue(refill.Convert) };
-            return await refill.RunAsync(parsed, session, $"importing to {target.Name}", $"imported to {target.Name}", all: null, (overwrite, report, view) => source is null
+            return await refill.RunAsync(parsed, stack, $"importing to {target.Name}", $"imported to {target.Name}", all: null, (overwrite, report, view) => source is null
                 ? import.FromFileAsync(Path.GetFullPath(place, services.WorkingDirectory), overwrite, report, stop)
                 : import.FromServerAsync(source, overwrite, report, stop, parsed.GetValue(follow) ? () => view.Say(Followed) : null));
         });

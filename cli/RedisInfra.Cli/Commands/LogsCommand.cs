@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 
 namespace RedisInfra.Cli.Commands;
 
@@ -8,7 +7,7 @@ internal static class LogsCommand
 {
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var choice = new NodeChoice();
         var lines = new Option<int>("--lines", "-n") { Description = "How many of the most recent lines to print", HelpName = "N", DefaultValueFactory = _ => 100 };
         var follow = new Option<bool>("--follow", "-f") { Description = "Keep printing new lines until Ctrl-C" };
@@ -17,14 +16,8 @@ internal static class LogsCommand
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var (deployment, node) = await choice.ReadOneAsync(parsed, common.Open(parsed, services), stop);
-            return await Foreground.RunAsync(
-                "/bin/sh", ["-c", node.Control?.Log ?? throw CliException.Usage("unsupported-on-platform", $"{node.Name}: can't read logs on platform `{deployment.Platform}`. Use its own tool, such as `kubectl logs`")],
-                new Dictionary<string, string>(StringComparer.Ordinal)
-                {
-                    ["LINES"] = parsed.GetValue(lines).ToString(CultureInfo.InvariantCulture),
-                    ["FOLLOW"] = parsed.GetValue(follow) ? "yes" : "",
-                }, stop);
+            var (deployment, node) = choice.ReadOne(parsed, await common.FindAsync(parsed, services, stop), DayTwoOperation.Logs);
+            return await NodeLog.CopyAsync(deployment, node, parsed.GetValue(lines), parsed.GetValue(follow), stop);
         });
         return command;
     }

@@ -12,18 +12,19 @@ internal static class MonitorCommand
 {
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var output = new Option<string>("--out", "-o") { Description = "The directory to write to", HelpName = "DIR", Required = true };
         var command = new Command("monitor", "Write Prometheus alerts, a scrape configuration and a Grafana dashboard. Nothing is deployed") { output };
         common.AddTo(command);
-        command.SetAction(parsed => Run(common.Open(parsed, services), parsed.GetValue(output)!));
+        command.SetAction(async (parsed, stop) => await RunAsync(await common.OpenAsync(parsed, services, stop), parsed.GetValue(output)!, stop));
         return command;
     }
 
-    private static int Run(Session session, string output)
+    private static async Task<int> RunAsync(StackFinder finder, string output, CancellationToken stop)
     {
+        var session = finder.Session;
         var (_, config) = session.ReadConfiguration();
-        var running = session.Targets(session.Read().State);
+        var running = config.Deployments.Any(d => d.Settings.Tls.Enabled) ? await RunningAsync(finder, stop) : [];
         var watched = config.Deployments.Where(d => d is { Platform: NodePlatform, Settings.Monitoring.Enabled: true })
             .Select(d => (Platform: (NodePlatform)d.Platform, Deployment: new WatchedDeployment(session.Stack, d.Plan(), d.ToArgs().Settings)
             {
@@ -42,5 +43,20 @@ internal static class MonitorCommand
         var terminal = session.Services.Terminal.Out;
         terminal.WriteLine($"{directory}: alerts.yml for Prometheus' `rule_files`, scrape.yml for its `scrape_config_files`, dashboard.json for Grafana");
         return ExitCodes.Done;
+    }
+
+    // Only the alert on the certificates' expiry needs the running deployments.
+    private static async Task<IReadOnlyList<RunningDeployment>> RunningAsync(StackFinder finder, CancellationToken stop)
+    {
+        try
+        {
+            return (await finder.FindAsync(stop)).Deployments;
+        }
+        catch (CliException e)
+        {
+            if (e.Code != StackFinder.NotDeployed)
+                finder.Session.Warn($"the alerts do not cover the certificates' expiry: {e.Message}");
+            return [];
+        }
     }
 }

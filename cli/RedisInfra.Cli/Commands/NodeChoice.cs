@@ -17,18 +17,22 @@ internal sealed class NodeChoice
 
     /// <summary>Each deployment with its chosen nodes.</summary>
     /// <exception cref="CliException">There is none of that name.</exception>
-    public async Task<IReadOnlyList<(RunningDeployment Deployment, IReadOnlyList<RunningNode> Nodes)>> ReadAsync(ParseResult parsed, Session session, CancellationToken stop)
+    public IReadOnlyList<(RunningDeployment Deployment, IReadOnlyList<RunningNode> Nodes)> Read(ParseResult parsed, DeployedStack stack)
     {
-        var deployments = await new TargetChoice(parsed.GetValue(_deployment), File: null).ReadAsync(session, stop);
+        var deployments = stack.Choose(parsed.GetValue(_deployment));
         var name = parsed.GetValue(_node);
         var chosen = deployments.Select(d => (d, (IReadOnlyList<RunningNode>)[.. d.Nodes.Where(n => name is null || n.Name == name)])).Where(c => c.Item2.Count > 0).ToList();
         return chosen.Count > 0 ? chosen : throw CliException.Usage("unknown-node", $"--node {name}: unknown node. Choose one of {string.Join(", ", deployments.SelectMany(d => d.Nodes).Select(n => n.Name))}");
     }
 
-    /// <summary>One node: the chosen one, or the only one.</summary>
-    public async Task<(RunningDeployment Deployment, RunningNode Node)> ReadOneAsync(ParseResult parsed, Session session, CancellationToken stop)
+    /// <summary>Returns the chosen node, or the only one.</summary>
+    /// <exception cref="CliException">The choice is ambiguous, or no chosen deployment supports the operation.</exception>
+    public (RunningDeployment Deployment, RunningNode Node) ReadOne(ParseResult parsed, DeployedStack stack, DayTwoOperation operation)
     {
-        var chosen = await ReadAsync(parsed, session, stop);
+        var chosen = Read(parsed, stack);
+        // Do not ask for a node if the operation would then be refused.
+        if (chosen.All(c => PlatformSupport.RefusalOf(operation, c.Deployment) is not null))
+            PlatformSupport.Require(operation, chosen.Select(c => c.Deployment));
         return chosen is [var (deployment, nodes)] && nodes is [var node]
             ? (deployment, node)
             : throw CliException.Usage("missing-option", $"--node is missing: choose one of {string.Join(", ", chosen.SelectMany(c => c.Nodes).Select(n => n.Name))}");

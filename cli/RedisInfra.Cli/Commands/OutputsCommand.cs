@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Engine.State;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 
@@ -11,7 +12,7 @@ internal static class OutputsCommand
 {
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var json = new Option<bool>("--json") { Description = "Same as --format json (docs/outputs.md)" };
         var format = new Option<string?>("--format") { Description = "Print as shell variables, an env file, JSON or Kubernetes Secrets", HelpName = string.Join('|', OutputsFormat.All) };
         format.AcceptOnlyFromAmong([.. OutputsFormat.All]);
@@ -19,25 +20,46 @@ internal static class OutputsCommand
         var secrets = new Option<bool>("--show-secrets") { Description = "Print passwords instead of [secret]" };
         var command = new Command("outputs", "Show each deployment's connection details") { json, format, deployment, secrets };
         common.AddTo(command);
-        command.SetAction(parsed => Run(
-            common.Open(parsed, services), parsed.GetValue(json) ? OutputsFormat.Json : parsed.GetValue(format), parsed.GetValue(deployment), parsed.GetValue(secrets)));
+        command.SetAction(async (parsed, stop) => await RunAsync(
+            await common.FindAsync(parsed, services, stop), parsed.GetValue(json) ? OutputsFormat.Json : parsed.GetValue(format), parsed.GetValue(deployment), parsed.GetValue(secrets), stop));
         return command;
     }
 
-    private static int Run(Session session, string? format, string? deployment, bool secrets)
+    private static async Task<int> RunAsync(DeployedStack stack, string? format, string? deployment, bool secrets, CancellationToken stop)
     {
-        var outputs = session.ReadDeployed().State.Outputs;
+        var session = stack.Session;
+        if (stack.Outputs["deployments"] is not JsonObject && format is not (null or OutputsFormat.Json))
+            throw CliException.Usage("conflicting-options", $"--format {format}: needs the stack output `deployments`, because `targets` holds no environment variables. Use --stack without --targets, or --format json");
+        var outputs = await OutputsOfAsync(stack, stop);
         var (shown, masked) = (Only(secrets ? outputs.Plain : outputs.Masked, deployment), Only(outputs.Masked, deployment));
         var output = session.Services.Terminal.Out;
         if (format is null)
             OutputsText.WriteAll(output, shown);
         else if (format == OutputsFormat.Json)
-            output.WriteLine(RunJson.Text(OutputsText.Json(session.Stack, shown, outputs.Failures)));
+            output.WriteLine(RunJson.Text(OutputsText.Json(session.Stack, shown, stack.Failures)));
         else if (!secrets && OutputsFormat.Write(format, masked) != OutputsFormat.Write(format, Only(outputs.Plain, deployment)))
             throw CliException.Usage("needs-show-secrets", $"--format {format}: the output contains passwords. Add --show-secrets, and check who can read the destination");
         else
             output.Write(OutputsFormat.Write(format, shown));
         return ExitCodes.Done;
+    }
+
+    private static async Task<StackOutputs> OutputsOfAsync(DeployedStack stack, CancellationToken stop)
+    {
+        if (stack.Source == StackSource.Embedded)
+            return stack.State.Outputs;
+        if (stack.Outputs["deployments"] is not JsonObject deployments)
+            return TargetOutputs.Of(stack.Deployments);
+
+        var masked = await stack.Session.Pulumi!.OutputsAsync(stack.Session.Stack, showSecrets: false, stop);
+        // The program marks the nodes as secret only to shorten Pulumi's summary.
+        foreach (var (name, outputs) in masked["deployments"] as JsonObject ?? [])
+        {
+            if (outputs is JsonObject map && deployments[name]?["nodes"] is { } nodes)
+                map["nodes"] = nodes.DeepClone();
+        }
+
+        return new(stack.Outputs, masked);
     }
 
     private static JsonObject Only(JsonObject outputs, string? deployment)

@@ -30,7 +30,9 @@ internal static class PreviewCommand
                 .Select(f => new ReportFile<Preview>(f.Option.Name, Path.GetFullPath(parsed.GetValue(f.Option)!, services.WorkingDirectory), f.Render))
                 .ToList();
             files.ForEach(file => file.Probe());
-            var preview = await LookAsync(session, parsed.GetValue(json), parsed.GetValue(data), stop);
+            var preview = PulumiDelegation.For(session, parsed) is { } pulumi
+                ? await pulumi.PreviewAsync(parsed.GetValue(json), stop)
+                : await LookAsync(session, parsed.GetValue(json), parsed.GetValue(data), stop);
             foreach (var file in files)
                 await file.WriteAsync(preview, stop);
             return preview.Plan.Changes.Any() && parsed.GetValue(detailed) ? ExitCodes.Differs : ExitCodes.Done;

@@ -22,7 +22,8 @@ internal sealed class ProofOption
     public bool IsGiven(CommandResult result) => result.GetValue(_file) is not null;
 
     /// <summary>The file asked for, if any. What it needs is looked at now: a run that can't be proven isn't worth a drill.</summary>
-    public async Task<ReportFile<VerificationReport>[]> OpenAsync(ParseResult parsed, Session session)
+    /// <param name="found">The stack as <c>verify</c> found it. Null for an update by the embedded engine.</param>
+    public async Task<ReportFile<VerificationReport>[]> OpenAsync(ParseResult parsed, Session session, DeployedStack? found = null)
     {
         if (parsed.GetValue(_file) is not { } file)
             return [];
@@ -32,7 +33,7 @@ internal sealed class ProofOption
         var settings = SealedSettings.Of(stack, config, key);
         return [new(_file.Name, Path.GetFullPath(file, session.Services.WorkingDirectory), report =>
         {
-            CheckDeployed(session, config);
+            CheckDeployed(session, config, found);
             return new Proof
             {
                 Stack = session.Stack,
@@ -45,14 +46,14 @@ internal sealed class ProofOption
         })];
     }
 
-    /// <summary>What the Pulumi CLI deployed, no state tells.</summary>
-    private static void CheckDeployed(Session session, StackConfig config)
+    // A targets file holds no settings to compare.
+    private static void CheckDeployed(Session session, StackConfig config, DeployedStack? found)
     {
-        if (session.Read().State.Outputs.Plain["settings"] is not JsonObject deployed)
-            return;
-        var written = new JsonObject(config.Deployments.Select(d => KeyValuePair.Create(
-            d.Name, (JsonNode?)new JsonObject(d.Written.Select(s => KeyValuePair.Create(s.Key, (JsonNode?)JsonValue.Create(s.Value.Value)))))));
-        if (!JsonNode.DeepEquals(deployed, written))
-            throw CliException.Usage("changes-not-applied", $"--proof: the deployed settings differ from the stack file, so no proof can be written. Run `redisinfra up --stack {session.Stack} --proof FILE`");
+        var outputs = found?.Source == StackSource.Pulumi ? found.Outputs : session.Read().State.Outputs.Plain;
+        if (outputs["settings"] is JsonObject deployed && !DeployedSettings.Match(deployed, config))
+        {
+            var remedy = found?.Source == StackSource.Pulumi ? $"`{found.UpCommand}` first" : $"`redisinfra up --stack {session.Stack} --proof FILE`";
+            throw CliException.Usage("changes-not-applied", $"--proof: the deployed settings differ from the stack file, so no proof can be written. Run {remedy}");
+        }
     }
 }

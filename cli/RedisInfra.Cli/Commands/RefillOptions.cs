@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Backups;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Engine.State;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;
@@ -18,22 +17,27 @@ internal sealed class RefillOptions
 
     public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for confirmation before deleting data" };
 
-    /// <exception cref="CliException">There is none of that name.</exception>
-    public async Task<RunningDeployment> TargetAsync(ParseResult parsed, Session session, CancellationToken stop) =>
-        (await new TargetChoice(parsed.GetRequiredValue(Deployment), File: null).ReadAsync(session, stop))[0];
+    /// <exception cref="CliException">There is no deployment of that name, or its platform does not support the operation.</exception>
+    public RunningDeployment Target(ParseResult parsed, DeployedStack stack, DayTwoOperation operation)
+    {
+        var target = stack.Choose(parsed.GetRequiredValue(Deployment))[0];
+        PlatformSupport.Require(operation, target);
+        return target;
+    }
 
     /// <summary>Asks where data would be deleted, and writes while nobody else changes the stack.</summary>
     /// <param name="doing">As in <c>restoring cache</c>.</param>
     /// <param name="done">As in <c>restored cache</c>.</param>
     /// <param name="all">How many keys there are, where that is known.</param>
     /// <param name="write">Told whether what the deployment holds may be deleted first, where to tell how many keys are written, and where to say something.</param>
-    public async Task<int> RunAsync(ParseResult parsed, Session session, string doing, string done, long? all, Func<bool, Action<long>, IRunView, Task<KeyTally>> write)
+    public async Task<int> RunAsync(ParseResult parsed, DeployedStack stack, string doing, string done, long? all, Func<bool, Action<long>, IRunView, Task<KeyTally>> write)
     {
+        var session = stack.Session;
         var overwrite = parsed.GetValue(Overwrite);
         if (overwrite && !parsed.GetValue(Yes) && !session.Services.Terminal.Agrees($"This deletes all keys and function libraries in {parsed.GetValue(Deployment)}. Continue?"))
             return ExitCodes.Failed;
 
-        using var held = StackLock.Take(session.Paths);
+        using var held = stack.Lock();
         var view = session.View(json: false);
         var began = session.Services.Time.GetTimestamp();
         var tally = await view.WhileAsync(doing, () => write(

@@ -16,7 +16,7 @@ internal static class RepairCommand
 
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var choice = new NodeChoice();
         var accept = new Option<bool>("--accept-loss") { Description = "Start the nodes with the data that is still readable. The damaged files are quarantined" };
         var command = new Command("repair", "Show nodes with damaged data files that no other node can repair, and what would be lost") { accept };
@@ -24,17 +24,20 @@ internal static class RepairCommand
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var session = common.Open(parsed, services);
-            return await RunAsync(session, await choice.ReadAsync(parsed, session, stop), parsed.GetValue(accept), stop);
+            var stack = await common.FindAsync(parsed, services, stop);
+            return await RunAsync(stack, choice.Read(parsed, stack), parsed.GetValue(accept), stop);
         });
         return command;
     }
 
     private static async Task<int> RunAsync(
-        Session session, IReadOnlyList<(RunningDeployment Deployment, IReadOnlyList<RunningNode> Nodes)> chosen, bool accept, CancellationToken stop)
+        DeployedStack stack, IReadOnlyList<(RunningDeployment Deployment, IReadOnlyList<RunningNode> Nodes)> chosen, bool accept, CancellationToken stop)
     {
-        using var store = session.Open(session.Read().Salt);
-        var recorded = KeyRecords.Read(store.State);
+        PlatformSupport.Require(DayTwoOperation.Repair, chosen.Select(c => c.Deployment));
+        var session = stack.Session;
+        using var store = stack.Source == StackSource.Embedded ? session.Open(session.Read().Salt) : null;
+        using var held = store is null ? stack.Lock() : null;
+        var recorded = KeyRecords.Read(store?.State ?? stack.State);
         var (output, damaged, unfinished) = (session.Services.Terminal.Out, 0, false);
         foreach (var (deployment, nodes) in chosen)
         {
@@ -64,7 +67,7 @@ internal static class RepairCommand
         }
 
         if (accept && damaged > 0)
-            store.SetCounts(KeyRecords.Write(recorded));
+            store?.SetCounts(KeyRecords.Write(recorded));
         if (damaged == 0 && !unfinished)
             output.WriteLine("Nothing is damaged [nothing-damaged]");
         else if (damaged > 0 && !accept)

@@ -9,7 +9,7 @@ internal static class RestoreCommand
 {
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var refill = new RefillOptions();
         var backup = new Option<string?>("--backup") { Description = "A name listed by `backups`, or STACK/DEPLOYMENT/BACKUP for another deployment or stack. Defaults to the newest backup that has keys", HelpName = "BACKUP" };
         var from = BackupPlace.Option("--from", "Where the backup is stored");
@@ -17,13 +17,14 @@ internal static class RestoreCommand
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var session = common.Open(parsed, services);
-            var target = await refill.TargetAsync(parsed, session, stop);
+            var stack = await common.FindAsync(parsed, services, stop);
+            var session = stack.Session;
+            var target = refill.Target(parsed, stack, DayTwoOperation.Restore);
             var store = BackupStores.Open(BackupPlace.Of(session, parsed.GetValue(from))
                 ?? BackupPlace.Of(session, session.ReadConfiguration().Config, target.Name) ?? throw BackupPlace.Missing(target.Name, "--from"));
             var chosen = await new BackupCatalog(store, session.Warn).FindAsync(session.Stack, target.Name, parsed.GetValue(backup), stop);
             session.View(json: false).Say($"{chosen.Path}: {BackupText.Of(chosen)}, taken {chosen.At:u}");
-            return await refill.RunAsync(parsed, session, $"restoring {target.Name}", $"restored {target.Name}", chosen.Keys, (overwrite, report, _) =>
+            return await refill.RunAsync(parsed, stack, $"restoring {target.Name}", $"restored {target.Name}", chosen.Keys, (overwrite, report, _) =>
                 new RestoreRun(store, services.Time) { Converts = parsed.GetValue(refill.Convert) }.RestoreAsync(chosen, target, overwrite, report, stop));
         });
         return command;

@@ -10,7 +10,7 @@ internal static class RotateCommand
 {
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var deployment = new Option<string?>("--deployment") { Description = "Rotate only this deployment's secrets", HelpName = "NAME" };
         var user = new Option<string?>("--user") { Description = "Rotate only the password of this user from auth.users", HelpName = "NAME" };
         var certificates = new Option<bool>("--certificates") { Description = "Rotate the CA and all certificates instead of passwords" };
@@ -23,20 +23,33 @@ internal static class RotateCommand
         });
         common.AddTo(command);
         command.SetAction(async (parsed, stop) => await RunAsync(
-            common.Open(parsed, services),
+            await common.OpenAsync(parsed, services, stop),
             new(parsed.GetValue(deployment), parsed.GetValue(user), parsed.GetValue(certificates)),
             parsed.GetValue(grace),
             stop));
         return command;
     }
 
-    private static async Task<int> RunAsync(Session session, Rotation rotation, TimeSpan? grace, CancellationToken stop)
+    private static async Task<int> RunAsync(StackFinder finder, Rotation rotation, TimeSpan? grace, CancellationToken stop)
     {
+        var session = finder.Session;
         var edits = rotation.Edits(session.ReadConfiguration().Config);
-        session.ReadDeployed();
-        // Nodes know the next passwords, and none after those: whoever missed one rotation would be left behind by another.
-        await session.RefuseHalfDoneAsync(", possibly from an earlier rotation");
-        var code = await PutInForceAsync(session, edits, stop);
+        var stack = await finder.FindAsync(stop);
+        if (stack.Source == StackSource.TargetsFile)
+        {
+            return grace is null
+                ? EditOnly(stack, edits)
+                : throw CliException.Usage("conflicting-options", "--grace: needs to run two updates, and with --targets `rotate` only edits the stack file. Remove one of the two options");
+        }
+
+        int code;
+        using (LockForPulumi(stack))
+        {
+            // Nodes know only the next passwords, so a node that missed one rotation would be locked out by the next.
+            await stack.RefuseUnappliedChangesAsync(", possibly from an earlier rotation", stop);
+            code = await ApplyAsync(stack, rotation.Edits(session.ReadConfiguration().Config), stop);
+        }
+
         if (code != ExitCodes.Done || rotation.Certificates)
             return code;
 
@@ -51,30 +64,63 @@ internal static class RotateCommand
         output.WriteLine($"The previous passwords work for another {Duration.Format(time)}");
         var (_, config) = session.ReadConfiguration();
         var (rotated, ends) = (rotation.Counted(config), Text(rotation.Ends(config)));
+        IDisposable? held = null;
         try
         {
             await Task.Delay(time, session.Services.Time, stop);
+            held = LockForPulumi(stack);
             if (rotation.Counted(session.ReadConfiguration().Config) != rotated)
                 throw CliException.Failed("concurrent-rotation", "the passwords were rotated again during the grace period");
-            await session.RefuseHalfDoneAsync(" because it was edited during the grace period");
+            await stack.RefuseUnappliedChangesAsync(" because it was edited during the grace period", stop);
         }
         catch (Exception)
         {
-            session.Error($"the previous passwords still work. To revoke them, set {ends} in Pulumi.{session.Stack}.yaml and run `up`");
+            held?.Dispose();
+            session.Error($"the previous passwords still work. To revoke them, set {ends} in Pulumi.{session.Stack}.yaml and run `{stack.UpCommand}`");
             throw;
         }
 
-        return await PutInForceAsync(session, rotation.Ends(session.ReadConfiguration().Config), stop);
+        using (held)
+            return await ApplyAsync(stack, rotation.Ends(session.ReadConfiguration().Config), stop);
+    }
+
+    // The embedded engine takes the lock itself, together with its state.
+    private static IDisposable? LockForPulumi(DeployedStack stack) => stack.Source == StackSource.Embedded ? null : stack.Lock();
+
+    /// <summary>Edits the stack file and prints the command that applies it, because a targets file gives no access to an engine.</summary>
+    private static int EditOnly(DeployedStack stack, ImmutableArray<(ImmutableArray<string> Path, string Value)> edits)
+    {
+        using var held = stack.Lock();
+        Edit(stack.Session, edits);
+        stack.Session.Services.Terminal.Out.WriteLine($"Nothing is rotated yet. Run `{stack.UpCommand}` before you rotate again [update-required]");
+        return ExitCodes.Done;
     }
 
     private static string Text(IEnumerable<(ImmutableArray<string> Path, string Value)> edits) =>
         string.Join(", ", edits.Select(e => $"`{string.Join('.', e.Path)}: {e.Value}`"));
 
-    private static Task<int> PutInForceAsync(Session session, ImmutableArray<(ImmutableArray<string> Path, string Value)> edits, CancellationToken stop)
+    private static async Task<int> ApplyAsync(DeployedStack stack, ImmutableArray<(ImmutableArray<string> Path, string Value)> edits, CancellationToken stop)
+    {
+        Edit(stack.Session, edits);
+        // The caller has checked that these edits are the only change, so there is nothing else to confirm.
+        var options = new UpOptions { Yes = true, SkipDrills = true };
+        if (stack.Source == StackSource.Embedded)
+            return await UpCommand.RunAsync(stack.Session, options, stop);
+        try
+        {
+            return await new PulumiEngine(stack.Session).UpAsync(options, skipPreview: true, stop);
+        }
+        catch (Exception)
+        {
+            stack.Session.Error($"the stack file is edited, but the update did not finish. Run `{stack.UpCommand}` to finish the rotation [update-required]");
+            throw;
+        }
+    }
+
+    private static void Edit(Session session, ImmutableArray<(ImmutableArray<string> Path, string Value)> edits)
     {
         StackFile.Edit(session.Project, session.Stack, edits.Select(e => (e.Path.Insert(0, "deployments"), e.Value)));
         foreach (var (path, value) in edits)
             session.Services.Terminal.Out.WriteLine($"Pulumi.{session.Stack}.yaml: {string.Join('.', path)} is now {value}");
-        return UpCommand.RunAsync(session, new() { Yes = true, SkipDrills = true }, stop);
     }
 }

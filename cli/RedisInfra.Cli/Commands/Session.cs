@@ -42,6 +42,12 @@ internal sealed class Session
 
     public IAnsiConsole Console { get; }
 
+    /// <summary>The settings given with <c>-c</c>.</summary>
+    public IReadOnlyList<ConfigOverride> Overrides => _overrides;
+
+    /// <summary>The Pulumi CLI, or null if it is not installed.</summary>
+    public PulumiClient? Pulumi => PulumiClient.Find(Services.Environment("PATH"), Project.Directory);
+
     public StackRun Run => new(Project.Name, Stack, Project.Directory, Services.Definition.Define);
 
     /// <summary>Shows progress; on the error output where the output is for a script.</summary>
@@ -79,12 +85,25 @@ internal sealed class Session
         return (file, config);
     }
 
-    /// <summary>Reads and checks the configuration.</summary>
+    /// <summary>Reads and checks the configuration. The Pulumi CLI reads a stack file that uses ESC or another secrets provider than a passphrase.</summary>
     public (StackFile File, StackConfig Config) ReadConfiguration()
     {
-        var file = ReadFile();
+        StackFile file;
+        try
+        {
+            file = ReadFile();
+        }
+        catch (CliException e) when (e.Code is "unsupported-secrets-provider" or "unsupported-esc")
+        {
+            var pulumi = Pulumi ?? throw CliException.Usage($"{e.Message}{Environment.NewLine}Pulumi can read this stack file, but {MissingPulumi.Text} [{MissingPulumi.Code}]");
+            file = DecryptedStackFile.Of(Project, Stack, pulumi.ConfigAsync(Stack, CancellationToken.None).GetAwaiter().GetResult(), _overrides, _passphrases);
+        }
+
         return (file, ConfigurationOf(file));
     }
+
+    /// <summary>Reads a parsed stack file with a placeholder for each secret, so it needs no passphrase.</summary>
+    public StackFile ReadWithoutSecrets(JsonObject yaml) => StackFile.Of(Project, Project.StackFile(Stack), yaml, _overrides, _passphrases, StackFile.AnySecret);
 
     private StackFile ReadFile() => StackFile.Read(Project, Stack, _overrides, _passphrases);
 
@@ -93,20 +112,12 @@ internal sealed class Session
     /// <exception cref="CliException">There is neither a state nor a stack file: the name is another's.</exception>
     public LoadedState Read()
     {
-        var loaded = new StateReader(Paths, Project.Name, _passphrases).Read();
+        var loaded = ReadState();
         return loaded.Generation > 0 || File.Exists(Project.StackFile(Stack)) ? loaded : throw StackFile.Missing(Project, Stack);
     }
 
-    /// <summary>The state of a stack that must have been deployed.</summary>
-    public LoadedState ReadDeployed()
-    {
-        var loaded = Read();
-        foreach (var failure in loaded.State.Outputs.Failures)
-            Warn($"the last up failed: {failure}");
-        return loaded.State.Outputs.Plain["deployments"] is not null
-            ? loaded
-            : throw CliException.Failed("not-deployed", $"stack '{Stack}' isn't deployed, or was deployed by Pulumi. This command needs a stack deployed by `redisinfra up --stack {Stack}`");
-    }
+    /// <summary>Reads the embedded engine's state, which is empty for a stack that it never deployed.</summary>
+    public LoadedState ReadState() => new StateReader(Paths, Project.Name, _passphrases).Read();
 
     public StateStore Open(string? salt) => StateStore.Open(
         Paths, Project.Name, salt, _passphrases, earlier: Interlocked.Exchange(ref _reading, null) is { IsCompletedSuccessfully: true } read ? read.Result : null);
@@ -116,12 +127,12 @@ internal sealed class Session
         Services.Verification.CountAsync(Targets(state), stop);
 
     /// <summary>Heals what a drill that was killed left, under the stack's lock; where the drills of this run note what they disturb.</summary>
-    public async Task<DrillJournal> HealAsync(StackState state, IRunView view, CancellationToken stop)
+    public async Task<DrillJournal> HealAsync(ImmutableArray<RunningDeployment> running, IRunView view, CancellationToken stop)
     {
         var journal = DrillJournal.Open(Paths, Warn);
         foreach (var (name, nodes) in journal.Disturbed)
         {
-            var deployment = Targets(state).FirstOrDefault(d => d.Name == name);
+            var deployment = running.FirstOrDefault(d => d.Name == name);
             var healing = deployment is null
                 ? new(Succeeded: true, "the deployment no longer exists")
                 : await view.WhileAsync("healing", () => Services.Verification.HealAsync(deployment, nodes, stop));

@@ -40,6 +40,32 @@ internal sealed record StackSummary(string Name, string State)
         }
     }
 
+    /// <summary>Summarises a stack that has resources in Pulumi's backend.</summary>
+    public static async Task<StackSummary> ReadAsync(PulumiClient pulumi, string name, DateTimeOffset? updated, CancellationToken stop)
+    {
+        var summary = new StackSummary(name, "deployed with Pulumi") { Changed = updated };
+        try
+        {
+            if (await pulumi.LastOperationAsync(name, stop) is { HasFailed: true })
+                summary = summary with { State = "the last Pulumi update failed" };
+            var outputs = await pulumi.OutputsAsync(name, showSecrets: false, stop);
+            return summary with { Deployments = [.. (outputs["targets"] as JsonObject ?? []).Select(d => d.Key)] };
+        }
+        catch (CliException e)
+        {
+            return summary with { Problem = e.Message };
+        }
+    }
+
+    /// <summary>Combines the embedded engine's summary with Pulumi's, if there is one.</summary>
+    public StackSummary With(StackSummary? ofPulumi) => ofPulumi switch
+    {
+        null => this,
+        _ when Deployments.IsEmpty => ofPulumi,
+        { Deployments.IsEmpty: true } => this,
+        _ => this with { State = "deployed by both engines" },
+    };
+
     public JsonObject ToJson() => new()
     {
         ["name"] = Name,

@@ -17,12 +17,13 @@ internal static class StacksCommand
         var json = new Option<bool>("--json") { Description = "Print JSON" };
         var command = new Command("stacks", "List the project's stacks with their state, last change, deployments and last failure") { json };
         common.AddDirectoryTo(command);
-        command.SetAction(parsed =>
+        command.SetAction(async (parsed, stop) =>
         {
             var project = common.FindProject(parsed, services);
             var passphrases = new Passphrases(services.Environment);
-            var stacks = StackFile.NamesIn(project).Union(StatePaths.StacksIn(project.StateDirectory), StringComparer.Ordinal).Order(StringComparer.Ordinal)
-                .Select(name => StackSummary.Read(project, name, passphrases)).ToList();
+            var ofPulumi = await PulumiStacksAsync(project, services, stop);
+            var stacks = StackFile.NamesIn(project).Concat(StatePaths.StacksIn(project.StateDirectory)).Union(ofPulumi.Keys, StringComparer.Ordinal).Order(StringComparer.Ordinal)
+                .Select(name => StackSummary.Read(project, name, passphrases).With(ofPulumi.GetValueOrDefault(name))).ToList();
             if (parsed.GetValue(json))
                 services.Terminal.Out.WriteLine(RunJson.Text(new JsonObject { ["schema"] = 1, ["stacks"] = new JsonArray([.. stacks.Select(s => s.ToJson())]) }));
             else if (stacks.Count == 0)
@@ -32,6 +33,24 @@ internal static class StacksCommand
             return ExitCodes.Done;
         });
         return command;
+    }
+
+    private static async Task<Dictionary<string, StackSummary>> PulumiStacksAsync(ProjectFile project, Services services, CancellationToken stop)
+    {
+        try
+        {
+            if (PulumiClient.Find(services.Environment("PATH"), project.Directory) is { } pulumi)
+            {
+                var summaries = await Task.WhenAll((await pulumi.DeployedStacksAsync(stop)).Select(stack => StackSummary.ReadAsync(pulumi, stack.Name, stack.Updated, stop)));
+                return summaries.ToDictionary(summary => summary.Name, StringComparer.Ordinal);
+            }
+        }
+        catch (CliException e)
+        {
+            services.Terminal.Error.WriteLine($"note: stacks that Pulumi deployed are not shown as deployed: {e.Message}");
+        }
+
+        return [];
     }
 
     private static void Write(IAnsiConsole console, IReadOnlyCollection<StackSummary> stacks, DateTimeOffset now)

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Topology;
 using RedisInfra.Verification;
 using Spectre.Console;
 
@@ -21,7 +22,7 @@ internal static class StatusCommand
 
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var watch = new Option<bool>("--watch", "-w") { Description = "Refresh every two seconds until Ctrl-C" };
         var json = new Option<bool>("--json") { Description = "Print JSON (docs/monitoring.md)" };
         var command = new Command("status", "Show each node's current status. Exit 1 if a deployment has a problem") { watch, json };
@@ -31,14 +32,17 @@ internal static class StatusCommand
                 result.AddError("--watch: needs a terminal. Remove it when you use --json or redirect input or output");
         });
         common.AddTo(command);
-        command.SetAction(async (parsed, stop) => await RunAsync(common.Open(parsed, services), parsed.GetValue(watch), parsed.GetValue(json), stop));
+        command.SetAction(async (parsed, stop) => await RunAsync(await common.FindAsync(parsed, services, stop), parsed.GetValue(watch), parsed.GetValue(json), stop));
         return command;
     }
 
-    private static async Task<int> RunAsync(Session session, bool watch, bool json, CancellationToken stop)
+    private static async Task<int> RunAsync(DeployedStack stack, bool watch, bool json, CancellationToken stop)
     {
-        var targets = session.Targets(session.ReadDeployed().State);
-        Task<DeploymentStatus[]> LookAsync() => Task.WhenAll(targets.Select(session.Services.Status));
+        var session = stack.Session;
+        Task<DeploymentStatus> StatusOfAsync(RunningDeployment deployment) => PlatformSupport.RefusalOf(DayTwoOperation.Status, deployment) is { } refusal
+            ? Task.FromResult(new DeploymentStatus { Name = deployment.Name, Topology = deployment.Topology, Problems = [refusal] })
+            : session.Services.Status(deployment);
+        Task<DeploymentStatus[]> LookAsync() => Task.WhenAll(stack.Deployments.Select(StatusOfAsync));
 
         var found = await LookAsync();
         if (json)

@@ -39,6 +39,8 @@ internal static class UpCommand
         command.SetAction(async (parsed, stop) =>
         {
             var session = common.Open(parsed, services);
+            if (PulumiDelegation.For(session, parsed) is { } pulumi)
+                return await pulumi.UpAsync(new() { Yes = parsed.GetValue(yes), SkipDrills = parsed.GetValue(skipDrills), Json = parsed.GetValue(json) }, stop);
             var options = new UpOptions
             {
                 Yes = parsed.GetValue(yes),
@@ -62,7 +64,7 @@ internal static class UpCommand
         using var engine = session.Engine();
         engine.DeletesData = options.DeleteData;
         var view = session.View(options.Json);
-        var journal = await session.HealAsync(store.State, view, stop);
+        var journal = await session.HealAsync(session.Targets(store.State), view, stop);
         var plan = await view.WhileAsync("planning", () => engine.PlanAsync(session.Run, store.State));
         options.Agreed?.Check(session.Stack, plan, file);
         var recorded = KeyRecords.Read(store.State);

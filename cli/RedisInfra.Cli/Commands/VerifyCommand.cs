@@ -3,7 +3,6 @@ using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.Verifying;
-using RedisInfra.Engine.State;
 using RedisInfra.Operations;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
@@ -16,7 +15,7 @@ internal static class VerifyCommand
 {
     public static Command Create(Services services)
     {
-        var common = new CommonOptions();
+        var common = new DayTwoOptions();
         var drill = new Option<DrillKind[]>("--drill") { Description = "Also run this drill while a test client writes and reads", HelpName = string.Join('|', Enum.GetValues<DrillKind>().Select(WireName.Of)) };
         var repeat = new Option<int>("--repeat") { Description = "How many times to run each drill", HelpName = "N", DefaultValueFactory = _ => 1 };
         repeat.Validators.Add(result =>
@@ -31,13 +30,8 @@ internal static class VerifyCommand
         schema.AcceptOnlyFromAmong([.. ReportJson.Schemas.Select(s => s.ToString(CultureInfo.InvariantCulture))]);
         var reports = new ReportOptions();
         var deployment = new Option<string?>("--deployment") { Description = "Verify only this deployment", HelpName = "NAME" };
-        var targets = new Option<string?>("--targets")
-        {
-            Description = "Verify a stack deployed by the Pulumi CLI. FILE holds its `targets` output; use - for standard input",
-            HelpName = "FILE",
-        };
         var disturb = new Option<bool>("--disturb-production") { Description = "Allow drills that may lose writes on a production stack" };
-        var command = new Command("verify", "Check the deployments, and optionally run failover drills and workloads") { drill, repeat, workload, usage, json, schema, deployment, targets, disturb };
+        var command = new Command("verify", "Check the deployments, and optionally run failover drills and workloads") { drill, repeat, workload, usage, json, schema, deployment, disturb };
         var proof = new ProofOption();
         reports.AddTo(command);
         proof.AddTo(command);
@@ -46,26 +40,27 @@ internal static class VerifyCommand
         {
             string Json(VerificationReport report) => report.ToJson(parsed.GetValue(schema)) + Environment.NewLine;
             var toOutput = parsed.GetValue(json) is "-";
-            var session = common.Open(parsed, services);
-            // What runs may be of an earlier commit, or half of it. What the Pulumi CLI deployed, no state tells.
-            if (proof.IsGiven(parsed.CommandResult) && parsed.GetValue(targets) is null && session.Read().State.Outputs.Plain["settings"] is not null)
-                await session.RefuseHalfDoneAsync(", so no proof can be written");
+            var stack = await common.FindAsync(parsed, services, stop);
+            var session = stack.Session;
+            // The running deployments may be those of an earlier commit, or half updated.
+            if (proof.IsGiven(parsed.CommandResult) && stack.Outputs["settings"] is not null)
+                await stack.RefuseUnappliedChangesAsync(", so no proof can be written", stop);
             var files = reports.Open(parsed, services,
             [
                 .. parsed.GetValue(json) is { } file && !toOutput
                     ? [new(json.Name, Path.GetFullPath(file, services.WorkingDirectory), Json)]
                     : Array.Empty<ReportFile<VerificationReport>>(),
-                .. await proof.OpenAsync(parsed, session),
+                .. await proof.OpenAsync(parsed, session, stack),
             ]);
             var request = new VerificationRequest([.. parsed.GetValue(drill) ?? []], parsed.GetValue(repeat));
             return await RunAsync(
-                session,
+                stack,
                 request with
                 {
                     Workloads = (parsed.GetValue(workload) ?? []).Distinct().ToImmutableSortedDictionary(kind => kind, _ => new WorkloadSettings()),
                     Usage = parsed.GetValue(usage) ?? request.Usage,
                 },
-                new(parsed.GetValue(deployment), parsed.GetValue(targets)),
+                parsed.GetValue(deployment),
                 toOutput ? Json : null,
                 files,
                 parsed.GetValue(disturb),
@@ -76,31 +71,31 @@ internal static class VerifyCommand
 
     /// <param name="print">How the report is printed, where not for people.</param>
     private static async Task<int> RunAsync(
-        Session session, VerificationRequest request, TargetChoice choice, Func<VerificationReport, string>? print, ImmutableArray<ReportFile<VerificationReport>> files,
+        DeployedStack stack, VerificationRequest request, string? deployment, Func<VerificationReport, string>? print, ImmutableArray<ReportFile<VerificationReport>> files,
         bool disturbsProduction, CancellationToken stop)
     {
-        if (!choice.IsForeign && !(request.Drills.IsEmpty && request.Workloads.IsEmpty))
+        var (session, state, hasStackFile) = (stack.Session, stack.State, stack.Source != StackSource.TargetsFile);
+        if (hasStackFile && !(request.Drills.IsEmpty && request.Workloads.IsEmpty))
         {
             var planned = Allowed(session, request.Drills, disturbsProduction);
             request = request with { Budgets = planned.Budgets, Workloads = request.Workloads.SetItems(planned.Workloads.Where(w => request.Workloads.ContainsKey(w.Key))) };
         }
 
-        var targets = await choice.ReadAsync(session, stop);
-        var locks = !choice.IsForeign && (!request.Drills.IsEmpty || File.Exists(session.Paths.Drill));
-        using var held = locks ? StackLock.Take(session.Paths) : null;
-        var state = choice.IsForeign ? new StackState() : session.Read().State;
+        var targets = stack.Choose(deployment);
+        var heals = hasStackFile && (!request.Drills.IsEmpty || File.Exists(session.Paths.Drill));
+        using var held = heals || !request.Drills.IsEmpty ? stack.Lock() : null;
         var view = session.View(print is not null);
-        request = request with { Recorded = KeyRecords.Read(state), Journal = locks ? await session.HealAsync(state, view, stop) : null };
+        request = request with { Recorded = KeyRecords.Read(state), Journal = heals && held is not null ? await session.HealAsync(stack.Deployments, view, stop) : null };
         var report = await view.WhileAsync("verifying", () =>
             session.Services.Verification.RunAsync(targets, request, new(view.Say, view.Progress), stop));
         // Of what failed to deploy there may be nothing to verify.
-        if (choice.Deployment is null && !state.Outputs.Failures.IsEmpty)
+        if (deployment is null && !state.Outputs.Failures.IsEmpty)
         {
             var failed = new CheckResult("deployed", VerificationStatus.Failed, $"the last `up` failed: {string.Join("; ", state.Outputs.Failures)}");
             report = report with { Deployments = report.Deployments.Add($"stack {session.Stack}", new() { Checks = [failed] }) };
         }
 
-        if (locks)
+        if (held is not null && stack.Source == StackSource.Embedded)
             HandoverCosts.Note(session.Paths, report);
         if (print is not null)
             session.Services.Terminal.Out.Write(print(report));

@@ -9,9 +9,6 @@ namespace RedisInfra.Cli.Project;
 /// <summary>Changes single settings of a stack file. What would make the file wrong isn't written.</summary>
 internal sealed class StackEditor(ProjectFile project, string stack, StackDefinition definition, Passphrases passphrases)
 {
-    /// <summary>In the place of secrets that nobody has to open: as long as a password.</summary>
-    private const string AnySecret = "a-secret-that-is-not-opened";
-
     private readonly string _path = project.StackFile(stack);
     private readonly string _text = File.Exists(project.StackFile(stack)) ? File.ReadAllText(project.StackFile(stack)) : throw StackFile.Missing(project, stack);
 
@@ -102,7 +99,7 @@ internal sealed class StackEditor(ProjectFile project, string stack, StackDefini
     {
         try
         {
-            definition.Read(StackFile.Of(project, _path, YamlFile.Parse(text, _path), [], passphrases, AnySecret).Values, project.Directory, stack);
+            definition.Read(StackFile.Of(project, _path, YamlFile.Parse(text, _path), [], passphrases, StackFile.AnySecret).Values, project.Directory, stack);
             return [];
         }
         catch (SettingsException e)

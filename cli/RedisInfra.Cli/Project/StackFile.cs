@@ -10,6 +10,9 @@ namespace RedisInfra.Cli.Project;
 /// <summary>A stack's configuration as the Pulumi CLI hands it to a program: every value text, structured ones as JSON.</summary>
 internal sealed record StackFile
 {
+    /// <summary>Stands for a secret that need not be decrypted. It is long enough for a password.</summary>
+    public const string AnySecret = "a-secret-that-is-not-opened";
+
     public required ImmutableSortedDictionary<string, string> Values { get; init; }
 
     /// <summary>Keys that hold a <c>secure:</c> value, at the top or within.</summary>

@@ -26,11 +26,6 @@ internal sealed partial record StatePaths(string Directory, string Stack)
     /// <summary>What handovers cost when they were last drilled.</summary>
     public string Handovers => File("handovers");
 
-    public string Lock => File("lock");
-
-    /// <summary>Who holds the lock.</summary>
-    public string Holder => File("pid");
-
     /// <exception cref="CliException">The stack's name can't be one.</exception>
     public static StatePaths Of(string directory, string stack) => StackName().IsMatch(stack)
         ? new(directory, stack)

@@ -42,7 +42,7 @@ internal sealed class StateStore : IDisposable
     public static StateStore Open(
         StatePaths paths, string project, string? salt, Passphrases passphrases, Action? beforeWrite = null, LoadedState? earlier = null)
     {
-        var held = StackLock.Take(paths);
+        var held = StackLock.Take(paths.Directory, paths.Stack);
         try
         {
             var loaded = new StateReader(paths, project, passphrases).Read(earlier);

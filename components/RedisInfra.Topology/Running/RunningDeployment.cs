@@ -15,6 +15,9 @@ public sealed record RunningDeployment
 
     public required string Name { get; init; }
 
+    /// <summary>The stack's name. Set only in the stack output <c>targets</c>, so that a copy of that output identifies its stack.</summary>
+    public string? Stack { get; init; }
+
     /// <summary>The topology's kind: standalone, replication, sentinel, cluster.</summary>
     public required string Topology { get; init; }
 

@@ -12,6 +12,9 @@ internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous
 {
     public const string SummaryOutput = "verification";
 
+    /// <summary>The environment variable with which the CLI passes on <c>--skip-drills</c>. The checks still run.</summary>
+    public const string SkipDrillsVariable = "REDISINFRA_SKIP_DRILLS";
+
     private const string DrillsOutput = "verifiedDrills";
 
     /// <summary>Adds the outputs that hold the results. They fail the update if a check, drill or workload fails.</summary>
@@ -67,7 +70,8 @@ internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous
         var run = VerificationRun.Create(TimeProvider.System);
         var narrator = new Narrator(line => Log.Info(line, ephemeral: true), _ => { });
         var drills = new VerificationRequest(config.Verification.Drills) { Workloads = config.Verification.Workloads, Budgets = config.Verification.Budgets };
-        var reports = await Task.WhenAll(targets.GroupBy(HasChanged, t => t.Running).Select(
+        var skipsDrills = Environment.GetEnvironmentVariable(SkipDrillsVariable) is "true";
+        var reports = await Task.WhenAll(targets.GroupBy(t => HasChanged(t) && !skipsDrills, t => t.Running).Select(
             group => run.RunAsync(group, group.Key ? drills : new([]), narrator, CancellationToken.None)));
         return new() { Deployments = reports.SelectMany(r => r.Deployments).ToImmutableSortedDictionary(StringComparer.Ordinal) };
     }

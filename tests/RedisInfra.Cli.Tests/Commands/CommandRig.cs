@@ -74,6 +74,9 @@ internal sealed class CommandRig : IDisposable
 
     public bool OnGitHub { get; set; }
 
+    /// <summary>Where the command looks for the Pulumi CLI. By default it finds none.</summary>
+    public string? SearchPath { get; set; }
+
     public string Out { get; private set; } = "";
 
     public string Error { get; private set; } = "";
@@ -114,6 +117,7 @@ internal sealed class CommandRig : IDisposable
             {
                 "PULUMI_CONFIG_PASSPHRASE" => Passphrase,
                 "REDISINFRA_DEBUG" => Debug,
+                "PATH" => SearchPath,
                 _ => null,
             },
             WorkingDirectory = _scratch.Path,

@@ -382,7 +382,7 @@ public sealed class CommandTests : IDisposable
     public async Task A_run_beside_another_ends_with_1()
     {
         await _rig.RunAsync("up", "--skip-drills");
-        using var held = StackLock.Take(StatePaths.Of(_rig[".redisinfra"], "local"));
+        using var held = StackLock.Take(_rig[".redisinfra"], "local");
 
         foreach (var args in (string[][])[["up"], ["destroy"], ["verify", "--drill", "crash"]])
         {

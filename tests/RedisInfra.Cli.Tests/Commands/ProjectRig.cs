@@ -18,6 +18,9 @@ internal sealed class ProjectRig : IDisposable
 
     public string? ProofKey { get; set; }
 
+    /// <summary>Where the command looks for the Pulumi CLI. By default it finds none.</summary>
+    public string? SearchPath { get; set; }
+
     public string Out { get; private set; } = "";
 
     public string Error { get; private set; } = "";
@@ -50,6 +53,7 @@ internal sealed class ProjectRig : IDisposable
             {
                 "PULUMI_CONFIG_PASSPHRASE" => Passphrase,
                 "REDISINFRA_PROOF_KEY" => ProofKey,
+                "PATH" => SearchPath,
                 _ => null,
             },
             WorkingDirectory = _scratch.Path,

@@ -241,7 +241,7 @@ public sealed class StateStoreTests : IDisposable
         await Parallel.ForAsync(0, 400, new ParallelOptions { MaxDegreeOfParallelism = 8 }, (_, _) =>
         {
             // Each gets it in the end: nobody's deleting locks out who comes after.
-            using var held = Eventually(() => StackLock.Take(_paths));
+            using var held = Eventually(() => StackLock.Take(_paths.Directory, _paths.Stack));
             InterlockedMax(ref most, Interlocked.Increment(ref holders));
             Thread.Yield();
             Interlocked.Decrement(ref holders);
@@ -272,7 +272,7 @@ public sealed class StateStoreTests : IDisposable
     public void What_can_not_be_written_is_told_as_that_and_not_as_in_use()
     {
         File.WriteAllText(_paths.Directory, "a file where the directory should be");
-        var error = Assert.Throws<CliException>(() => StackLock.Take(_paths));
+        var error = Assert.Throws<CliException>(() => StackLock.Take(_paths.Directory, _paths.Stack));
         Assert.Contains("[state-unwritable]", error.Message, StringComparison.Ordinal);
         File.Delete(_paths.Directory);
     }
@@ -415,5 +415,5 @@ public sealed class StateStoreTests : IDisposable
     }
 
     private Dictionary<string, string> Files() => Directory.GetFiles(_paths.Directory)
-        .Where(f => f != _paths.Lock && f != _paths.Holder).ToDictionary(f => f, File.ReadAllText, StringComparer.Ordinal);
+        .Where(f => Path.GetExtension(f) is not (".lock" or ".pid")).ToDictionary(f => f, File.ReadAllText, StringComparer.Ordinal);
 }

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 
-namespace RedisInfra.Cli.Commands;
+namespace RedisInfra.Operations;
 
-/// <summary>Programs that speak with the user themselves.</summary>
-internal static class Foreground
+/// <summary>Runs a program that uses this process's standard streams.</summary>
+internal static class ForegroundProgram
 {
-    /// <summary>Runs one on this terminal until it ends, and returns its exit code.</summary>
+    /// <summary>Runs the program until it exits, and returns its exit code.</summary>
     public static async Task<int> RunAsync(string program, IEnumerable<string> arguments, IReadOnlyDictionary<string, string> environment, CancellationToken stop)
     {
         var start = new ProcessStartInfo(program, arguments) { UseShellExecute = false };
@@ -19,7 +19,7 @@ internal static class Foreground
         catch (OperationCanceledException)
         {
             process.Kill();
-            return ExitCodes.Done; // whoever follows a log ends it like this
+            return ExitCodes.Done; // Ctrl-C is the normal way to stop following a log
         }
 
         return process.ExitCode;

@@ -1,0 +1,50 @@
+using System.CommandLine;
+using RedisInfra.Cli.Project;
+
+namespace RedisInfra.Cli.Commands;
+
+/// <summary>The options with which a day-two command finds its deployments: <c>--stack</c> and <c>--targets</c>.</summary>
+internal sealed class DayTwoOptions
+{
+    private readonly CommonOptions _common = new();
+
+    private readonly Option<string?> _targets = new("--targets")
+    {
+        Description = "Read the deployments from FILE instead of looking up the stack. FILE holds Pulumi's `targets` output; use - for standard input",
+        HelpName = "FILE",
+    };
+
+    public void AddTo(Command command)
+    {
+        command.Options.Add(_targets);
+        _common.AddTo(command);
+    }
+
+    /// <summary>Adds the options without <c>--config</c>, for a command that ignores the stack file's settings.</summary>
+    public void AddPlaceTo(Command command)
+    {
+        command.Options.Add(_targets);
+        _common.AddPlaceTo(command);
+    }
+
+    /// <summary>Opens the session without looking for the deployments yet.</summary>
+    /// <exception cref="CliException">The targets can't be read, or belong to another stack than <c>--stack</c> names.</exception>
+    public async Task<StackFinder> OpenAsync(ParseResult parsed, Services services, CancellationToken stop)
+    {
+        if (parsed.GetValue(_targets) is not { } file)
+            return new(_common.Open(parsed, services), targets: null);
+
+        var targets = await TargetsFile.ReadAsync(file, services, stop);
+        var directory = _common.DirectoryOf(parsed, services);
+        // Backups, locks and proofs go by the stack's name, so the default of --stack must not stand in for the real one.
+        var named = targets[0].Stack;
+        var session = _common.Open(parsed, services, ProjectFile.TryFind(directory) ?? ProjectFile.New(directory), _common.IsStackGiven(parsed) ? null : named);
+        return named is null || named == session.Stack
+            ? new(session, targets)
+            : throw CliException.Usage("conflicting-options", $"--targets {file}: describes stack '{named}', but --stack is {session.Stack}. Remove --stack, or pass that stack's targets");
+    }
+
+    /// <inheritdoc cref="StackFinder.FindAsync"/>
+    public async Task<DeployedStack> FindAsync(ParseResult parsed, Services services, CancellationToken stop) =>
+        await (await OpenAsync(parsed, services, stop)).FindAsync(stop);
+}

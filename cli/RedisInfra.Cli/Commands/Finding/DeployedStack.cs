@@ -1,0 +1,55 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using RedisInfra.Engine.State;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Cli.Commands;
+
+/// <summary>A stack's running deployments, whichever engine deployed them.</summary>
+internal sealed record DeployedStack(Session Session, StackSource Source, ImmutableArray<RunningDeployment> Deployments)
+{
+    /// <summary>The embedded engine's state. Empty for any other source.</summary>
+    public StackState State { get; init; } = new();
+
+    /// <summary>The stack's outputs, with their secrets. Empty for a targets file.</summary>
+    public JsonObject Outputs { get; init; } = [];
+
+    /// <summary>What went wrong in the last update.</summary>
+    public ImmutableArray<string> Failures { get; init; } = [];
+
+    /// <summary>Whether Pulumi's backend reports a running update, which may be on another machine.</summary>
+    public bool IsBeingUpdated { get; init; }
+
+    /// <summary>The command that updates the stack, for messages.</summary>
+    public string UpCommand => $"{(Source == StackSource.Embedded ? "redisinfra" : "pulumi")} up --stack {Session.Stack}";
+
+    /// <summary>Returns the named deployment, or all deployments if no name is given.</summary>
+    /// <exception cref="CliException">There is no deployment of that name.</exception>
+    public IReadOnlyList<RunningDeployment> Choose(string? name)
+    {
+        var chosen = Deployments.Where(d => name is null || d.Name == name).ToList();
+        return chosen.Count > 0 || name is null
+            ? chosen
+            : throw CliException.Usage("unknown-deployment", $"--deployment {name}: {Nearest.Message("deployment", name, Deployments.Select(d => d.Name))}");
+    }
+
+    /// <summary>Keeps other commands and updates of the stack out, including a <c>pulumi up</c> in the same project directory.</summary>
+    /// <exception cref="CliException">Another run is using the stack.</exception>
+    public IDisposable? Lock() => Source switch
+    {
+        StackSource.Embedded => StackLock.Take(Session.Paths.Directory, Session.Stack),
+        _ when IsBeingUpdated => throw PulumiErrors.Locked(Session.Stack),
+        _ => StackLock.TakeTemporary(Session.Paths.Directory, Session.Stack, Session.Warn),
+    };
+
+    /// <summary>Asks the stack's engine whether an update would change anything. A targets file has no engine to ask.</summary>
+    /// <param name="why">Continues the message, such as <c>, so no proof can be written</c>.</param>
+    /// <exception cref="CliException">The stack file has changes that are not applied.</exception>
+    public async Task RefuseUnappliedChangesAsync(string why, CancellationToken stop)
+    {
+        if (Source == StackSource.Embedded)
+            await Session.RefuseHalfDoneAsync(why);
+        else if (Source == StackSource.Pulumi && (await new PulumiEngine(Session).PlanQuietlyAsync(Session.View(json: true), refresh: false, stop)).Plan.Changes.Any())
+            throw CliException.Failed("changes-not-applied", $"the stack file has unapplied changes{why}: run `{UpCommand}` first");
+    }
+}

@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using RedisInfra.Cli.Project;
+using RedisInfra.Engine.State;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Cli.Commands;
+
+/// <summary>Finds a stack's deployments: in the given targets, in the embedded engine's state, or in the Pulumi stack's outputs.</summary>
+/// <param name="targets">The deployments that <c>--targets</c> gave, or null.</param>
+internal sealed class StackFinder(Session session, ImmutableArray<RunningDeployment>? targets)
+{
+    public const string NotDeployed = "not-deployed";
+
+    /// <summary>A command must not hang on a Pulumi backend for a stack that the embedded engine knows.</summary>
+    private static readonly TimeSpan s_crossCheckTimeout = TimeSpan.FromSeconds(15);
+
+    public Session Session => session;
+
+    /// <summary>Finds the stack's deployments, and warns if its last update failed.</summary>
+    /// <exception cref="CliException">The stack is not deployed, both engines deployed it, or Pulumi can't be asked.</exception>
+    public async Task<DeployedStack> FindAsync(CancellationToken stop)
+    {
+        if (targets is { } given)
+            return new(session, StackSource.TargetsFile, given);
+        var state = session.ReadState().State;
+        var found = state.Outputs.Plain["deployments"] is not null ? await InEmbeddedStateAsync(state, stop) : await InPulumiAsync(state, stop);
+        WarnOf(found.Failures);
+        return found;
+    }
+
+    private async Task<DeployedStack> InEmbeddedStateAsync(StackState state, CancellationToken stop)
+    {
+        if (session.Pulumi is { } pulumi && EngineChoice.MayBelongToPulumi(session) && await HasTargetsAsync(pulumi, stop))
+        {
+            throw CliException.Failed(
+                "deployed-by-both-engines",
+                $"stack '{session.Stack}' is deployed in the embedded engine's state and in Pulumi's. Remove the outdated one with `redisinfra destroy --stack {session.Stack}` "
+                + $"or `pulumi destroy --stack {session.Stack}`. Until then, --targets selects Pulumi's deployments");
+        }
+
+        return new(session, StackSource.Embedded, session.Targets(state)) { State = state, Outputs = state.Outputs.Plain, Failures = state.Outputs.Failures };
+    }
+
+    private async Task<bool> HasTargetsAsync(PulumiClient pulumi, CancellationToken stop)
+    {
+        using var timeout = new CancellationTokenSource(s_crossCheckTimeout, session.Services.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
+        try
+        {
+            return (await pulumi.OutputsAsync(session.Stack, showSecrets: false, either.Token)).ContainsKey("targets");
+        }
+        catch (Exception e) when (e is CliException or OperationCanceledException && !stop.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+
+    private async Task<DeployedStack> InPulumiAsync(StackState state, CancellationToken stop)
+    {
+        if (session.Pulumi is not { } pulumi)
+        {
+            throw EngineChoice.BelongsToPulumi(session)
+                ? CliException.Failed(MissingPulumi.Code, $"stack '{session.Stack}' is a Pulumi stack, and {MissingPulumi.Text}, or pass the stack's `targets` output with --targets FILE")
+                : Undeployed(state, "If Pulumi deployed it, install the Pulumi CLI or pass --targets FILE");
+        }
+
+        try
+        {
+            var (outputs, last) = (pulumi.OutputsAsync(session.Stack, showSecrets: true, stop), pulumi.LastOperationAsync(session.Stack, stop));
+            await Task.WhenAll(outputs, last);
+            return FromOutputs(await outputs, await last, state);
+        }
+        catch (CliException e) when (e.Code == PulumiErrors.NoStack)
+        {
+            throw Undeployed(state, "Pulumi has no such stack either: `pulumi whoami --verbose` shows which backend it uses");
+        }
+        catch (CliException e) when (e.Code == PulumiErrors.NotLoggedIn && !EngineChoice.MayBelongToPulumi(session))
+        {
+            throw Undeployed(state, "If Pulumi deployed it, run `pulumi login` first");
+        }
+    }
+
+    private DeployedStack FromOutputs(JsonObject outputs, PulumiHistoryEntry? last, StackState state)
+    {
+        if (outputs.Count == 0)
+        {
+            throw last is { HasFailed: true, Kind: "update" }
+                ? CliException.Failed(NotDeployed, $"stack '{session.Stack}' has no outputs, because no `pulumi up` has succeeded yet. Run `pulumi up --stack {session.Stack}` again")
+                : Undeployed(state, "Its Pulumi stack is empty");
+        }
+
+        return new(session, StackSource.Pulumi, TargetsIn(outputs))
+        {
+            Outputs = outputs,
+            Failures = last is { HasFailed: true } ? [$"`pulumi {(last.Kind == "update" ? "up" : last.Kind)}` did not finish, so the stack's outputs may be outdated"] : [],
+            IsBeingUpdated = last is { IsRunning: true },
+        };
+    }
+
+    private ImmutableArray<RunningDeployment> TargetsIn(JsonObject outputs)
+    {
+        try
+        {
+            if (outputs["targets"] is JsonObject { Count: > 0 } found)
+                return session.Services.Definition.Targets(found.ToJsonString());
+        }
+        catch (JsonException)
+        {
+            // A program of the user's own has an output of that name for something else.
+        }
+
+        throw CliException.Failed(
+            "no-targets-output", $"stack '{session.Stack}' has no `targets` output that describes Redis deployments. Export it from your program, as docs/pulumi.md shows");
+    }
+
+    private CliException Undeployed(StackState state, string aboutPulumi)
+    {
+        WarnOf(state.Outputs.Failures);
+        return File.Exists(session.Project.StackFile(session.Stack)) || File.Exists(session.Paths.Snapshot)
+            ? CliException.Failed(NotDeployed, $"stack '{session.Stack}' isn't deployed. Run `redisinfra up --stack {session.Stack}`. {aboutPulumi}")
+            : StackFile.Missing(session.Project, session.Stack);
+    }
+
+    private void WarnOf(IEnumerable<string> failures)
+    {
+        foreach (var failure in failures)
+            session.Warn($"the last up failed: {failure}");
+    }
+}

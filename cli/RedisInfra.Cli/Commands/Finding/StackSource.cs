@@ -1,0 +1,14 @@
+namespace RedisInfra.Cli.Commands;
+
+/// <summary>Where a stack's deployments were found.</summary>
+internal enum StackSource
+{
+    /// <summary>The embedded engine's state.</summary>
+    Embedded,
+
+    /// <summary>The outputs of the Pulumi stack.</summary>
+    Pulumi,
+
+    /// <summary>The file that <c>--targets</c> names. The Pulumi CLI may not be available.</summary>
+    TargetsFile,
+}

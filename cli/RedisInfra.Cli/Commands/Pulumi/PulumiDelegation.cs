@@ -1,0 +1,134 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using System.Text.Json.Nodes;
+using RedisInfra.Cli.Changes;
+using RedisInfra.Cli.Project;
+using RedisInfra.Cli.Rendering;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Cli.Commands;
+
+/// <summary>Hands <c>preview</c>, <c>up</c> and <c>destroy</c> over to the Pulumi CLI, for a stack that only Pulumi can deploy.</summary>
+/// <param name="reason">Why only Pulumi can deploy the stack.</param>
+internal sealed class PulumiDelegation(Session session, ParseResult parsed, string reason)
+{
+    private static readonly ImmutableArray<string> s_common = ["--stack", "--config", "--cwd"];
+
+    private string Command => parsed.CommandResult.Command.Name;
+
+    /// <summary>Returns null if the embedded engine can deploy the stack.</summary>
+    public static PulumiDelegation? For(Session session, ParseResult parsed) => EngineChoice.WhyOnlyPulumi(session) is { } reason ? new(session, parsed, reason) : null;
+
+    /// <summary>Returns the delegation for a stack of which the embedded engine has no state, or only the secrets of <c>render --with-secrets</c>.</summary>
+    /// <exception cref="CliException">Pulumi created the nodes of a stack that either engine can deploy.</exception>
+    public static async Task<PulumiDelegation?> ForDestroyAsync(Session session, ParseResult parsed, CancellationToken stop)
+    {
+        var loaded = session.Read();
+        var delegation = For(session, parsed);
+        if (loaded.Generation > 0)
+            return delegation is not null && loaded.State.Outputs.Plain["deployments"] is null && await IsDeployedByPulumiAsync(session, stop) ? delegation : null;
+        return delegation is null && EngineChoice.NodesOfPulumi(session).Count > 0
+            ? throw CliException.Usage("owned-by-other-engine", $"stack '{session.Stack}' was deployed with `pulumi up`. Run `pulumi destroy --stack {session.Stack}`")
+            : delegation;
+    }
+
+    public async Task<Preview> PreviewAsync(bool json, CancellationToken stop)
+    {
+        RefuseOtherOptions("--json", "--markdown", "--detailed-exitcode");
+        var file = ReadConfiguration();
+        await CheckPulumiAsync(stop);
+        var (plan, advice) = await new PulumiEngine(session).PlanAsync(json, stop);
+        if (json)
+        {
+            var text = RunJson.Of(session.Stack, plan);
+            text["diagnostics"] = new JsonArray([.. advice.Select(each => JsonValue.Create(each.Message))]);
+            session.Services.Terminal.Out.WriteLine(RunJson.Text(text));
+        }
+
+        return new(file, plan, [], advice);
+    }
+
+    public async Task<int> UpAsync(UpOptions options, CancellationToken stop)
+    {
+        RefuseOtherOptions("--yes", "--json", "--skip-drills");
+        ReadConfiguration();
+        await CheckPulumiAsync(stop);
+        RequireConfirmation(options.Yes, canAsk: !options.Json);
+        using var held = StackLock.TakeTemporary(session.Paths.Directory, session.Stack, session.Warn);
+        return await new PulumiEngine(session).UpAsync(options, skipPreview: false, stop);
+    }
+
+    public async Task<int> DestroyAsync(bool yes, CancellationToken stop)
+    {
+        RefuseOtherOptions("--yes");
+        await CheckPulumiAsync(stop);
+        RequireConfirmation(yes, canAsk: true);
+        using var held = StackLock.TakeTemporary(session.Paths.Directory, session.Stack, session.Warn);
+        return await new PulumiEngine(session).DestroyAsync(yes, stop);
+    }
+
+    private static async Task<bool> IsDeployedByPulumiAsync(Session session, CancellationToken stop)
+    {
+        try
+        {
+            return session.Pulumi is { } pulumi && (await pulumi.DeployedStacksAsync(stop)).Any(stack => stack.Name == session.Stack);
+        }
+        catch (CliException e) when (e.Code == PulumiErrors.NotLoggedIn)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Validates the stack file here, so that its errors have the same text and exit code on every platform.</summary>
+    private StackFile ReadConfiguration()
+    {
+        if (File.Exists(session.Paths.Snapshot) && session.Read().State.Outputs.Plain["deployments"] is not null)
+        {
+            throw CliException.Usage(
+                "owned-by-other-engine",
+                $"only Pulumi can deploy stack '{session.Stack}' now, because {reason}, but `redisinfra up` deployed it before. "
+                + $"Undo that change, or back up the data and run `redisinfra destroy --stack {session.Stack}` first");
+        }
+
+        return session.ReadConfiguration().File;
+    }
+
+    /// <summary>Reports a missing CLI, login or stack before Pulumi would offer to create an account or a stack.</summary>
+    private async Task CheckPulumiAsync(CancellationToken stop)
+    {
+        var pulumi = session.Pulumi ?? throw CliException.Usage(
+            MissingPulumi.Code, $"stack '{session.Stack}' needs `pulumi {Command}`, because {reason}, and {MissingPulumi.Text}");
+        await pulumi.LastOperationAsync(session.Stack, stop);
+        session.Services.Terminal.Error.WriteLine($"note: running `pulumi {Command}` for stack '{session.Stack}', because {reason}");
+    }
+
+    private void RequireConfirmation(bool yes, bool canAsk)
+    {
+        if (!yes && !(canAsk && session.Services.Terminal.Interactive))
+        {
+            throw CliException.Failed(
+                "confirmation-required",
+                $"`pulumi {Command}` needs a confirmation, and cannot ask for it {(canAsk ? "without a terminal" : "with --json")}. Nothing was changed. To confirm, run {Command} with --yes");
+        }
+    }
+
+    private void RefuseOtherOptions(params string[] supported)
+    {
+        var refusals = (from option in parsed.CommandResult.Children.OfType<OptionResult>()
+                        let name = option.Option.Name
+                        where !option.Implicit && !s_common.Concat(supported).Contains(name, StringComparer.Ordinal)
+                        select MessageCode.Append($"{name}: is not available for stack '{session.Stack}', which Pulumi deploys. {AlternativeTo(name)}", "unsupported-with-pulumi")).ToList();
+        if (refusals.Count > 0)
+            throw CliException.Usage(string.Join(Environment.NewLine, refusals));
+    }
+
+    private string AlternativeTo(string option) => option switch
+    {
+        "--plan" => "Use Pulumi's update plans: `pulumi preview --save-plan FILE`, then `pulumi up --plan FILE`",
+        "--html" or "--markdown" or "--junit" or "--proof" => $"Run `redisinfra verify --stack {session.Stack} {option} FILE` after the update",
+        "--delete-data" => "Volumes that Pulumi keeps must be deleted on the platform, as with `kubectl delete pvc`",
+        "--accept-loss" => "If the update reports lost keys, its error shows the setting that accepts the loss",
+        _ => "Remove it",
+    };
+}

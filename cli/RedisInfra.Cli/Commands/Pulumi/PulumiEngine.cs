@@ -1,0 +1,122 @@
+using System.Collections.Immutable;
+using RedisInfra.Cli.Project;
+using RedisInfra.Cli.Rendering;
+using RedisInfra.Engine.Core;
+using RedisInfra.Stacks;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Cli.Commands;
+
+/// <summary>Previews, updates and destroys a stack with the Pulumi CLI, and describes the result as the embedded engine would.</summary>
+/// <remarks>The session's machine must have the Pulumi CLI. The caller holds the stack's lock for an update or a destroy.</remarks>
+internal sealed class PulumiEngine(Session session)
+{
+    private Terminal Terminal => session.Services.Terminal;
+
+    /// <summary>Runs <c>pulumi preview</c> and shows its output, on the error output if <paramref name="json"/> is set.</summary>
+    /// <exception cref="CliException">The preview failed.</exception>
+    public async Task<(Plan Plan, ImmutableArray<SettingAdvice> Advice)> PlanAsync(bool json, CancellationToken stop) =>
+        PlanOf(await RunAsync(Request(["preview"], json), stop), showsErrors: false, stop);
+
+    /// <summary>Runs <c>pulumi preview</c> and shows only its errors.</summary>
+    /// <param name="refresh">Whether the providers read the resources first. A preview saves nothing.</param>
+    /// <exception cref="CliException">The preview failed.</exception>
+    public async Task<(Plan Plan, ImmutableArray<SettingAdvice> Advice)> PlanQuietlyAsync(IRunView view, bool refresh, CancellationToken stop)
+    {
+        var request = Request(refresh ? ["preview", "--refresh"] : ["preview"], json: false) with { Output = TextWriter.Null };
+        return PlanOf(await view.WhileAsync("planning with Pulumi", () => RunAsync(request, stop)), showsErrors: true, stop);
+    }
+
+    /// <summary>Runs <c>pulumi up</c>. Without <see cref="UpOptions.Yes"/>, Pulumi asks for confirmation on the terminal.</summary>
+    /// <param name="skipPreview">Whether the caller has just previewed the stack.</param>
+    public async Task<int> UpAsync(UpOptions options, bool skipPreview, CancellationToken stop)
+    {
+        var request = Request(["up", .. Flag("--yes", options.Yes), .. Flag("--skip-preview", skipPreview)], options.Json);
+        var result = await RunAsync(options.SkipDrills ? request with { Environment = request.Environment.Add(PostDeployment.SkipDrillsVariable, "true") } : request, stop);
+        if (options.Json)
+        {
+            var json = RunJson.Of(session.Stack, new Outcome
+            {
+                Done = OperationsOf(result),
+                Failures = result.Succeeded ? [] : [.. result.Messages("error").DefaultIfEmpty(FailureOf("up", result).Message).Select(message => new Failure(null, message))],
+                Interrupted = !result.Succeeded && stop.IsCancellationRequested,
+            });
+            json["verification"] = null; // Pulumi keeps only a summary, in the stack's outputs
+            Terminal.Out.WriteLine(RunJson.Text(json));
+        }
+
+        Check("up", result, stop);
+        return ExitCodes.Done;
+    }
+
+    /// <summary>Runs <c>pulumi destroy</c>. Without <paramref name="yes"/>, Pulumi asks for confirmation on the terminal.</summary>
+    public async Task<int> DestroyAsync(bool yes, CancellationToken stop)
+    {
+        Check("destroy", await RunAsync(new(session.Stack, ["destroy", .. Flag("--yes", yes)]) { Output = OutputOf(json: false) }, stop), stop);
+        return ExitCodes.Done;
+    }
+
+    private static string[] Flag(string name, bool isSet) => isSet ? [name] : [];
+
+    // Pulumi's own --config would save the value in the stack file.
+    private PulumiRequest Request(ImmutableArray<string> arguments, bool json) => new(session.Stack, arguments)
+    {
+        Output = OutputOf(json),
+        StackFile = session.Overrides.Count == 0 ? null : OverriddenStackFile.Text(session.Project, session.Stack, session.Overrides, session.ReadConfiguration().Config),
+    };
+
+    private TextWriter? OutputOf(bool json) => json ? Terminal.Error : Terminal.Interactive ? null : Terminal.Out;
+
+    private Task<PulumiResult> RunAsync(PulumiRequest request, CancellationToken stop) => session.Pulumi!.RunAsync(request, stop);
+
+    private (Plan, ImmutableArray<SettingAdvice>) PlanOf(PulumiResult result, bool showsErrors, CancellationToken stop)
+    {
+        foreach (var error in showsErrors ? result.Messages("error") : [])
+            session.Error(error);
+        Check("preview", result, stop);
+        return (
+            new(OperationsOf(result), []),
+            [.. result.Diagnostics.Where(d => d.Severity is "info" or "warning").Select(d => new SettingAdvice("pulumi", d.Message, IsWarning: d.Severity == "warning"))]);
+    }
+
+    private void Check(string command, PulumiResult result, CancellationToken stop)
+    {
+        if (!result.Succeeded)
+        {
+            stop.ThrowIfCancellationRequested();
+            throw FailureOf(command, result);
+        }
+
+        if (result.Error.Length > 0)
+            Terminal.Error.WriteLine(result.Error);
+    }
+
+    private CliException FailureOf(string command, PulumiResult result) => PulumiErrors.Of($"pulumi {command} --stack {session.Stack}", session.Stack, result.Error);
+
+    private static ImmutableArray<Operation> OperationsOf(PulumiResult result)
+    {
+        var deletesData = result.Messages("warning").Any(message => message.Contains("[data-deleted]", StringComparison.Ordinal));
+        return
+        [
+            .. from step in result.Steps
+               let kind = KindOf(step.Operation)
+               where kind is not null && step.Type != "pulumi:pulumi:Stack"
+               select new Operation(kind.Value, new(step.Type, step.Name))
+               {
+                   Changed = step.Changed,
+                   LosesData = deletesData && kind is OperationKind.Delete or OperationKind.Replace,
+               },
+        ];
+    }
+
+    // Reads, refreshes and the two halves of a replacement are no operations of their own.
+    private static OperationKind? KindOf(string operation) => operation switch
+    {
+        "same" => OperationKind.Same,
+        "create" or "import" => OperationKind.Create,
+        "update" => OperationKind.Update,
+        "replace" => OperationKind.Replace,
+        "delete" => OperationKind.Delete,
+        _ => null,
+    };
+}

@@ -1,0 +1,32 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Stacks;
+
+namespace RedisInfra.Cli.Project;
+
+/// <summary>Builds a copy of a stack file with the <c>-c</c> overrides applied, for one run of the Pulumi CLI. Secrets stay encrypted.</summary>
+internal static class OverriddenStackFile
+{
+    /// <summary>Returns the copy as JSON, which Pulumi reads as YAML.</summary>
+    /// <param name="config">The configuration that results from the overrides.</param>
+    /// <exception cref="CliException">An override holds a secret, which Pulumi would keep unencrypted in the stack's history.</exception>
+    public static string Text(ProjectFile project, string stack, IReadOnlyList<ConfigOverride> overrides, StackConfig config)
+    {
+        var secrets = config.Deployments.SelectMany(d => d.Written.Values).Where(setting => setting.IsSecret && setting.Value.Length > 0);
+        if (secrets.FirstOrDefault(secret => overrides.Any(one => one.Value.Contains(secret.Value, StringComparison.Ordinal))) is { } exposed)
+        {
+            throw CliException.Usage(
+                "needs-secret-option", $"-c {exposed.Place}: is a secret, and Pulumi would keep it unencrypted in the stack's history. Set it with `pulumi config set --secret --path`");
+        }
+
+        var yaml = YamlFile.Read(project.StackFile(stack));
+        var settings = new JsonObject();
+        foreach (var (key, value) in yaml["config"] as JsonObject ?? [])
+            settings[ConfigOverride.Namespaced(key, project.Name)] = value?.DeepClone();
+        foreach (var (key, value) in ProjectDefaults.Of(project))
+            settings.TryAdd(key, value);
+        foreach (var one in overrides)
+            one.Apply(settings, project.Name);
+        yaml["config"] = settings;
+        return yaml.ToJsonString(new() { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+    }
+}

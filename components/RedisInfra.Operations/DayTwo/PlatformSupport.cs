@@ -1,0 +1,66 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Decides whether a deployment's platform supports an operation, and names the alternative if it does not.</summary>
+internal static class PlatformSupport
+{
+    /// <exception cref="CliException">The operation is not supported for at least one deployment. The message lists each.</exception>
+    public static void Require(DayTwoOperation operation, params IEnumerable<RunningDeployment> deployments)
+    {
+        var refusals = (from deployment in deployments
+                        let refusal = RefusalOf(operation, deployment)
+                        where refusal is not null
+                        select $"{deployment.Name}: {refusal}").ToList();
+        if (refusals.Count > 0)
+            throw CliException.Usage(string.Join(Environment.NewLine, refusals));
+    }
+
+    /// <summary>Returns the error message without the deployment's name, or null if the operation is supported.</summary>
+    public static string? RefusalOf(DayTwoOperation operation, RunningDeployment deployment)
+    {
+        var alternative = deployment switch
+        {
+            { Service: { } service } => OnManagedService(operation, service),
+            { ReachableFromHere: false } => OnKubernetes(operation),
+            _ => OnNodes(operation, deployment),
+        };
+        return alternative is null
+            ? null
+            : $"`{WireName.Of(operation)}` is not available on platform `{deployment.Platform}`. {alternative} [unsupported-on-platform]";
+    }
+
+    private static string? OnManagedService(DayTwoOperation operation, RunningService service) => operation switch
+    {
+        DayTwoOperation.Status => "The service hides its nodes. Run `redisinfra verify` to check its state and its endpoint",
+        DayTwoOperation.Backup => "The service hands out no snapshots. Use its export: `az redisenterprise database export` or `az redis export`",
+        DayTwoOperation.Restore or DayTwoOperation.Import =>
+            "Upload the RDB files to a storage account, and use the service's import: `az redisenterprise database import` or `az redis import`",
+        DayTwoOperation.Restart => "The service restarts its nodes itself. On Azure Cache for Redis, `az redis force-reboot` restarts one",
+        DayTwoOperation.Repair => "The service repairs its nodes itself. Run `redisinfra verify` to check its state",
+        DayTwoOperation.Logs => "The service exposes no server log. Send its diagnostic logs to Azure Monitor, or run `redisinfra connect -- SLOWLOG GET`",
+        DayTwoOperation.Connect when service.NeedsToken => "Access keys are off. Run redis-cli with --tls, your object id as the user, and an Entra token as the password",
+        _ => null,
+    };
+
+    private static string? OnKubernetes(DayTwoOperation operation) => "Its pods can't be reached from this machine. " + operation switch
+    {
+        DayTwoOperation.Status => "Run `kubectl get pods` in its namespace",
+        DayTwoOperation.Drift => "Run `pulumi preview --refresh`",
+        DayTwoOperation.Backup => "Set `backup.schedule`, and start a backup at any time with `kubectl create job --from=cronjob/NAME`",
+        DayTwoOperation.Restore => "Restore with a Job made from the backup CronJob: see `Restore on Kubernetes` in docs/backups.md",
+        DayTwoOperation.Import => "Import into a local deployment, back that up, and restore the backup with a Job: see docs/migrating-from-bitnami.md",
+        DayTwoOperation.Restart => "Run `kubectl rollout restart statefulset/NAME`",
+        DayTwoOperation.Repair => "Read the pod's log with `kubectl logs POD`, which names the damage and the command that accepts the loss",
+        DayTwoOperation.Logs => "Run `kubectl logs POD`",
+        _ => "Run redis-cli in a pod with `kubectl exec`",
+    };
+
+    // A platform of the user's own may supply only some of the node commands.
+    private static string? OnNodes(DayTwoOperation operation, RunningDeployment deployment) => operation switch
+    {
+        DayTwoOperation.Restart when deployment.Nodes.Any(n => n.Control is null) => "Restart the nodes with the platform's own tool",
+        DayTwoOperation.Logs when deployment.Nodes.Any(n => n.Control?.Log is null) => "Read the log with the platform's own tool",
+        _ => null,
+    };
+}

@@ -1,0 +1,61 @@
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Restarts the nodes of one deployment one at a time, primaries last, and only while the deployment is healthy.</summary>
+/// <param name="status">Reads the deployment's current status.</param>
+/// <param name="handBack">Switches back to the planned primary where clients need that. Returns a description of the failure, or null.</param>
+/// <param name="upCommand">The command that updates the stack, for messages.</param>
+internal sealed class RollingRestart(
+    RunningDeployment deployment,
+    Func<RunningDeployment, Task<DeploymentStatus>> status,
+    Func<RunningDeployment, Task<string?>> handBack,
+    string upCommand,
+    TimeProvider time)
+{
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
+
+    // A node saves its data before it stops, and loads it again.
+    private readonly TimeSpan _timeout = TimeSpan.FromMinutes(5) + deployment.Shape.Stop;
+
+    /// <param name="starting">Told before each node is stopped.</param>
+    /// <param name="restarted">Told when the deployment is healthy again after a node's restart, with the time that took.</param>
+    /// <returns>The number of nodes that were restarted.</returns>
+    /// <exception cref="CliException">A node did not restart, or the deployment did not become healthy. No further node was stopped.</exception>
+    public async Task<int> RunAsync(IReadOnlyList<RunningNode> nodes, Action<RunningNode> starting, Action<RunningNode, TimeSpan> restarted, CancellationToken stop)
+    {
+        PlatformSupport.Require(DayTwoOperation.Restart, deployment);
+        var ordered = (from current in (await WaitUntilHealthyAsync(stop)).Nodes
+                       orderby current.Role == NodeRole.Primary
+                       join node in nodes on current.Name equals node.Name
+                       select node).ToList();
+        foreach (var node in ordered)
+        {
+            starting(node);
+            var began = time.GetTimestamp();
+            if (await new ShellCommands(time).RunAsync(node.Control!.Restart, _timeout, stop) is { } failed)
+                throw CliException.Failed("restart-failed", $"{node.Name}: {failed}. If the node is down, run `{upCommand}` to start it");
+            await WaitUntilHealthyAsync(stop);
+            restarted(node, time.GetElapsedTime(began));
+        }
+
+        return await handBack(deployment) is { } problem
+            ? throw CliException.Failed("wrong-primary", $"{deployment.Name}: {problem}. Run `{upCommand}` to switch back to the planned primary")
+            : ordered.Count;
+    }
+
+    private async Task<DeploymentStatus> WaitUntilHealthyAsync(CancellationToken stop)
+    {
+        var began = time.GetTimestamp();
+        while (true)
+        {
+            var current = await status(deployment);
+            if (current.Problems.IsEmpty)
+                return current;
+            if (time.GetElapsedTime(began) > _timeout)
+                throw CliException.Failed("deployment-unhealthy", $"{deployment.Name}: {string.Join("; ", current.Problems)}. No further node was stopped. Run `{upCommand}` to repair the deployment");
+            await Task.Delay(s_pause, time, stop);
+        }
+    }
+}

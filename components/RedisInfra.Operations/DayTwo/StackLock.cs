@@ -1,0 +1,132 @@
+using System.Globalization;
+using System.Runtime.Versioning;
+using System.Text;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Keeps a second run of the same stack out. The system releases it when the process ends, however it ends.</summary>
+[UnsupportedOSPlatform("windows")]
+internal sealed class StackLock : IDisposable
+{
+    /// <summary>The folder of a project that holds its locks and the embedded engine's state.</summary>
+    public const string Folder = ".redisinfra";
+
+    /// <summary>The environment variable in which a run passes its process id to the Pulumi CLI, whose program then works under that run's lock.</summary>
+    public const string HolderVariable = "REDISINFRA_LOCK_HOLDER";
+
+    private const string Unwritable = "state-unwritable";
+
+    /// <summary>What <c>flock</c> says where another process has the lock: EAGAIN, on Linux and on BSDs.</summary>
+    private static readonly int[] s_held = [11, 35];
+
+    private readonly FileStream _file;
+    private readonly string _directory;
+    private readonly string _stack;
+    private bool _isTemporary;
+
+    private StackLock(FileStream file, string directory, string stack) => (_file, _directory, _stack) = (file, directory, stack);
+
+    /// <summary>This process's id, as the lock records it.</summary>
+    public static string ThisProcess => Environment.ProcessId.ToString(CultureInfo.InvariantCulture);
+
+    /// <exception cref="CliException">Another run holds the lock, or the directory is not writable.</exception>
+    public static StackLock Take(string directory, string stack)
+    {
+        FileStream? file = null;
+        try
+        {
+            while (file is null)
+                file = Open(directory, stack);
+            PrivateFile.Replace(HolderFile(directory, stack), Encoding.ASCII.GetBytes(ThisProcess));
+            return new(file, directory, stack);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            file?.Dispose();
+            throw file is null && s_held.Contains(e.HResult)
+                ? CliException.Failed("stack-locked", $"stack '{stack}' is in use by another run{(HolderOf(directory, stack) is { } pid ? $" (pid {pid})" : "")}: wait for it to finish")
+                : CliException.Failed(Unwritable, $"{directory}: the state can't be written ({e.Message}): nothing was changed; check that the directory is writable and its disk is not full");
+        }
+    }
+
+    /// <summary>Takes the lock of a stack whose state is kept elsewhere. Releasing it leaves no file behind.</summary>
+    /// <param name="warn">Told if the directory is not writable. The result is then null, because such a stack works in a read-only project.</param>
+    /// <exception cref="CliException">Another run holds the lock.</exception>
+    public static StackLock? TakeTemporary(string directory, string stack, Action<string> warn)
+    {
+        try
+        {
+            var held = Take(directory, stack);
+            held._isTemporary = true;
+            return held;
+        }
+        catch (CliException e) when (e.Code == Unwritable)
+        {
+            warn($"{directory}: is not writable, so other runs of stack '{stack}' are not locked out [lock-unavailable]");
+            return null;
+        }
+    }
+
+    /// <summary>Returns the id of the process that took the lock last, or null if none is recorded.</summary>
+    public static string? HolderOf(string directory, string stack)
+    {
+        try
+        {
+            return File.ReadAllText(HolderFile(directory, stack));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Releases the lock and removes its files.</summary>
+    public void Delete()
+    {
+        // In this order: a file that nobody holds may be another run's already.
+        PrivateFile.Delete(HolderFile(_directory, _stack));
+        File.Delete(LockFile(_directory, _stack));
+        _file.Dispose();
+    }
+
+    public void Dispose()
+    {
+        if (_isTemporary && Directory.Exists(_directory))
+        {
+            _isTemporary = false;
+            Delete();
+            PrivateFile.DeleteEmpty(_directory);
+        }
+
+        _file.Dispose();
+    }
+
+    private static string LockFile(string directory, string stack) => Path.Combine(directory, $"{stack}.lock");
+
+    private static string HolderFile(string directory, string stack) => Path.Combine(directory, $"{stack}.pid");
+
+    /// <summary>Returns null if the file was deleted between opening and locking it, because its lock would keep no other run out.</summary>
+    private static FileStream? Open(string directory, string stack)
+    {
+        // Outside the try: a directory that cannot be created, as under /proc, must not be retried for ever.
+        PrivateFile.CreateDirectory(directory);
+        try
+        {
+            var file = PrivateFile.Open(LockFile(directory, stack), FileMode.OpenOrCreate, FileShare.None);
+            if (!IsDeleted(file))
+                return file;
+            file.Dispose();
+            return null;
+        }
+        catch (DirectoryNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    private static bool IsDeleted(FileStream file)
+    {
+        var link = string.Create(CultureInfo.InvariantCulture, $"/proc/self/fd/{file.SafeFileHandle.DangerousGetHandle()}");
+        return new FileInfo(link).LinkTarget?.EndsWith(" (deleted)", StringComparison.Ordinal) ?? false;
+    }
+}

@@ -1,0 +1,68 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Globalization;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Runs the Pulumi CLI, and passes one request to stop on to it.</summary>
+/// <remarks>
+/// After one SIGINT Pulumi finishes its current steps and saves its state. After a second it exits at once. On a terminal it gets the user's Ctrl-C
+/// directly. Otherwise it runs in a session of its own, so that the signal that this class sends is the only one.
+/// </remarks>
+internal sealed class PulumiProcess(string program, string directory)
+{
+    private const string Setsid = "/usr/bin/setsid";
+
+    /// <param name="output">Receives the standard output. If null, Pulumi uses this process's terminal and may ask questions.</param>
+    /// <returns>The exit code, and the error output unless that went to the terminal.</returns>
+    /// <exception cref="CliException">The program cannot be started.</exception>
+    public async Task<(int ExitCode, string Error)> RunAsync(
+        IEnumerable<string> arguments, IReadOnlyDictionary<string, string> environment, TextWriter? output, CancellationToken stop)
+    {
+        stop.ThrowIfCancellationRequested();
+        var isDetached = output is not null && File.Exists(Setsid);
+        string[] words = [.. isDetached ? [Setsid] : Array.Empty<string>(), program, .. arguments, .. output is null ? Array.Empty<string>() : ["--non-interactive", "--color=never"]];
+        using var process = Start(words, environment, redirects: output is not null);
+        await using var forwarding = isDetached ? stop.Register(() => Interrupt(process.Id)) : default;
+        var error = "";
+        if (output is not null)
+        {
+            process.StandardInput.Close();
+            var reading = process.StandardError.ReadToEndAsync(CancellationToken.None);
+            while (await process.StandardOutput.ReadLineAsync(CancellationToken.None) is { } line)
+                await output.WriteLineAsync(line);
+            error = await reading;
+        }
+
+        await process.WaitForExitAsync(CancellationToken.None);
+        return (process.ExitCode, error.Trim());
+    }
+
+    private Process Start(string[] words, IReadOnlyDictionary<string, string> environment, bool redirects)
+    {
+        var start = new ProcessStartInfo(words[0], words[1..])
+        {
+            WorkingDirectory = directory,
+            UseShellExecute = false,
+            RedirectStandardInput = redirects,
+            RedirectStandardOutput = redirects,
+            RedirectStandardError = redirects,
+        };
+        foreach (var (name, value) in environment)
+            start.Environment[name] = value;
+        try
+        {
+            return Process.Start(start)!;
+        }
+        catch (Win32Exception e)
+        {
+            throw CliException.Failed(PulumiErrors.Other, $"{program}: cannot be started: {e.Message}");
+        }
+    }
+
+    private static void Interrupt(int pid)
+    {
+        using var kill = Process.Start("/bin/sh", ["-c", "kill -INT \"$0\" 2>/dev/null", pid.ToString(CultureInfo.InvariantCulture)]);
+        kill.WaitForExit();
+    }
+}

@@ -1,0 +1,36 @@
+using Pulumi;
+using RedisInfra.Components;
+using RedisInfra.Operations;
+
+namespace RedisInfra.Stacks;
+
+/// <summary>Makes <c>pulumi up</c> and the day-two commands exclude each other. Pulumi's own lock covers only other Pulumi commands.</summary>
+internal static class UpdateLock
+{
+    /// <summary>Holds the stack's lock until the program exits, unless the command that started Pulumi holds it already.</summary>
+    /// <exception cref="RunException">Another run holds the lock.</exception>
+    public static void Hold()
+    {
+        var deployment = Deployment.Instance;
+        if (!HostInspection.IsEnabled || deployment.IsDryRun || OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
+        var directory = Path.Combine(deployment.RootDirectory, StackLock.Folder);
+        if (Environment.GetEnvironmentVariable(StackLock.HolderVariable) is { } caller && caller == StackLock.HolderOf(directory, deployment.StackName))
+        {
+            return;
+        }
+
+        try
+        {
+            IDisposable? held = StackLock.TakeTemporary(directory, deployment.StackName, message => Log.Debug(message));
+            AppDomain.CurrentDomain.ProcessExit += (_, _) => held?.Dispose();
+        }
+        catch (CliException e)
+        {
+            throw new RunException(e.Message, e);
+        }
+    }
+}

@@ -1,0 +1,236 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Cli.Tests.Commands;
+
+/// <summary>The day-two commands find a stack through the Pulumi CLI or in a targets file.</summary>
+public sealed class PulumiStackLookupTests : IDisposable
+{
+    private const string Password = "the-applications-password";
+
+    private readonly ProjectRig _rig = new();
+    private readonly FakePulumi _pulumi = new();
+
+    public PulumiStackLookupTests()
+    {
+        _rig["Pulumi.yaml"] = "name: redisinfra\n";
+        _rig["Pulumi.local.yaml"] = StackOn("local");
+        _rig["Pulumi.cloud.yaml"] = StackOn("kubernetes");
+        _rig.SearchPath = _pulumi.Directory;
+    }
+
+    private static RunningDeployment Cache { get; } = new()
+    {
+        Name = "cache",
+        Stack = "local",
+        Topology = "standalone",
+        Platform = "local",
+        Password = Password,
+        Shape = new() { Failover = FailoverMode.None, Primaries = 1, ReplicasPerPrimary = 0 },
+        Nodes = [new() { Name = "cache-node-0", Kind = NodeKind.Data, Role = NodeRole.Primary, Host = "127.0.0.1", Port = 1, Control = new() { Crash = "false", Restart = "false" } }],
+    };
+
+    public void Dispose()
+    {
+        _rig.Dispose();
+        _pulumi.Dispose();
+    }
+
+    // The texts are those of the Pulumi CLI 3.125.
+    [Theory]
+    [InlineData("cloud", "PULUMI_ACCESS_TOKEN must be set for login during non-interactive CLI sessions", 1, "[pulumi-not-logged-in]")]
+    [InlineData("local", "PULUMI_ACCESS_TOKEN must be set for login during non-interactive CLI sessions", 1, "[not-deployed]")]
+    [InlineData("cloud", "no stack named 'cloud' found", 1, "[not-deployed]")]
+    [InlineData("clod", "no stack named 'clod' found", 2, "[unknown-stack]")]
+    [InlineData("cloud", "failed to decrypt: incorrect passphrase, please set PULUMI_CONFIG_PASSPHRASE", 2, "[wrong-passphrase]")]
+    [InlineData("cloud", "constructing secrets manager: passphrase must be set with PULUMI_CONFIG_PASSPHRASE", 2, "[missing-passphrase]")]
+    [InlineData("cloud", "the bucket is on fire", 1, "the bucket is on fire [pulumi-failed]")]
+    public async Task A_failure_of_the_pulumi_cli_gets_a_code(string stack, string error, int exitCode, string expected)
+    {
+        _pulumi.Fails(error);
+
+        Assert.Equal(exitCode, await _rig.RunAsync("status", "--stack", stack));
+        Assert.Contains(expected, _rig.Error);
+    }
+
+    [Theory]
+    [InlineData("cloud", "https://www.pulumi.com/", "[pulumi-not-found]")]
+    [InlineData("local", "redisinfra up --stack local", "[not-deployed]")]
+    public async Task Without_the_pulumi_cli_only_a_pulumi_stack_asks_for_it(string stack, string remedy, string code)
+    {
+        _rig.SearchPath = null;
+
+        Assert.Equal(1, await _rig.RunAsync("status", "--stack", stack));
+        Assert.All([remedy, "--targets", code], part => Assert.Contains(part, _rig.Error));
+    }
+
+    [Theory]
+    [InlineData("""{ "url": "x" }""", "[no-targets-output]")]
+    [InlineData("""{ "targets": { "web": "a host" } }""", "[no-targets-output]")]
+    [InlineData(Password, "[pulumi-failed]")]
+    public async Task Unexpected_outputs_are_reported_without_showing_them(string outputs, string code)
+    {
+        _pulumi.Prints("output", outputs);
+
+        Assert.Equal(1, await _rig.RunAsync("status"));
+        Assert.Contains(code, _rig.Error);
+        Assert.DoesNotContain(Password, _rig.Error);
+    }
+
+    [Fact]
+    public async Task A_stack_that_both_engines_deployed_is_refused_until_one_is_destroyed()
+    {
+        using var rig = new CommandRig { SearchPath = _pulumi.Directory };
+        await rig.RunAsync("up", "--skip-drills");
+        Deploy(Cache);
+        Assert.Equal(0, await rig.RunAsync("status"));
+        Assert.Empty(_pulumi.Calls); // nothing suggests that Pulumi knows the stack
+
+        rig.Write("Pulumi.local.yaml", "secretsprovider: passphrase\nconfig: { redisinfra:content: one }\n");
+        Assert.Equal(1, await rig.RunAsync("status"));
+        Assert.Contains("[deployed-by-both-engines]", rig.Error);
+
+        Assert.Equal(0, await rig.RunAsync("destroy", "--yes"));
+        Assert.Equal(0, await rig.RunAsync("status"));
+        Assert.Empty(_pulumi.Updates);
+    }
+
+    [Fact]
+    public async Task A_failed_update_is_reported_and_a_running_one_keeps_commands_out()
+    {
+        Deploy(Cache);
+        _pulumi.Prints("history", """[{ "kind": "update", "result": "failed" }]""");
+        Assert.Equal(0, await _rig.RunAsync("outputs", "--json"));
+        Assert.Single(JsonNode.Parse(_rig.Out)!["failures"]!.AsArray());
+
+        _pulumi.Prints("history", """[{ "kind": "update", "result": "in-progress" }]""");
+        Assert.Equal(1, await _rig.RunAsync("restart"));
+        Assert.Contains(Codes.StackLocked, _rig.Error);
+    }
+
+    [Theory]
+    [InlineData("restart")]
+    [InlineData("repair")]
+    [InlineData("rotate")]
+    [InlineData("backup --to backups")]
+    [InlineData("import --deployment cache --from dump.rdb")]
+    [InlineData("verify --drill crash")]
+    public async Task A_command_that_changes_or_disturbs_takes_the_lock(string command)
+    {
+        Deploy(Cache);
+        using var held = StackLock.Take(_rig.PathOf(".redisinfra"), "local");
+
+        foreach (var source in new[] { "--stack local", "--targets targets.json" })
+        {
+            Assert.Equal(1, await _rig.RunAsync($"{command} {source}".Split(' ')));
+            Assert.Contains(Codes.StackLocked, _rig.Error);
+        }
+    }
+
+    [Theory]
+    [InlineData("logs", "Azure Monitor", "kubectl logs")]
+    [InlineData("restart", "az redis force-reboot", "kubectl rollout restart")]
+    [InlineData("repair", "redisinfra verify", "kubectl logs")]
+    [InlineData("backup --to backups", "az redis export", "kubectl create job")]
+    [InlineData("restore --deployment cache --from backups", "az redis import", "docs/backups.md")]
+    [InlineData("import --deployment cache --from dump.rdb", "az redis import", "docs/migrating-from-bitnami.md")]
+    [InlineData("connect", "Entra token", "kubectl exec")]
+    [InlineData("status", "redisinfra verify", "kubectl get pods")]
+    public async Task An_unsupported_operation_names_the_alternative(string command, string onAzure, string onKubernetes)
+    {
+        foreach (var (deployment, alternative) in new[]
+        {
+            (Cache with { Platform = "azure-cache", Service = new() { NeedsToken = true } }, onAzure),
+            (Cache with { Platform = "kubernetes", ReachableFromHere = false }, onKubernetes),
+        })
+        {
+            Deploy(deployment);
+            Assert.NotEqual(0, await _rig.RunAsync(command.Split(' ')));
+            Assert.All([alternative, "[unsupported-on-platform]"], part => Assert.Contains(part, _rig.Out + _rig.Error));
+        }
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("null")]
+    [InlineData("{}")]
+    [InlineData("""{ "cache": null }""")]
+    [InlineData("""{ "cache": "[secret]" }""")]
+    [InlineData("""{ "cache": "{}" }""")]
+    public async Task A_file_without_targets_is_refused(string text)
+    {
+        _rig["targets.json"] = text;
+
+        Assert.Equal(2, await _rig.RunAsync("status", "--targets", "targets.json"));
+        Assert.Contains("[file-unreadable]", _rig.Error);
+    }
+
+    [Fact]
+    public async Task Targets_name_their_stack_and_need_neither_a_project_nor_the_pulumi_cli()
+    {
+        Deploy(Cache with { Stack = "prod" });
+        File.Delete(_rig.PathOf("Pulumi.yaml"));
+
+        Assert.Equal(0, await _rig.RunAsync("outputs", "--json", "--targets", "targets.json"));
+        Assert.Equal("prod", (string?)JsonNode.Parse(_rig.Out)!["stack"]);
+        Assert.DoesNotContain(Password, _rig.Out);
+        Assert.Equal(0, await _rig.RunAsync("outputs", "--show-secrets", "--targets", "targets.json"));
+        Assert.Contains($"cache.password = {Password}", _rig.Out);
+        Assert.Equal(2, await _rig.RunAsync("backup", "--to", "backups", "--targets", "targets.json", "--stack", "local"));
+        Assert.Contains("[conflicting-options]", _rig.Error);
+        Assert.Empty(_pulumi.Calls);
+    }
+
+    [Fact]
+    public async Task With_targets_a_rotation_edits_the_stack_file_and_names_the_command_to_run()
+    {
+        Deploy(Cache);
+
+        Assert.Equal(2, await _rig.RunAsync("rotate", "--targets", "targets.json", "--grace", "1s"));
+        Assert.Equal(StackOn("local"), _rig["Pulumi.local.yaml"]);
+        Assert.Equal(0, await _rig.RunAsync("rotate", "--targets", "targets.json"));
+        Assert.Contains("rotation: 1", _rig["Pulumi.local.yaml"]);
+        Assert.Contains("pulumi up --stack local", _rig.Out);
+        Assert.Empty(_pulumi.Calls);
+    }
+
+    [Fact]
+    public async Task A_rotation_applies_no_other_change_and_says_how_to_finish_after_a_failure()
+    {
+        Deploy(Cache);
+        _pulumi.Runs("preview", PulumiDelegationTests.PlansAnUpdate);
+        Assert.Equal(1, await _rig.RunAsync("rotate"));
+        Assert.Contains("[changes-not-applied]", _rig.Error);
+        Assert.Equal(StackOn("local"), _rig["Pulumi.local.yaml"]);
+        Assert.Empty(_pulumi.Updates);
+
+        _pulumi.Runs("preview", "");
+        _pulumi.Runs("up", "exit 255");
+        Assert.Equal(1, await _rig.RunAsync("rotate"));
+        Assert.All(["pulumi up --stack local", "[update-required]"], part => Assert.Contains(part, _rig.Error));
+    }
+
+    [Fact]
+    public async Task The_pulumi_cli_decrypts_a_stack_file_of_another_secrets_provider()
+    {
+        _rig["Pulumi.local.yaml"] = "secretsprovider: awskms://key\nconfig:\n  redisinfra:deployments:\n    cache: { auth: { password: { secure: abc } } }\n";
+        _pulumi.Prints("config", $$"""
+            { "redisinfra:deployments": { "secret": true, "objectValue": { "cache": {
+              "topology": { "kind": "standalone" }, "platform": { "kind": "local" }, "auth": { "password": "{{Password}}" }, "backup": { "to": { "directory": "backups" } } } } } }
+            """);
+        Assert.Equal(0, await _rig.RunAsync("backups"));
+
+        _rig.SearchPath = null;
+        Assert.Equal(2, await _rig.RunAsync("backups"));
+        Assert.All(["[unsupported-secrets-provider]", "[pulumi-not-found]"], code => Assert.Contains(code, _rig.Error));
+    }
+
+    private static string StackOn(string platform) =>
+        $"config:\n  redisinfra:deployments:\n    cache:\n      topology: {{ kind: standalone }}\n      platform: {{ kind: {platform} }}\n";
+
+    private void Deploy(RunningDeployment deployment)
+    {
+        _rig["targets.json"] = new JsonObject { [deployment.Name] = deployment.ToJson() }.ToJsonString();
+        _pulumi.Prints("output", $$"""{ "targets": {{_rig["targets.json"]}} }""");
+    }
+}
