@@ -18,7 +18,7 @@ internal static class AllHandlers
         [
             new ComponentHandler(), new RandomPasswordHandler(random), new CommandHandler(shell),
             new PrivateKeyHandler(), new CertRequestHandler(), new CertificateHandler(time, random),
-            new ContainerHandler(docker), new ImageHandler(docker), new NetworkHandler(docker), new VolumeHandler(docker),
+            new ContainerHandler(docker, shell), new ImageHandler(docker), new NetworkHandler(docker), new VolumeHandler(docker),
         ];
     }
 }

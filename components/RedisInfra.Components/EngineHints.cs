@@ -8,6 +8,7 @@ public static class EngineHints
 {
     /// <summary>
     /// A shell command that exits with 0 if the Command's result is intact. Otherwise the engine runs the Command again and reports the probe's output.
+    /// A Docker container may have this variable too, and is then created again.
     /// </summary>
     public const string Probe = "REDISINFRA_PROBE";
 

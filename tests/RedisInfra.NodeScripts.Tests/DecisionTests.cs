@@ -108,7 +108,7 @@ public sealed class DecisionTests
         $"stops\nlog {Codes.SwitchoverFailed}",
         await Functions.Run(shell, "stop", """
             NODE_KIND=data
-            as_it_started() { :; }
+            await_server() { :; }
             relieve_dropped_leaders() { :; }
             hand_over() { false; }
             note_place_now() { :; }

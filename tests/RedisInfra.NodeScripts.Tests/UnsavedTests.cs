@@ -94,7 +94,7 @@ public sealed class UnsavedTests
     {
         using var lab = await Lab.Standalone().Keep("none").Up();
         Assert.Equal("OK", lab.First.Ask("CLIENT", "PAUSE", "60000", "ALL"));
-        var (exitCode, output) = await lab.First.Run("savable");
+        var (exitCode, output) = await lab.First.Run(["savable"], new() { ["ANSWER_SECONDS"] = "1" });
         Assert.Equal(4, exitCode);
         Assert.Contains("[no-answer]", output, StringComparison.Ordinal);
     }

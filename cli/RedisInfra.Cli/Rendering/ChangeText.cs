@@ -43,7 +43,7 @@ internal static class ChangeText
     {
         NodeFate.Starts => one ? "is new" : "are new",
         NodeFate.Adapts => one ? "is updated without a restart" : "are updated without a restart",
-        NodeFate.Returns => one ? "is down, and starts again" : "are down, and start again",
+        NodeFate.Returns => one ? "does not answer, and is started if it is down" : "do not answer, and are started if they are down",
         NodeFate.Restarts => one ? "restarts" : "restart one at a time",
         _ => one ? "is removed" : "are removed",
     };

@@ -18,8 +18,8 @@ internal static class NodeFiles
     public static IEnumerable<NodeFile> Of(NodePlan node, NodeSecrets secrets)
     {
         var passwords = secrets.Passwords;
-        yield return new(ConfigurationOf(node.Kind), node.Configuration, Secret: false);
-        yield return new("conf/node.env", node.Facts, Secret: false);
+        yield return new(ConfigurationOf(node.Kind), CompleteFile.Of(node.Configuration), Secret: false);
+        yield return new("conf/node.env", CompleteFile.Of(node.Facts), Secret: false);
         if (!passwords.IsEmpty)
         {
             yield return new("secrets/users.acl", secrets.AclOf(node.Kind), Secret: true);

@@ -4,8 +4,8 @@
 # apply OLD_CONF: the planned configuration that was replaced.
 apply() {
   RESULT=0
-  if ! known; then
-    needs_restart "an operator password that the node does not accept"
+  if ! known && ! { require_server && read_operator && known; }; then
+    needs_restart "the node does not answer with the planned address, password and TLS setting"
   elif [ "$NODE_KIND" = sentinel ]; then
     compare "$1" "$CONF_DIR/sentinel.conf"
     apply_to_sentinel
@@ -17,7 +17,17 @@ apply() {
   return "$RESULT"
 }
 
-# One that asks for no password takes a wrong one for none.
+# require_server: waits until the server accepts commands. If it does not, this exits unless a restart is both safe and a remedy.
+require_server() {
+  (
+    await_server && exit
+    case $NODE_KIND/$CONDITION in data/busy | data/full) ;; *) ! may_signal || exit 0 ;; esac
+    report_condition
+    exit 1
+  ) || exit 1
+}
+
+# known: whether the server takes us for the planned user. A server without auth ignores a wrong password, so PING would not tell.
 known() { if [ "$AUTH" = yes ]; then knows_operator; else [ "$(call "$ME" ACL WHOAMI)" = default ]; fi; }
 
 needs_restart() {
@@ -73,7 +83,8 @@ apply_persistence() {
 
 set_directive() {
   value=${2#\"}
-  call "$ME" CONFIG SET "$1" "${value%\"}" >/dev/null || needs_restart "$1"
+  set -- "$1" "${value%\"}"
+  call "$ME" CONFIG SET "$@" >/dev/null || { require_server && call "$ME" CONFIG SET "$@" >/dev/null; } || needs_restart "$1"
 }
 
 # Sentinel takes at runtime what it keeps for its primary.

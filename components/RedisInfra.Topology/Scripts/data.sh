@@ -145,9 +145,12 @@ logged() {
   esac
 }
 
-# In one transaction: a server that dies remembers either both or neither.
+# stop_appending HOST:PORT: turns the AOF off and records that in one transaction, so that a crash keeps both or neither.
 stop_appending() {
-  printf '%s\n' MULTI 'CONFIG SET appendonly no' 'CONFIG REWRITE' EXEC | call "$1" >/dev/null
+  case $(printf '%s\n' MULTI 'CONFIG SET appendonly no' 'CONFIG REWRITE' EXEC | call "$1") in *QUEUED*QUEUED*) return 0 ;; esac
+  # A server that is out of memory rejects transactions.
+  call "$1" CONFIG SET appendonly no >/dev/null || return 1
+  call "$1" CONFIG REWRITE >/dev/null || :
 }
 
 # save_now HOST:PORT: a snapshot that began after this was called, and succeeded. Redis counts one as soon as it begins.

@@ -35,7 +35,7 @@ UNHEARD_SECONDS=20
 
 replace_unheard_leader() {
   leader=$(unplanned_leader)
-  [ -n "$leader" ] && waited "$UNHEARD_SECONDS" || return 0
+  [ -n "$leader" ] && waited "$UNHEARD_SECONDS" && ! overloaded "$leader" || return 0
   for node in $NODES; do ! linked "$(said "$node")" || return 0; done
   heir=$(heir_among $NODES)
   say "promoting $heir: the primary $leader is being removed, has no connected replica and cannot be asked to switch over"

@@ -41,11 +41,12 @@ stand_for_election() {
   done
 }
 
-# An empty one only where no disk keeps anything, and no peer has anything.
+# best_that_is_left: an empty replica is eligible only without persistence, and only if no peer has data or may have some.
 best_that_is_left() {
   waited "$COMEBACK_SECONDS" || return 1
   [ "$EMPTY" = yes ] || return 0
-  [ "$KEEPS" = none ] && all_empty "$PEERS"
+  [ "$KEEPS" = none ] && all_empty "$PEERS" || return 1
+  for peer in $PEERS; do ! overloaded "$peer" || return 1; done
 }
 
 # guard PID: until that process has ended.
@@ -67,20 +68,41 @@ guard() {
   done
 }
 
-# One connection, on which the server says each second who it is: no process is started for that.
+# watch_role: samples the server every second over one connection, so that no process is started per sample.
 watch_role() {
   settled='' had='' alone=0 looks=0 noted=''
   read_operator
   find_beginning
-  client '' -h "$OWN" -p "$PORT" -r -1 -i "$GUARD_SECONDS" INFO persistence replication 2>/dev/null | while IFS=: read -r name value; do
+  {
+    client exec -h "$OWN" -p "$PORT" -r -1 -i "$GUARD_SECONDS" INFO clients persistence replication &
+    echo "sampler_pid:$!"
+    wait
+  } 2>/dev/null | while IFS=: read -r name value; do
     note_place "$name" "${value%"$CR"}"
     case $name in
+      sampler_pid) sampler=$value ;;
+      connected_clients) connections=${value%"$CR"} ;;
+      cluster_connections | connected_slaves) connections=$((connections + ${value%"$CR"})) ;;
+      maxclients) maxclients=${value%"$CR"} ;;
       role) role=${value%"$CR"} asks=no online=no ;;
       min_slaves_good_slaves) asks=yes ;; # told only where they are asked for
       slave[0-9]*) case $value in *state=online*) online=yes ;; esac ;;
-      master_failover_state) heed "$role/$asks/$online" || : ;;
+      master_failover_state)
+        heed "$role/$asks/$online" || :
+        [ "$connections" != "$maxclients" ] || raise_maxclients "$maxclients" "$sampler" || :
+        ;;
     esac
   done
+}
+
+# raise_maxclients LIMIT SAMPLER_PID: a full server accepts no connection on which to raise its limit. If the plan has a higher one, the sampler gives up its connection for that.
+raise_maxclients() {
+  planned=$(sed -n 's/^maxclients //p' "${LATEST_CONF:-$CONF_DIR/redis.conf}")
+  [ "${planned:-0}" -gt "$1" ] || return 0
+  say "the server is full; raising maxclients from $1 to the planned $planned [maxclients-raised]"
+  read_operator
+  kill "$2"
+  call "$OWN:$PORT" CONFIG SET maxclients "$planned" >/dev/null
 }
 
 # heed ROLE/ASKS/ONLINE

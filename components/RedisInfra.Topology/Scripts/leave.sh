@@ -6,6 +6,8 @@ leave() {
   as_it_is_known
   [ "$ME" = "$planned" ] || { stop; return; } # it is planned at another address: who was started by an earlier version asks for this all the same
   [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || count_who_remains
+  # Its files are deleted afterwards, so it is not enough that it saves them.
+  (await_server || [ "$CONDITION" = down ] || [ "$NODE_KIND" = sentinel ] || primary_has_data || ! report_condition) || exit 4
   if [ "$FAILOVER" = cluster ]; then leave_cluster; else outlived || stay "it holds data that no remaining node has" last-copy; fi
   stop
   [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || as_the_others
@@ -39,7 +41,7 @@ cluster_remains() { [ "$(. "$DEPLOYMENT_HOME/conf/deployment.env" && echo "$FAIL
 # outlived: whether a planned node has data, where this one has and nobody takes its lead.
 outlived() {
   [ "$NODE_KIND" = data ] && [ -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] && ! cluster_remains || return 0
-  as_it_started && alone_has_data || return 0
+  as_it_started && ! safe_elsewhere || return 0
   hand_over || :
   [ "$(role_of "$ME")" = master ] || return 0
   (
@@ -75,7 +77,7 @@ leave_cluster() {
   hand_over || :
   ENDS=$(($(now) + ${LEAVE_SECONDS:-60}))
   if ! hub=$(another_primary); then
-    [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || ! cluster_remains || ! owns_slots || ! alone_has_data || stay "it owns slots and no other primary is reachable to take them" last-slot-owner
+    [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || ! cluster_remains || ! owns_slots || safe_elsewhere || stay "it owns slots and no other primary is reachable to take them" last-slot-owner
     return 0
   fi
   if owns_slots; then

@@ -41,8 +41,13 @@ installed() {
   command -v "redis-$1" || command -v "valkey-$1"
 }
 
-# load node|deployment: the facts and secrets of $NODE_HOME.
+# load node|deployment: the facts and secrets of $NODE_HOME, and the client program.
 load() {
+  load_facts "$1"
+  prepare_client
+}
+
+load_facts() {
   NODE_HOME=${NODE_HOME:?must be set to the home directory of a node or deployment}
   CONF_DIR=${CONF_DIR:-$NODE_HOME/conf}
   SECRETS_DIR=${SECRETS_DIR:-$NODE_HOME/secrets}
@@ -57,6 +62,9 @@ load() {
   PEERS=$(without "$ME" "${PEERS-}")
   # The form that the data is to have in the end.
   case ${KEEPS-} in aof | both) PLANNED_FORM=aof ;; rdb) PLANNED_FORM=rdb ;; *) PLANNED_FORM='' ;; esac
+}
+
+prepare_client() {
   OPERATOR=
   read_operator
   CLI=$(installed cli) || { say "redis-cli (or valkey-cli) is not installed"; exit 127; }
@@ -96,9 +104,6 @@ info() { call "$1" INFO replication persistence keyspace; }
 
 # Any reply is an answer, an error too.
 answers() { [ -n "$(cli -h "$HOST" -p "$PORT" PING 2>/dev/null)" ]; }
-
-# serves: the node's own server, and it knows who asks. One that can't save refuses a PING, too.
-serves() { case $(cli -h "$HOST" -p "$PORT" PING 2>/dev/null) in PONG | MISCONF*) ;; *) return 1 ;; esac; }
 
 # had DIRECTIVE: yes or no, by what the server that was started last keeps of its configuration; nothing where none was.
 had() {

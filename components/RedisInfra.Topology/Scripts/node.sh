@@ -1,10 +1,10 @@
 #!/bin/sh
 # What a Redis node does at start and at stop, and how a deployment forms; the same on every platform.
 #
-#   node.sh start           choose the role, then run the server in the foreground
+#   node.sh start           check the configuration, choose the role, then run the server in the foreground
 #   node.sh run             like start, for a container; on SIGTERM run stop, or leave if the node is being removed
-#   node.sh stop            switch over if primary, then shut down and wait; exit 4 and keep running if the data cannot be saved
-#   node.sh savable         exit 4 if stopping now would lose data, because the node has the only copy and cannot save it
+#   node.sh stop            switch over if primary, then shut down and wait; fail and keep running if that could lose data
+#   node.sh savable [all]   exit 4 if stopping this node now, or all nodes, could lose data
 #   node.sh leave           like stop, for a node that is being removed; the other nodes then forget it
 #   node.sh handover NODE   make the primary NODE (HOST:PORT) switch over to a node that is in the plan
 #   node.sh readable PATH.. exit 0 if the installed server can read these data directories and accepts these configuration files, else print why
@@ -29,6 +29,7 @@
 set -eu
 case $0 in */*) SCRIPTS=${0%/*} ;; *) SCRIPTS=. ;; esac
 . "$SCRIPTS/lib.sh"
+. "$SCRIPTS/condition.sh"
 . "$SCRIPTS/info.sh"
 . "$SCRIPTS/replicate.sh"
 . "$SCRIPTS/data.sh"
@@ -37,7 +38,9 @@ case $0 in */*) SCRIPTS=${0%/*} ;; *) SCRIPTS=. ;; esac
 
 case ${1-} in
   start)
-    load node
+    . "$SCRIPTS/complete.sh"
+    load_complete
+    prepare_client
     . "$SCRIPTS/role.sh"
     . "$SCRIPTS/role-sentinel.sh"
     . "$SCRIPTS/role-manual.sh"
@@ -54,7 +57,7 @@ case ${1-} in
     start
     ;;
   run)
-    load node
+    . "$SCRIPTS/complete.sh"
     . "$SCRIPTS/run.sh"
     run
     ;;
@@ -66,11 +69,13 @@ case ${1-} in
     . "$SCRIPTS/handover-sentinel.sh"
     . "$SCRIPTS/sentinel-word.sh"
     . "$SCRIPTS/stop.sh"
+    . "$SCRIPTS/unresponsive.sh"
+    . "$SCRIPTS/role-cluster-identity.sh"
     . "$SCRIPTS/damage.sh"
     . "$SCRIPTS/log.sh"
     . "$SCRIPTS/place.sh"
     . "$SCRIPTS/leave.sh"
-    "$1"
+    "$@"
     ;;
   readable)
     shift
@@ -88,6 +93,9 @@ case ${1-} in
     load node
     . "$SCRIPTS/damage.sh"
     . "$SCRIPTS/log.sh"
+    . "$SCRIPTS/stop.sh"
+    # The files of a running server change while they are checked, and would seem truncated.
+    listens && say "the server is running, so its files were left alone [server-running]" && exit 0
     if [ "$1" = damage ]; then damage; else accept_loss; fi
     ;;
   attend)
@@ -129,6 +137,9 @@ case ${1-} in
     load node
     . "$SCRIPTS/users.sh"
     . "$SCRIPTS/renew.sh"
+    . "$SCRIPTS/stop.sh"
+    . "$SCRIPTS/unresponsive.sh"
+    . "$SCRIPTS/role-cluster-identity.sh"
     . "$SCRIPTS/apply.sh"
     apply "${2:?apply needs the previous configuration file}"
     ;;
@@ -136,7 +147,7 @@ case ${1-} in
     load node
     . "$SCRIPTS/users.sh"
     . "$SCRIPTS/renew.sh"
-    [ "$AUTH" != yes ] || knows_operator || { say "cannot log in as operator: the node rejects the password or does not answer" && exit 1; }
+    [ "$AUTH" != yes ] || knows_operator || { diagnose "$ME" && say "cannot log in as operator. The server's answer: ${ANSWER:-none}" && exit 1; }
     apply_secrets
     [ "$NODE_KIND" != data ] || renew # a sentinel is started anew
     ;;

@@ -2,6 +2,7 @@
 # A node as process 1 of a container: the server as its child, so that a request to stop hands over first.
 
 run() {
+  await_configuration
   server=
   trap stopping TERM INT
   # Its files outlive it: another container goes on with what it holds, also where nothing is kept while it runs.
@@ -13,10 +14,17 @@ run() {
   exit "$status"
 }
 
+# await_configuration: a container that exited would be restarted after a growing delay, and the update that repairs its files could not enter it.
+await_configuration() {
+  trap 'exit 0' TERM INT
+  (load_complete) || until (load_complete) 2>/dev/null; do sleep 1; done
+  load_facts node
+}
+
 # The files may have changed since the start, so a process of its own reads them.
 stopping() {
   trap '' TERM INT
-  verb=$(how_to_stop)
+  verb=$(how_to_stop) || verb=stop # damaged files must not end the container before the server has saved
   while :; do
     status=0
     sh "$0" "$verb" || status=$?
@@ -24,7 +32,7 @@ stopping() {
     [ "$verb" = stop ] || { verb=stop && continue; } # nor can it leave: but its files stay
     sleep 1
   done
-  [ "$status" = 0 ] || say "the graceful shutdown failed; sending SIGTERM to the server"
+  [ "$status" = 0 ] || say "the container is being stopped, so the server gets SIGTERM and saves its data if it can"
   kill "$server" 2>/dev/null || :
   wait "$server" || :
   exit 0

@@ -74,10 +74,11 @@ leads_rather() {
 
 data_nodes() { echo "$FIRST $(without "$FIRST" "$PEERS")"; }
 
-# The planned configuration in force again, around the state of the sentinel before.
+# write_sentinel_conf: writes the sentinel's own copy of the configuration: the plan, and the state from its previous copy.
 write_sentinel_conf() {
+  check_configuration # again, because the files may have been replaced while the sentinel waited for a primary
   {
-    grep -v '^sentinel ' "$CONF_DIR/sentinel.conf" || :
+    printf %s "$PLANNED_CONF" | grep -v -e '^sentinel ' -e "^$END_LINE\$"
     echo "dir \"$DATA_DIR\""
     [ "$AUTH" != yes ] || echo "aclfile \"$SECRETS_DIR/users.acl\""
     certificate
@@ -90,8 +91,9 @@ write_sentinel_conf() {
       echo "sentinel sentinel-user replication"
       echo "sentinel sentinel-pass $password"
     fi
-    grep '^sentinel ' "$CONF_DIR/sentinel.conf" || :
+    printf %s "$PLANNED_CONF" | grep '^sentinel ' || :
     state '/^sentinel \(config-epoch\|leader-epoch\|current-epoch\|known-replica\|known-sentinel\) /p'
+    echo "$END_LINE"
   } >"$STATE.new"
   mv "$STATE.new" "$STATE"
   remember_secrets

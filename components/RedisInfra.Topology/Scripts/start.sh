@@ -8,6 +8,7 @@ start() {
   trap 'exit 143' TERM INT # as process 1 of a container the shell would ignore them while it waits
   SERVER=$(installed server) || { say "redis-server (or valkey-server) is not installed"; exit 127; }
   [ -z "${TEND-}" ] || await_one_language
+  discard_incomplete_copy
   printf '%s\n' "$ME" "$SENTINELS" >"$DATA_DIR/address"
   [ "$NODE_KIND" != sentinel ] || start_sentinel
   [ "$FAILOVER" != cluster ] || [ "${MET-}" = no ] || come_back
@@ -47,13 +48,14 @@ hold_off() {
   trap 'exit 143' TERM INT
 }
 
-# The planned configuration but for the form of the data, what secrets and paths add to it, and the role. Redis rewrites this file,
-# so the role outlives a restart.
+# write_conf: writes the server's own copy of the configuration: the plan, the persistence mode of the files on disk, paths, secrets and the role.
+# Redis rewrites this copy, so the role survives a restart.
 write_conf() {
+  check_configuration # again, because the files may have been replaced while the node waited for its role
   form=$(held)
   {
     case ${form:-$PLANNED_FORM} in aof) appendonly=yes ;; *) appendonly=no ;; esac
-    sed "s/^appendonly .*/appendonly $appendonly/" "$CONF_DIR/redis.conf"
+    printf %s "$PLANNED_CONF" | sed "s/^appendonly .*/appendonly $appendonly/; /^$END_LINE\$/d"
     if logs_dropped_database; then
       say "keeping the previous number of databases until the next start, because the append-only file refers to a database that is being removed"
       echo "databases $(databases_of "$DATA_DIR/redis.conf")"
@@ -65,7 +67,7 @@ write_conf() {
       echo "masterauth \"$(cat "$SECRETS_DIR/replication")\""
     fi
     certificate
-    # Whoever ends it otherwise than by stop.sh: its files outlive it.
+    # SIGTERM is the only way to stop a server that does not accept commands.
     [ "$KEEPS/${KEEPS_DATA-}" != none/yes ] || echo "shutdown-on-sigterm save"
     [ -z "${ANNOUNCE_IP-}" ] || [ "$FAILOVER" != cluster ] || echo "cluster-announce-ip $ANNOUNCE_IP"
     # The title's words are a protocol, not a message: PersistenceCheck, replicate.sh and tend.sh read them, across versions too.
@@ -76,6 +78,7 @@ write_conf() {
     [ "$ROLE" = primary ] || echo "replicaof ${ROLE%:*} ${ROLE##*:}"
     [ -z "$HOLDS_WRITES" ] || echo "min-replicas-to-write 1000"
     [ -z "$STANDS_BACK" ] || echo "replica-priority 0"
+    echo "$END_LINE"
   } >"$DATA_DIR/redis.conf.new"
   mv "$DATA_DIR/redis.conf.new" "$DATA_DIR/redis.conf"
   remember_secrets

@@ -1,13 +1,14 @@
 # shellcheck shell=sh
 # Leaving service without losing what was acknowledged.
 
-# The files may be newer than the server, who then wants to be asked as it was started. Fails where it doesn't serve.
+# as_it_started: whether the server accepts commands. The files may be newer than the server, so this switches to the address, TLS setting and password that it runs with.
 as_it_started() {
   as_it_is_known
   before=$(had tls-port)
   TLS=${before:-${TLS:-no}}
   for file in "$DATA_DIR/operator" "$SECRETS_DIR/operator"; do
     if serves; then return; fi
+    [ "$CONDITION" = denied ] || return 1
     [ ! -f "$file" ] || { AUTH=yes && OPERATOR=$(cat "$file"); }
   done
   serves
@@ -30,19 +31,17 @@ address_in_force() {
   echo "$HOST:${port:-$PORT}"
 }
 
-# savable: fails with 4 where the node has what no replica of it has, and can't save it. A primary has to, though replicas would take over: they are
-# stopped first where their network goes, and share its disk.
+# savable [all]: fails with 4 if the node has data that it cannot save. A primary must be able to save even if it has replicas, because they may
+# share its disk, and are stopped first when their network is replaced. With "all" the whole deployment stops, so no switchover is needed.
 savable() {
   [ "$NODE_KIND" = data ] || return 0
-  as_it_started || :
-  BEGAN=$(now)
-  until heard || absent; do
-    waited 10 || { sleep 0.2 && continue; }
-    [ "$(held)" != aof ] || return 0
-    say "the server does not answer and may hold the only copy of its data. If it does not recover, kill it manually [no-answer]"
-    return 4
-  done
-  alone_has_data || return 0
+  if ! await_server; then
+    if [ "${1-}" = all ] && { has_current_aof || { [ "$CONDITION" = full ] && saves_on_sigterm; }; }; then return 0; fi
+    may_signal || { report_condition && return 4; }
+    return 0
+  fi
+  heard || { diagnose "$ME" && report_condition && return 4; }
+  alone_has_data "$reply" || return 0
   case $reply in
     *loading:1*) return 0 ;; # its files have all
     *aof_enabled:1*aof_rewrite_scheduled:0*aof_last_write_status:ok*) unlogged || return 0 ;;
@@ -52,20 +51,17 @@ savable() {
 }
 
 stop() {
-  # Where somebody tends it: who takes the lead back now would stop with it.
+  # Keeps tend.sh from taking the primary role back while the node stops.
   [ -z "${TEND-}" ] || : >"$NODE_HOME/stopping"
-  # One that is busy answers in a while. A signal would end it, and have it save nothing where it has no save points.
-  BEGAN=$(now)
-  until as_it_started; do
-    if absent || { runs && grep -qsF node.sh "/proc/$pid/cmdline"; } || loads || waited 10; then
-      ! runs || kill "$pid" # it waits for its role, or hangs; to Redis this is a request to shut down
-      shut_down
-      return
-    fi
-    sleep 0.2
-  done
+  if ! await_server; then
+    may_signal || { report_condition && return 1; }
+    # Without a process ID, the platform sends the signal as soon as this script has failed.
+    if runs; then kill "$pid"; elif [ "$CONDITION" != down ] && [ "$CONDITION" != loading ]; then return 1; fi
+    shut_down
+    return
+  fi
   if [ "$NODE_KIND" = data ]; then
-    # In time matters more than graceful.
+    # The platform allows only so much time, and the node saves its data in any case.
     { relieve_dropped_leaders && hand_over; } || say "the switchover failed, stopping anyway [switchover-failed]"
     [ -z "${STAYING-}" ] || [ "$FAILOVER" != sentinel ] || have_sentinels_wait
     note_place_now
@@ -80,8 +76,7 @@ have_sentinels_wait() {
   for sentinel in $SENTINELS; do call "$sentinel" SENTINEL SET "$MASTER_NAME" down-after-milliseconds 60000 >/dev/null || :; done
 }
 
-# Asks until the server is gone: it answers no more and, where the platform keeps its process id, has
-# ended. A server that still writes the first AOF after a resynchronization refuses for that long.
+# shut_down: repeats SHUTDOWN until the server has exited. A server refuses it while it writes its first AOF after a full resync.
 shut_down() {
   WITH=$(how_to_shut_down)
   BEGAN=$(now) answered=no requested=no refusal=''
@@ -89,8 +84,8 @@ shut_down() {
     if [ "$requested" = yes ] && waited "${STOP_SECONDS:-30}"; then
       ! saves || { say "the server is still saving its data and will exit when the save completes [still-saving]" && return 4; }
       case $refusal in *'trying to SHUTDOWN'*) safe_elsewhere || { say "the server cannot save its data, so it keeps running; see the server log [save-failed]" && return 4; } ;; esac
-      say "the server is still running after ${STOP_SECONDS:-30} s"
-      return 1
+      kill_if_safe
+      return
     fi
     # shellcheck disable=SC2086
     refusal=$(client "timeout ${STOP_SECONDS:-30}" -h "$HOST" -p "$PORT" SHUTDOWN $WITH 2>&1) || :
@@ -102,20 +97,27 @@ shut_down() {
   [ "$NODE_KIND/$answered" != data/yes ] || [ "$WITH" = NOSAVE ] || remember_files
 }
 
-# absent: it has ended. One that is busy doesn't answer either, but takes connections. By the loopback device: a published port is taken by a proxy, too, and a
-# network may be cut.
-absent() { ! runs && case $(plainly "$OWN:$PORT") in *'not connect'*) ;; *) return 1 ;; esac }
+# kill_if_safe: ends a server that did not shut down in time, unless it may hold the only copy of some data.
+kill_if_safe() {
+  diagnose "$ME"
+  safe_elsewhere || may_kill || { report_condition && return 1; }
+  say "the server is still running after ${STOP_SECONDS:-30} s, and another node has its data [shutdown-timeout]"
+  runs && kill -KILL "$pid"
+}
+
+absent() { ! runs && ! listens; }
+
+# listens: even a paused server accepts connections. This asks on the loopback interface, because a proxy answers on a published port, and the network may be cut.
+listens() { case $(plainly "$OWN:$PORT") in *'not connect'*) return 1 ;; esac }
 
 # saves: whether a snapshot grows on the disk.
 saves() { [ -n "$(find "$DATA_DIR" -name 'temp-*.rdb' -mmin -1 2>/dev/null)" ]; }
 
-loads() { case $(info "$ME" || :) in *loading:1*) ;; *) return 1 ;; esac }
+# alone_has_data INFO: whether the node has data and is not a connected replica.
+alone_has_data() { ! linked "$1" && holds_data "$1"; }
 
-# A replica's primary has its data. Who leads would come back with an old snapshot, or none, and lead on.
-alone_has_data() { heard && ! linked "$reply" && holds_data "$reply"; }
-
-# safe_elsewhere: by its own word. One that doesn't answer may have anything.
-safe_elsewhere() { heard && { linked "$reply" || ! holds_data "$reply"; }; }
+# safe_elsewhere: whether the server itself reports that it is empty or a connected replica.
+safe_elsewhere() { heard && ! alone_has_data "$reply"; }
 
 # heard: its REPLY. A server that forks, or runs a long script, takes more than one question.
 heard() {

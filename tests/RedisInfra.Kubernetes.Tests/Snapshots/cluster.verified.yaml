@@ -40,6 +40,7 @@ metadata:
   namespace: redis
 data:
   node.env: |
+    # Written by RedisInfra. Incomplete without its end line.
     NODE_NAME='data-shard-0-0'
     NODE_KIND='data'
     FAILOVER='cluster'
@@ -54,7 +55,9 @@ data:
     LEAST_REPLICAS='0'
     KEEPS='aof'
     AUTH='yes'
+    # end
   redis.conf: |
+    # Written by RedisInfra. Incomplete without its end line.
     bind * -::*
     port 6379
     protected-mode yes
@@ -99,6 +102,7 @@ data:
     cluster-allow-reads-when-down no
     cluster-allow-replica-migration no
     cluster-replica-no-failover no
+    # end
   users: |
     default ~* &* +@all -@admin -@dangerous +info +role +client|list +sort +sort_ro
     operator ~* &* +@all

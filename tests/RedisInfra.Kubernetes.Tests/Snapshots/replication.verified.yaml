@@ -40,6 +40,7 @@ metadata:
   namespace: redis
 data:
   node.env: |
+    # Written by RedisInfra. Incomplete without its end line.
     NODE_NAME='data-node-0'
     NODE_KIND='data'
     FAILOVER='manual'
@@ -54,7 +55,9 @@ data:
     LEAST_REPLICAS='1'
     KEEPS='aof'
     AUTH='yes'
+    # end
   redis.conf: |
+    # Written by RedisInfra. Incomplete without its end line.
     bind * -::*
     port 6379
     protected-mode yes
@@ -87,6 +90,7 @@ data:
     client-output-buffer-limit normal 0 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
     min-replicas-to-write 1
     min-replicas-max-lag 10
+    # end
   users: |
     default ~* &* +@all -@admin -@dangerous +info +role +client|list +sort +sort_ro
     operator ~* &* +@all

@@ -40,6 +40,7 @@ metadata:
   namespace: redis
 data:
   node.env: |
+    # Written by RedisInfra. Incomplete without its end line.
     NODE_NAME='data-node-0'
     NODE_KIND='data'
     FAILOVER='sentinel'
@@ -54,7 +55,9 @@ data:
     LEAST_REPLICAS='1'
     KEEPS='aof'
     AUTH='yes'
+    # end
   redis.conf: |
+    # Written by RedisInfra. Incomplete without its end line.
     bind * -::*
     port 6379
     protected-mode yes
@@ -87,6 +90,7 @@ data:
     client-output-buffer-limit normal 0 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
     min-replicas-to-write 1
     min-replicas-max-lag 10
+    # end
   users: |
     default ~* &* +@all -@admin -@dangerous +info +role +client|list +sort +sort_ro
     operator ~* &* +@all
@@ -162,6 +166,7 @@ metadata:
   namespace: redis
 data:
   node.env: |
+    # Written by RedisInfra. Incomplete without its end line.
     NODE_NAME='data-sentinel-0'
     NODE_KIND='sentinel'
     FAILOVER='sentinel'
@@ -176,7 +181,9 @@ data:
     LEAST_REPLICAS='1'
     KEEPS='aof'
     AUTH='yes'
+    # end
   sentinel.conf: |
+    # Written by RedisInfra. Incomplete without its end line.
     bind * -::*
     port 26379
     protected-mode yes
@@ -190,6 +197,7 @@ data:
     sentinel down-after-milliseconds mymaster 5000
     sentinel failover-timeout mymaster 15000
     sentinel parallel-syncs mymaster 1
+    # end
   users: |
     default &* +@connection -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +role +info +command +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum +sentinel|myid
     operator ~* &* +@all

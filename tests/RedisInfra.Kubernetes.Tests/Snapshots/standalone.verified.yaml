@@ -40,6 +40,7 @@ metadata:
   namespace: redis
 data:
   node.env: |
+    # Written by RedisInfra. Incomplete without its end line.
     NODE_NAME='data-node-0'
     NODE_KIND='data'
     FAILOVER='none'
@@ -54,7 +55,9 @@ data:
     LEAST_REPLICAS='0'
     KEEPS='aof'
     AUTH='yes'
+    # end
   redis.conf: |
+    # Written by RedisInfra. Incomplete without its end line.
     bind * -::*
     port 6379
     protected-mode yes
@@ -85,6 +88,7 @@ data:
     replica-announce-port 6379
     min-replicas-to-write 0
     min-replicas-max-lag 10
+    # end
   users: |
     default ~* &* +@all -@admin -@dangerous +info +role +client|list +sort +sort_ro
     operator ~* &* +@all

@@ -62,6 +62,7 @@ state_best_that_is_left() {
   EMPTY=yes; fails best_that_is_left
   KEEPS=none; holds best_that_is_left
   reports b:1 "$KEYS"; fails best_that_is_left
+  call() { false; }; cli() { echo 'BUSY Redis is busy'; }; fails best_that_is_left
 }
 
 state_may_be_replaced() {

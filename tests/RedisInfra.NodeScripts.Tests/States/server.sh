@@ -41,7 +41,54 @@ state_is_there() {
   tells a:1 NOAUTH; holds is_there a:1
 }
 
-state_loads() { fails loads; reports "$ME" loading:0; fails loads; reports "$ME" loading:1; holds loads; }
+state_listens() { fails listens; tells "$ME" ''; holds listens; }
+
+state_overloaded() {
+  for word in 'BUSY Redis is busy' 'ERR max number of clients reached'; do tells a:1 "$word"; holds overloaded a:1; done
+  for word in PONG NOAUTH ''; do tells a:1 "$word"; fails overloaded a:1; done
+}
+
+state_primary_has_data() {
+  reports a:1 role:slave "$KEYS"; fails primary_has_data
+  reports a:1 role:master "$KEYS"; fails primary_has_data # without failover it did not replace this node
+  FAILOVER=sentinel; holds primary_has_data
+  reports a:1 role:master; fails primary_has_data
+  echo 'replicaof a 1' >redis.conf; holds primary_has_data
+  FAILOVER=cluster; member "$A" "$ME" myself,master - 0-5 >nodes.conf; fails primary_has_data
+  member "$A" "$ME" myself,master - >nodes.conf; holds primary_has_data
+}
+
+state_may_kill() {
+  for CONDITION in down loading; do holds may_kill; done
+  for CONDITION in busy full silent denied refused; do fails may_kill; done
+  NODE_KIND=sentinel; holds may_kill
+}
+
+state_may_signal() {
+  CONDITION=denied; fails may_signal
+  echo 'save 60 1' >redis.conf; holds may_signal
+  for CONDITION in busy full silent; do fails may_signal; done
+}
+
+state_saves_on_sigterm() {
+  echo 'save ""' >redis.conf; fails saves_on_sigterm
+  echo 'shutdown-on-sigterm save' >redis.conf; holds saves_on_sigterm
+}
+
+state_has_current_aof() {
+  echo 'appendonly yes' >redis.conf; fails has_current_aof
+  touch appendonly.aof; holds has_current_aof
+  echo 'appendonly no' >redis.conf; fails has_current_aof
+}
+
+state_is_complete() {
+  fails is_complete file
+  : >file; fails is_complete file 'port '
+  lines 'port 1' >file; holds is_complete file 'port '
+  printf 'port 1\nbind 127' >file; fails is_complete file 'port '
+  lines "$FIRST_LINE" 'port 1' >file; fails is_complete file 'port '
+  lines "$FIRST_LINE" 'port 1' "$END_LINE" 'hz 5' >file; holds is_complete file 'port '
+}
 
 state_holds_data() { holds holds_data "$(fields db12:keys=1)"; holds holds_data loading:1; fails holds_data "$(fields loading:0)"; }
 
@@ -58,9 +105,9 @@ state_logged() {
 }
 
 state_alone_has_data() {
-  reports "$ME" role:master; fails alone_has_data
-  reports "$ME" role:master "$KEYS"; holds alone_has_data
-  reports "$ME" master_link_status:up "$KEYS"; fails alone_has_data
+  fails alone_has_data "$(fields role:master)"
+  holds alone_has_data "$(fields role:master "$KEYS")"
+  fails alone_has_data "$(fields master_link_status:up "$KEYS")"
 }
 
 state_safe_elsewhere() {

@@ -34,6 +34,21 @@ public sealed class DockerUpdateTests
     }
 
     [PulumiFact(Effort.Thorough)]
+    public async Task An_emptied_acl_file_is_uploaded_again()
+    {
+        await using var cache = await DockerCache.Init(DockerCache.File(Standalone));
+        await cache.Deploy();
+        DockerDaemon.Do(
+            "run", "--rm", "--network", "none", "--user", "0", "--volumes-from", cache.Container("cache-files"), "--entrypoint", "sh", TestImage.Name,
+            "-c", $": >/redisinfra/nodes/{Node}/secrets/users.acl");
+        DockerDaemon.Do("restart", cache.Container(Node));
+
+        await cache.Stack.Up();
+        await cache.HasAllKeys();
+        await cache.Stack.Up("--expect-no-changes");
+    }
+
+    [PulumiFact(Effort.Thorough)]
     public async Task Shards_scale_in_with_one_update()
     {
         await using var cache = await DockerCache.Init(DockerCache.File("{ kind: cluster, shards: 4, replicasPerShard: 0 }"));

@@ -3,13 +3,14 @@ using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Text.Json.Nodes;
+using RedisInfra.Components;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
 
 namespace RedisInfra.Engine.Handlers.Docker;
 
 /// <summary><c>docker.Container</c>: limits and restart policy are updated in place, any other change replaces it.</summary>
-internal sealed class ContainerHandler(DockerCli docker) : DockerHandler(docker)
+internal sealed class ContainerHandler(DockerCli docker, Shell shell) : DockerHandler(docker)
 {
     private static readonly ImmutableArray<string> s_inPlace =
         ["restart", "memory", "memorySwap", "destroyGraceSeconds", "removeVolumes", "mustRun", "attach", "logs"];
@@ -38,8 +39,12 @@ internal sealed class ContainerHandler(DockerCli docker) : DockerHandler(docker)
     {
         var resource = context.Resource;
         var found = await FindOwnAsync(resource.Provider, resource.Inputs);
-        if (found is not null && string.Equals((string?)found["Id"], resource.Id, StringComparison.Ordinal) && await RepairAsync(context, found) is { } repaired)
+        if (found is not null && string.Equals((string?)found["Id"], resource.Id, StringComparison.Ordinal)
+            && await RunProbeAsync(resource) is null && await RepairAsync(context, found) is { } repaired)
+        {
             return repaired;
+        }
+
         if (found is not null)
             await DeleteAsync(context); // it may serve: a state that was lost or restored doesn't know it
 
@@ -85,7 +90,15 @@ internal sealed class ContainerHandler(DockerCli docker) : DockerHandler(docker)
     {
         var found = await FindOwnAsync(resource.Provider, resource.Inputs);
         var difference = Absence(resource, found) ?? ContainerLimits.Difference(resource.Inputs, found!["HostConfig"]!);
-        return difference is null ? null : $"container {resource.Inputs["name"]} {difference}";
+        return difference is null ? await RunProbeAsync(resource) : $"container {resource.Inputs["name"]} {difference}";
+    }
+
+    /// <summary>Runs the <see cref="EngineHints.Probe"/> in the container's variables, if it has one, and returns its complaint. The container is then created again.</summary>
+    private async Task<string?> RunProbeAsync(ResourceState resource)
+    {
+        const string Prefix = $"{EngineHints.Probe}=";
+        var variable = (resource.Inputs["envs"] as JsonArray ?? []).Select(v => (string?)v).FirstOrDefault(v => v?.StartsWith(Prefix, StringComparison.Ordinal) == true);
+        return variable is not null && await shell.RunAsync(new(variable[Prefix.Length..])) is { ExitCode: not 0 } failed ? failed.Error.Trim() : null;
     }
 
     private static string? Absence(ResourceState resource, JsonObject? found) => found is null ? "does not exist"

@@ -11,7 +11,7 @@ namespace RedisInfra.Components.Docker;
 /// of its own that ends at once: the engine takes uploads neither into a read-only root file system nor for another owner
 /// than root.
 /// </summary>
-internal sealed class DockerFiles(PlatformRequest request, RedisPlan plan, Credentials credentials, DockerLabels labels)
+internal sealed class DockerFiles(PlatformRequest request, RedisPlan plan, Credentials credentials, DockerLabels labels, DockerPlatform platform)
 {
     public Container Register(RemoteImage image, Volume configuration, IReadOnlyDictionary<string, Volume> data) => Container(
         request.Replaced(),
@@ -21,7 +21,8 @@ internal sealed class DockerFiles(PlatformRequest request, RedisPlan plan, Crede
         labels,
         [Mount(configuration, DockerNames.Root), .. plan.Nodes.Select(n => Mount(data[n.Name], DataOf(n.Name)))],
         $"chown -R {DockerSandbox.NodeUser} {DockerNames.Root} && chown {DockerSandbox.NodeUser} /volumes/*",
-        credentials.Secrets.Apply(secrets => Uploads(secrets).ToImmutableArray()));
+        credentials.Secrets.Apply(secrets => Uploads(secrets).ToImmutableArray()),
+        new DockerFilesProbe(plan, platform).Variable(credentials.Secrets));
 
     /// <summary>Where the container of the files has a node's data.</summary>
     public static string DataOf(string node) => $"/volumes/{node}";
@@ -35,30 +36,34 @@ internal sealed class DockerFiles(PlatformRequest request, RedisPlan plan, Crede
         DockerLabels labels,
         List<ContainerVolumeArgs> volumes,
         string command,
-        Output<ImmutableArray<ContainerUploadArgs>> uploads)
+        Output<ImmutableArray<ContainerUploadArgs>> uploads,
+        Output<string>? variable = null)
     {
         options.AdditionalSecretOutputs.Add("uploads");
-        return new(
-            name,
-            new ContainerArgs
-            {
-                Name = containerName,
-                Image = image.ImageId,
-                Entrypoints = ["sh", "-c"],
-                Command = [command],
-                User = "0",
-                Capabilities = new ContainerCapabilitiesArgs { Drops = ["ALL"], Adds = ["CAP_CHOWN"] },
-                SecurityOpts = ["no-new-privileges:true"],
-                NetworkMode = "none",
-                Attach = true,
-                MustRun = false,
-                Restart = "no",
-                Labels = labels.OfAnyContainer("files").Append((Name: EngineHints.ProjectLabel, Value: Deployment.Instance.ProjectName))
-                    .Select(l => new ContainerLabelArgs { Label = l.Name, Value = l.Value }).ToList(),
-                Volumes = volumes,
-                Uploads = uploads,
-            },
-            options);
+        var args = new ContainerArgs
+        {
+            Name = containerName,
+            Image = image.ImageId,
+            Entrypoints = ["sh", "-c"],
+            Command = [command],
+            User = "0",
+            Capabilities = new ContainerCapabilitiesArgs { Drops = ["ALL"], Adds = ["CAP_CHOWN"] },
+            SecurityOpts = ["no-new-privileges:true"],
+            NetworkMode = "none",
+            Attach = true,
+            MustRun = false,
+            Restart = "no",
+            Labels = labels.OfAnyContainer("files").Append((Name: EngineHints.ProjectLabel, Value: Deployment.Instance.ProjectName))
+                .Select(l => new ContainerLabelArgs { Label = l.Name, Value = l.Value }).ToList(),
+            Volumes = volumes,
+            Uploads = uploads,
+        };
+        if (variable is not null)
+        {
+            args.Envs.Add(variable);
+        }
+
+        return new(name, args, options);
     }
 
     public static ContainerVolumeArgs Mount(Volume volume, string path) => new() { VolumeName = volume.Name!, ContainerPath = path };

@@ -188,8 +188,10 @@ public sealed record DockerPlatform : NodePlatform
         + $"\"$({Docker($"inspect --format '{{{{.Image}}}}' {container}")})\" "
         + $"-c 'rm -rf {DockerContainers.DataDirectory}/* {DockerContainers.DataDirectory}/.[!.]*'";
 
-    /// <summary>Fails where a container runs that would lose data if it was stopped, since it can't save them.</summary>
-    internal string Savable(string container) => $"{{ {Docker($"exec {container} sh {DockerNames.Script} savable")} || [ $? -ne 4 ]; }}";
+    /// <summary>Builds a shell command that fails if stopping a running container could lose data.</summary>
+    /// <param name="all">Whether the whole deployment stops, so that a primary needs no switchover.</param>
+    internal string Savable(string container, bool all = false) =>
+        $"{{ {Docker($"exec {container} sh {DockerNames.Script} savable{(all ? " all" : "")}")} || [ $? -ne 4 ]; }}";
 
     /// <summary>What all containers are made with: another makes them anew.</summary>
     internal string Containers => $"{Subnet} {HostPorts} {HostAddress} {Logging.Driver} {string.Join(' ', Logging.Effective)} {string.Join(' ', Labels)} {string.Join(' ', Ulimits)}{(Ipv6Subnet is null ? "" : $" {Ipv6Subnet}")}";

@@ -38,7 +38,7 @@ internal sealed class DockerResources
         // After the image: where that can't be had, nothing else is made.
         var data = _plan.Nodes.ToDictionary(n => n.Name, n => Data(n, image), StringComparer.Ordinal);
         var configuration = Volume($"{_request.Name}-conf", _names.Configuration, _labels.Of("configuration"), keep: false, image);
-        var files = new DockerFiles(_request, _plan, _credentials, _labels).Register(image, configuration, data);
+        var files = new DockerFiles(_request, _plan, _credentials, _labels, _platform).Register(image, configuration, data);
         var containers = new DockerContainers(_request, _plan, _credentials, _platform);
         var readable = Readable(image, files);
         var network = Network(readable); // another one takes all nodes with it
@@ -147,7 +147,7 @@ internal sealed class DockerResources
             Create = Verb("form"),
             Update = Verb("form"),
             // Before its nodes go: the engine kills one that can't save, and its volume stays.
-            Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_trials.Savable}) "
+            Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_trials.AllSavable}) "
                 + $"|| {{ echo 'fix the error above, or discard the data with --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
             Environment =
             {

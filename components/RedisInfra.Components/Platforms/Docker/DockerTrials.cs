@@ -13,6 +13,9 @@ internal sealed class DockerTrials(RedisPlan plan, DockerPlatform platform, Dock
     /// <summary>Those that run can save what only they have.</summary>
     public string Savable => ForEachRunning(platform.Savable("$node"));
 
+    /// <summary>Checks the same for a destroy, which stops all nodes.</summary>
+    public string AllSavable => ForEachRunning(platform.Savable("$node", all: true));
+
     /// <summary>Their keys need no module and no database that goes.</summary>
     public string Loadable => ForEachRunning($"! {InNode("narrows")} || {InNode("snapshot")} | {InPlannedImage("-i ", "loadable")}");
 

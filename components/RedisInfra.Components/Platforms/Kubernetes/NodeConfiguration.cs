@@ -21,8 +21,8 @@ internal sealed class NodeConfiguration(RedisPlan plan, RedisSettings settings, 
         get
         {
             var files = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-            files[FileName] = _sample.Configuration.Replace(_sample.Address.Host, HostMark, StringComparison.Ordinal);
-            files["node.env"] = _sample.Facts;
+            files[FileName] = CompleteFile.Of(_sample.Configuration.Replace(_sample.Address.Host, HostMark, StringComparison.Ordinal));
+            files["node.env"] = CompleteFile.Of(_sample.Facts);
             if (settings.Auth.Enabled)
             {
                 files["users"] = OwnUsers + AclUsers.ApplicationsRules(kind, settings.Auth);

@@ -6,7 +6,13 @@
 set -eu
 
 SCRIPTS=$(dirname -- "$0")
+. "$SCRIPTS/lib.sh"
+. "$SCRIPTS/complete.sh"
 . "$SCRIPTS/users.sh"
+WHO=$POD_NAME
+check_facts "$CONFIG/node.env"
+# The node's own copy stays as it was at the start. guard.sh reads a raised maxclients from here.
+export LATEST_CONF="$CONFIG/redis.conf"
 # shellcheck disable=SC2034 # for users.sh
 ACCEPTED=$PASSWORDS/accepted
 

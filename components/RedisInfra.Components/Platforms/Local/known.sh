@@ -3,7 +3,7 @@
 
 # in_force COMMAND...: with the facts that the running node knows and is known by.
 in_force() {
-  if [ -f "$run/applied/node.env" ]; then CONF_DIR=$run/applied "$@"; else "$@"; fi
+  if is_complete "$run/applied/node.env" NODE_NAME=; then CONF_DIR=$run/applied "$@"; else "$@"; fi
 }
 
 # fact FILE NAME: of a file of facts.

@@ -11,6 +11,8 @@ case $0 in */*) bin=${0%/*} ;; *) bin=. ;; esac
 deployment=${NODE_HOME%/*}
 # shellcheck source-path=SCRIPTDIR/../../../RedisInfra.Topology/Scripts source=lib.sh
 . "$bin/lib.sh"
+# shellcheck source-path=SCRIPTDIR/../../../RedisInfra.Topology/Scripts source=complete.sh
+. "$bin/complete.sh"
 # shellcheck source-path=SCRIPTDIR source=process.sh
 . "$bin/process.sh"
 # shellcheck source-path=SCRIPTDIR source=known.sh
@@ -41,8 +43,11 @@ run_node() {
     MET=$(grep -qs -e ' master' -e ' slave' "$deployment"/*/data/nodes.conf && echo yes || echo no)
     export MET
   fi
-  exec sh "$bin/node.sh" start
+  KEEPS_DATA=yes exec sh "$bin/node.sh" start
 }
+
+# configured: whether the files that the node starts from are complete. The deployment's other processes have no such files.
+configured() { [ -f "$NODE_HOME/conf/exporter.env" ] || (load_complete); }
 
 serving() {
   if [ -f "$NODE_HOME/conf/exporter.env" ]; then running && return || return; fi
@@ -50,18 +55,13 @@ serving() {
   sh "$bin/node.sh" ready 2>/dev/null
 }
 
+# halt stop|leave: exits if the node keeps running, which it does if stopping could lose data. The node script has then said why.
 halt() {
   running || return 0
   if [ -f "$NODE_HOME/conf/exporter.env" ]; then
     kill "$(pid)"
   else
-    status=0
-    DEPLOYMENT_HOME=$deployment/form in_force sh "$bin/node.sh" "$1" || status=$?
-    case $status in
-      0) ;;
-      4) [ "$1/${REDISINFRA_DELETES_DATA-}" = leave/true ] || exit 1 ;; # it runs on, and said why
-      *) say "the graceful shutdown failed; killing the process" ;;
-    esac
+    DEPLOYMENT_HOME=$deployment/form in_force sh "$bin/node.sh" "$1" || gone || [ "$1/${REDISINFRA_DELETES_DATA-}" = leave/true ] || exit 1
   fi
   ended
 }
@@ -84,7 +84,7 @@ as_planned() { SERVER_PROGRAM=$(fact "$NODE_HOME/conf/node.env" SERVER_PROGRAM) 
 # Where others know the node differently from now on, those who changed and those who are still to can't reach each other: then
 # all start again, one after the other, and forming waits until they serve together.
 restart() {
-  would_serve "$NODE_HOME/data" && would_load || return 1
+  configured && would_serve "$NODE_HOME/data" && would_load || return 1
   apart=no
   if known_differently; then
     apart=yes
@@ -171,7 +171,8 @@ case $verb in
   resume) as_it_was; run_node ;;
   update) update ;;
   delete) delete ;;
-  probe) probe ;;
+  probe) probe && configured ;;
+  alive) running ;;
   crash) kill -KILL "$(pid)" ;;
   freeze) kill -STOP "$(pid)" ;;
   thaw) kill -CONT "$(pid)" ;;

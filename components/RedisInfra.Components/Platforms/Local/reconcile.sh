@@ -15,7 +15,7 @@ dropped_nodes() {
   for facts in "$deployment"/*/conf/node.env; do
     home=${facts%/conf/node.env}
     within "$(address_of "$home")" "$planned" && continue
-    if [ ! -f "$home/instance" ] || sh "$bin/local.sh" probe "$home" 2>/dev/null; then echo "${home##*/}"; fi
+    if [ ! -f "$home/instance" ] || sh "$bin/local.sh" alive "$home"; then echo "${home##*/}"; fi
   done
 }
 

@@ -2,14 +2,14 @@
 # Nodes that ended: no supervisor watches a process of this machine. For local.sh, which reads it and sets what it uses.
 
 revive() {
-  running || { say "the process exited and is being restarted. Last lines of its log:" && tail -n 5 "$run/log" >&2 && launch run; }
+  running || { say "the process exited and is being restarted. Last lines of its log:" && tail -n 5 "$run/log" >&2 && configured && launch run; }
 }
 
 # the_dead: the names of the deployment's nodes that have ended.
 the_dead() {
   for facts in "$deployment"/*/conf/node.env; do
     home=${facts%/conf/node.env}
-    sh "$bin/local.sh" probe "$home" 2>/dev/null || echo "${home##*/}"
+    sh "$bin/local.sh" alive "$home" || echo "${home##*/}"
   done
 }
 
@@ -57,7 +57,7 @@ serve_again() {
 # Who has ended again isn't waited for.
 all_ready() {
   for name in $recalled "${NODE_HOME##*/}"; do
-    ! sh "$bin/local.sh" probe "$deployment/$name" 2>/dev/null || sh "$bin/local.sh" ready "$deployment/$name" 2>/dev/null || return 1
+    ! sh "$bin/local.sh" alive "$deployment/$name" || sh "$bin/local.sh" ready "$deployment/$name" 2>/dev/null || return 1
   done
 }
 

@@ -1,0 +1,33 @@
+using System.Globalization;
+using System.Text;
+using Pulumi;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Components.Docker;
+
+/// <summary>Makes an update upload the nodes' files again if one of them is missing or truncated in the volume.</summary>
+internal sealed class DockerFilesProbe(RedisPlan plan, DockerPlatform platform)
+{
+    private readonly string _container = platform.NamesOf(plan.Deployment).Files;
+
+    /// <summary>Returns a variable for the container that uploads the files: the probe for the embedded engine, or a revision for the Pulumi engine.</summary>
+    public Output<string> Variable(Output<NodeSecrets> secrets) => Output.Unsecret(secrets.Apply(Probe)).Apply(probe => platform.Engine == DeploymentEngine.Pulumi
+        ? CommandRevision.Of(Output.Create(probe), ReadRevision, probe).Apply(revision => $"{CommandRevision.Variable}={revision}")
+        : Output.Create($"{EngineHints.Probe}={probe}"));
+
+    private string ReadRevision =>
+        platform.Docker($"container inspect --format '{{{{range .Config.Env}}}}{{{{println .}}}}{{{{end}}}}' {_container}") + $" | sed -n 's/^{CommandRevision.Variable}=//p'";
+
+    // Compares the total size, which reveals no secret. A crash can leave zeros in place of a file's content, so those do not count.
+    private string Probe(NodeSecrets secrets)
+    {
+        var bytes = plan.Nodes.SelectMany(node => NodeFiles.Of(node, secrets)).Sum(file => Encoding.UTF8.GetByteCount(file.Text));
+        var paths = plan.Nodes.GroupBy(node => node.Kind).Select(nodes =>
+            $"$(for node in {string.Join(' ', nodes.Select(node => node.Name))}; do for file in {string.Join(' ', NodeFiles.Of(nodes.First(), secrets).Select(file => file.Path))}; "
+            + $"do echo {DockerNames.NodeHome("$node").TrimStart('/')}/$file; done; done)");
+        var read = $"{platform.Docker($"cp {_container}:{DockerNames.Root} -")} | tar -xOf - {string.Join(' ', paths)} | tr -d '\\000' | wc -c";
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"[ $({read}) -eq {bytes} ] || {{ echo 'a configuration file of {plan.Deployment} is missing, truncated or edited [config-incomplete]' >&2; exit 1; }}");
+    }
+}

@@ -1,0 +1,45 @@
+# shellcheck shell=sh
+# Classifies what a server answers. A server that does not answer normally is not dead, and may hold the only copy of its data.
+
+# diagnose HOST:PORT: sends PING. Sets ANSWER to the reply or the client's error, and CONDITION to one of:
+#   serving   accepts administrative commands, although it may reject writes (MISCONF, OOM) or reads (MASTERDOWN)
+#   loading   is loading its data
+#   busy      runs a script, a function or a module command
+#   full      has reached maxclients. With TLS it closes the connection before the handshake
+#   denied    rejects our password or certificate
+#   refused   does not listen at that address
+#   silent    did not answer in time: it is paused, or runs a slow command
+diagnose() {
+  ANSWER=$(cli -h "${1%:*}" -p "${1##*:}" PING 2>&1) || :
+  case $ANSWER in
+    *'max number of clients'*) CONDITION=full ;;
+    *PONG* | *MISCONF* | *'OOM '* | *MASTERDOWN*) CONDITION=serving ;;
+    *LOADING*) CONDITION=loading ;;
+    *BUSY*) CONDITION=busy ;;
+    *NOAUTH* | *WRONGPASS* | *NOPERM* | *DENIED* | *certificate* | *' alert '*) CONDITION=denied ;;
+    *'timed out'*) CONDITION=silent ;;
+    *SSL_connect*) CONDITION=full ;;
+    *'not connect'*) CONDITION=refused ;;
+    *) CONDITION=silent ;;
+  esac
+}
+
+serves() { diagnose "$HOST:$PORT" && [ "$CONDITION" = serving ]; }
+
+# overloaded HOST:PORT: whether the server is certainly alive, but cannot say what data it has.
+overloaded() { diagnose "$1" && case $CONDITION in busy | full) ;; *) return 1 ;; esac }
+
+# report_condition: quotes the server that was diagnosed last, and names the remedy.
+report_condition() {
+  case $CONDITION in
+    loading) remedy='Wait until it has loaded its data [server-loading]' ;;
+    busy) remedy='Wait for the script to finish, or end it with SCRIPT KILL or FUNCTION KILL [server-busy]' ;;
+    full) remedy='It has reached redis.maxclients. Raise that setting or, if that does not help, close some client connections [max-clients]' ;;
+    denied) remedy='Restore the password or certificate that it was started with [access-denied]' ;;
+    *) remedy='Wait for its slow command to finish, or resume it if it is paused. Killing it loses whatever it has not saved [no-answer]' ;;
+  esac
+  quote=${ANSWER%%"$NL"*}
+  quote=${quote%.}
+  say "the server does not accept commands and may hold data that no other node has, so it was left running." \
+    "Its answer: ${quote:-none within $PATIENCE s}. $remedy"
+}
