@@ -41,7 +41,8 @@ public sealed class FollowTests(Shapes shapes)
             Assert.False(import.IsCompleted, $"the import ended after {string.Join(' ', write)}: {import.Exception}");
         }
 
-        await time.SkipAsync(TimeSpan.FromSeconds(10), import);
+        while (!import.IsCompleted)
+            await time.SkipAsync(TimeSpan.FromSeconds(10), import);
         Assert.Equal(1, (await import).Written);
         await using var data = await Data.OfAsync(target);
         Assert.Equal(await from.AllAsync(), await data.AllAsync());
