@@ -119,13 +119,14 @@ cluster_manager() {
     status=0
     wait "$manager" 2>/dev/null || status=$?
     kill "$!" 2>/dev/null || :
+    [ "$status" -lt 124 ] || echo "${NL}stopped, because a primary failed or the time ran out"
     exit "$status"
   ) || { say "redis-cli: $(echo "$output" | manager_errors) [cluster-manager-failed]" && return 1; }
   echo "$output"
 }
 
-# Its output ends with tables, and the error may come before them.
-manager_errors() { sed -n '/\[ERR\]\|ERR \|rror\|\*\*\* \|Could not/p; $p' | sed '/^$/d' | tail -n 4 | tr '\n' ' '; }
+# The error may come before the tables that end its output, or after a # for each slot that moved.
+manager_errors() { sed -n 's/^#*//; /\[ERR\]\|ERR \|rror\|\*\*\* \|Could not/p; $p' | sed '/^$/d' | uniq | tail -n 4 | tr '\n' ' '; }
 
 # stop_at_failure PID: redis-cli would wait forever for a primary that hangs, and then continue the move with a primary that was replaced.
 stop_at_failure() {
