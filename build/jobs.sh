@@ -68,10 +68,10 @@ further_passes() {
     done
   done
   command -v micromamba >/dev/null || { echo 'test: Redis 8.8 and Valkey 9 are not tested, because micromamba is missing' >&2 && return; }
-  # Later servers differ from Debian's mostly in their files, their file checkers and their directives.
+  # Later servers differ from Debian's mostly in their files, their file checkers, their directives and their open slots.
   for server in redis-server=8.8.0 valkey-server=9.1.0; do
     tests "NodeScripts-on-${server%%-*}-${server#*=}" '' NodeScripts "CI= sh build/server.sh $server $isolate" \
-      "--filter 'StateTests|DamageTests|FormatTests|ClusterIdentityTests|DirectiveTests'"
+      "--filter 'StateTests|DamageTests|FormatTests|ClusterIdentityTests|DirectiveTests|Slots_left_open'"
     tests "Backups-on-${server%%-*}-${server#*=}" '' Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
   done
 }

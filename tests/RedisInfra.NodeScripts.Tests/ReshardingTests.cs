@@ -60,7 +60,7 @@ public sealed class ReshardingTests
         var (target, replica) = await JoinWithoutSlots(lab);
         MoveUntil(lab.First, target, "b", step: 3);
         Assert.Equal(s_names.Length.ToString(CultureInfo.InvariantCulture), target.Ask("DBSIZE"));
-        await Eventually.Equal(target.Ask("DBSIZE"), () => replica.Ask("DBSIZE"));
+        await Eventually.Equal(target.Info("db0"), () => replica.Info("db0"));
 
         target.Kill();
         target.LoseDataset();

@@ -2,13 +2,27 @@
 # Closes the slots that an interrupted move left open. `redis-cli --cluster fix` relies on the importing and migrating marks, which a failover
 # loses, and refuses to work while a node is down. Here a slot is open if it has a mark, or has keys on a primary that does not own it.
 
-# Lua, after LUA_OWN_SLOTS, that returns "ID ROLE ,OPEN,SLOTS, RANGES MARKS" for the node.
+# Lua, after LUA_OWN_SLOTS, that returns "ID ROLE ,OPEN,SLOTS, RANGES MARKS" for the node. Redis 8.4 and later hide the keys of a slot that a
+# node neither owns nor imports, except from INFO. If some are hidden, the script imports each slot for an instant to count its keys.
 LUA_DESCRIBE_SLOTS='
-local role, open, next_owned = myself:match(" myself,(%a+)"), {""}, 1
-for slot in myself:gmatch(" %[(%d+)") do open[#open + 1] = slot end
-for slot = 0, role == "master" and 16383 or -1 do
-  if slots[next_owned] == slot then next_owned = next_owned + 1
-  elseif redis.call("CLUSTER", "COUNTKEYSINSLOT", slot) > 0 then open[#open + 1] = slot end
+local role, open, known = myself:match(" myself,(%a+)"), {""}, {}
+local function count(slot) return redis.call("CLUSTER", "COUNTKEYSINSLOT", slot) end
+for _, slot in ipairs(slots) do known[slot] = true end
+for slot in myself:gmatch(" %[(%d+)") do known[tonumber(slot)], open[#open + 1] = true, slot end
+if role == "master" then
+  local hidden = tonumber(redis.call("INFO", "keyspace"):match("db0:keys=(%d+)") or 0)
+  for slot = 0, 16383 do
+    local keys = count(slot)
+    hidden = hidden - keys
+    if keys > 0 and not known[slot] then open[#open + 1] = slot end
+  end
+  local peer = hidden > 0 and redis.call("CLUSTER", "NODES"):match("(%x+) %S+ master")
+  for slot = 0, peer and 16383 or -1 do
+    if not known[slot] and redis.pcall("CLUSTER", "SETSLOT", slot, "IMPORTING", peer).ok then
+      if count(slot) > 0 then open[#open + 1] = slot end
+      redis.call("CLUSTER", "SETSLOT", slot, "STABLE")
+    end
+  end
 end
 return myself:sub(1, 41) .. role .. " " .. table.concat(open, ",") .. "," .. myself:match(" connected(.*)")'
 
