@@ -6,20 +6,20 @@
 # node neither owns nor imports, except from INFO. If some are hidden, the script imports each slot for an instant to count its keys.
 LUA_DESCRIBE_SLOTS='
 local role, open, known = myself:match(" myself,(%a+)"), {""}, {}
-local function count(slot) return redis.call("CLUSTER", "COUNTKEYSINSLOT", slot) end
+local function keys_in(slot) return redis.call("CLUSTER", "COUNTKEYSINSLOT", slot) end
 for _, slot in ipairs(slots) do known[slot] = true end
 for slot in myself:gmatch(" %[(%d+)") do known[tonumber(slot)], open[#open + 1] = true, slot end
 if role == "master" then
   local hidden = tonumber(redis.call("INFO", "keyspace"):match("db0:keys=(%d+)") or 0)
   for slot = 0, 16383 do
-    local keys = count(slot)
+    local keys = keys_in(slot)
     hidden = hidden - keys
     if keys > 0 and not known[slot] then open[#open + 1] = slot end
   end
   local peer = hidden > 0 and redis.call("CLUSTER", "NODES"):match("(%x+) %S+ master")
   for slot = 0, peer and 16383 or -1 do
     if not known[slot] and redis.pcall("CLUSTER", "SETSLOT", slot, "IMPORTING", peer).ok then
-      if count(slot) > 0 then open[#open + 1] = slot end
+      if keys_in(slot) > 0 then open[#open + 1] = slot end
       redis.call("CLUSTER", "SETSLOT", slot, "STABLE")
     end
   end
