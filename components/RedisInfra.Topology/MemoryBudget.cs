@@ -13,9 +13,10 @@ public sealed record MemoryBudget
         var limit = memory.Limit.Bytes;
         var replicated = replicas > 0;
         Backlog = replicated ? Share(limit, 0.05, least: 1, most: 512) : MemorySize.Mebibytes(1);
-        ReplicaBuffer = replicated ? Share(limit, 0.10, least: 4, most: 2048) : default;
+        ReservedReplicaBuffer = replicated ? Share(limit, 0.10, least: 4, most: 2048) : default;
+        ReplicaBuffer = replicated ? memory.ReplicaBuffer ?? ReservedReplicaBuffer : default;
         ClientBuffers = Share(limit, 0.05, least: 1, most: 1024);
-        var fixedCosts = Base.Bytes + (replicated ? Backlog.Bytes : 0) + ReplicaBuffer.Bytes + ClientBuffers.Bytes;
+        var fixedCosts = Base.Bytes + (replicated ? Backlog.Bytes : 0) + ReservedReplicaBuffer.Bytes + ClientBuffers.Bytes;
 
         // A fork that writes to disk lives long: nearly half the pages may be copied. One that feeds a new replica is
         // shorter. Without either, Redis doesn't fork. Shares are the project's judgement (docs/configuration.md).
@@ -23,6 +24,7 @@ public sealed record MemoryBudget
         var fits = Math.Max(0, (limit - fixedCosts) / (1 + ForkShare));
         Fits = new MemorySize((long)fits / 1024 * 1024);
         MaxMemory = memory.MaxMemory ?? Fits;
+        LargestReplicaBuffer = new((limit - fixedCosts + ReservedReplicaBuffer.Bytes - MaxMemory.Bytes) / 1024 * 1024);
     }
 
     /// <summary>The memory of the empty Redis process.</summary>
@@ -36,6 +38,15 @@ public sealed record MemoryBudget
 
     /// <summary>The output buffer limit for one lagging replica.</summary>
     public MemorySize ReplicaBuffer { get; }
+
+    /// <summary>
+    /// The default of <see cref="ReplicaBuffer"/>. Only this much is deducted from <c>maxmemory</c>, so that enlarging the buffer of a full node
+    /// evicts nothing.
+    /// </summary>
+    internal MemorySize ReservedReplicaBuffer { get; }
+
+    /// <summary>The buffer that fits the limit if it also takes the memory that is reserved for forks.</summary>
+    internal MemorySize LargestReplicaBuffer { get; }
 
     /// <summary>The memory reserved for client buffers.</summary>
     public MemorySize ClientBuffers { get; }
@@ -55,7 +66,7 @@ public sealed record MemoryBudget
     /// <summary>Returns a breakdown of the overhead, for error messages.</summary>
     public string Explain() => string.Create(
         CultureInfo.InvariantCulture,
-        $"process {Base}, backlog {Round(Backlog)}, replica buffer {Round(ReplicaBuffer)}, "
+        $"process {Base}, backlog {Round(Backlog)}, replica buffer {Round(ReservedReplicaBuffer)}, "
         + $"client buffers {Round(ClientBuffers)}, fork copies {ForkShare:P0} of the data");
 
     private static MemorySize Share(long limit, double share, double least, double most) =>

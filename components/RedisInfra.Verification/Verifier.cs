@@ -25,7 +25,8 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
         using var use = _shared.Use(deployment);
         if (deployment.Service is not null)
             return await new ServiceChecks(SubjectOf(deployment, use.Nodes), time).RunAsync(s_settling, cancellation);
-        return await new CheckRun(SubjectOf(deployment, use.Nodes), time).RunAsync(CheckList.All, s_settling, cancellation);
+        var subject = SubjectOf(deployment, use.Nodes);
+        return await Diagnosis.ExplainAsync(subject, await new CheckRun(subject, time).RunAsync(CheckList.All, s_settling, cancellation));
     }
 
     /// <summary>Runs the checks that compare the deployment with its plan, once and without writing: shape and configuration, or a service's state.</summary>
@@ -45,7 +46,8 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
         if (deployment.Service is not null || !deployment.ReachableFromHere)
             return null;
         using var use = _shared.Use(deployment);
-        return await KeyCensus.TakeAsync(deployment, use.Nodes, settles ? s_settling : TimeSpan.Zero, time, cancellation);
+        var census = await KeyCensus.TakeAsync(deployment, use.Nodes, settles ? s_settling : TimeSpan.Zero, time, cancellation);
+        return census with { EmptyStarts = await EmptyStartReader.ReadAsync(use.Nodes, deployment.DataNodes.Where(n => census.Counted.Contains(n.Name))) };
     }
 
     /// <summary>

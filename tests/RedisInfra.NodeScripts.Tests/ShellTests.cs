@@ -8,7 +8,7 @@ public sealed class ShellTests
     [RedisFact(Effort.Everyday, "shellcheck")]
     public async Task Shellcheck_finds_nothing()
     {
-        var check = new ProcessStartInfo("shellcheck", ["-a", "-x", "-e", "SC2034,SC2153", "node.sh"])
+        var check = new ProcessStartInfo("shellcheck", ["-a", "-x", "-e", "SC2034,SC2153", "node.sh", "diagnose.sh"])
         {
             WorkingDirectory = NodeScript.Folder,
             RedirectStandardOutput = true,

@@ -19,7 +19,7 @@ public sealed class DirectiveTests
         { "notify-keyspace-events", "K?", "[invalid-value]" },
         { "notify-keyspace-events", "AKEn", "`n` ... `A` ... [invalid-value]" },
         { "notify-keyspace-events", "Eg$lshzxetdn", "`n` ... `A` ... [invalid-value]" },
-        { "client-output-buffer-limit", "replica 0 0 0", "memory.limit ... [invalid-value]" },
+        { "client-output-buffer-limit", "replica 0 0 0", "memory.replicaBuffer ... [invalid-value]" },
         { "client-output-buffer-limit", "", "pubsub 64Mi 16Mi 60 ... [invalid-value]" },
         { "loglevel", "notice\nport 1", "debug ... verbose ... notice ... warning ... [invalid-value]" },
     };

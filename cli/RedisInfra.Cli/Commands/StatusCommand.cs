@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Cli.Verifying;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using Spectre.Console;
@@ -39,9 +40,10 @@ internal static class StatusCommand
     private static async Task<int> RunAsync(DeployedStack stack, bool watch, bool json, CancellationToken stop)
     {
         var session = stack.Session;
+        var recorded = KeyRecords.Read(stack.State);
         Task<DeploymentStatus> StatusOfAsync(RunningDeployment deployment) => PlatformSupport.RefusalOf(DayTwoOperation.Status, deployment) is { } refusal
             ? Task.FromResult(new DeploymentStatus { Name = deployment.Name, Topology = deployment.Topology, Problems = [refusal] })
-            : session.Services.Status(deployment);
+            : ReadAsync(session.Services, deployment, recorded.GetValueOrDefault(deployment.Name));
         Task<DeploymentStatus[]> LookAsync() => Task.WhenAll(stack.Deployments.Select(StatusOfAsync));
 
         var found = await LookAsync();
@@ -72,6 +74,14 @@ internal static class StatusCommand
         }
 
         return found.All(d => d.Problems.IsEmpty) ? ExitCodes.Done : ExitCodes.Failed;
+    }
+
+    private static async Task<DeploymentStatus> ReadAsync(Services services, RunningDeployment deployment, KeyCensus? recorded)
+    {
+        var reading = services.Status(deployment);
+        var loss = recorded is null ? null : await services.Verification.FindLossAsync(deployment, recorded, CancellationToken.None);
+        var status = await reading;
+        return loss is null ? status : status with { Problems = status.Problems.Add(loss) };
     }
 
     private static Spectre.Console.Rendering.IRenderable Draw(Session session, DeploymentStatus[] found) =>

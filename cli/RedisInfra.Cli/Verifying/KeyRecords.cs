@@ -28,13 +28,14 @@ internal static class KeyRecords
     public static JsonObject Write(IEnumerable<KeyValuePair<string, KeyCensus>> counts) => new(
         counts.OrderBy(c => c.Key, StringComparer.Ordinal).Select(c => KeyValuePair.Create(c.Key, JsonSerializer.SerializeToNode(c.Value))));
 
-    /// <summary>Before a change: what can be counted now replaces what was recorded, unless nothing is left, or an earlier change is to be answered for.</summary>
+    /// <summary>Replaces the records with the counts taken before a change, unless that would hide a loss: a shard is or was empty, or an earlier change is unverified.</summary>
     public static ImmutableDictionary<string, KeyCensus> Renewed(
         this ImmutableDictionary<string, KeyCensus> recorded, ImmutableDictionary<string, KeyCensus> counted) =>
         recorded.SetItems(
             from count in counted
             where count.Value.Shards.Count == count.Value.Planned && count.Value.Shards.Values.All(s => s.Keys > 0)
-            where recorded.GetValueOrDefault(count.Key) is not { Unproven: true }
+            let earlier = recorded.GetValueOrDefault(count.Key)
+            where earlier is null || !(earlier.Unproven || count.Value.Nodes.Any(node => count.Value.StartedAloneSince(earlier, node)))
             select KeyValuePair.Create(count.Key, count.Value with { Unproven = true }));
 
     /// <summary>What is counted now, shard by shard: one that doesn't answer has what it had.</summary>
@@ -45,11 +46,12 @@ internal static class KeyRecords
             let shards = then?.Planned == count.Value.Planned ? then.Shards.SetItems(count.Value.Shards) : count.Value.Shards
             select KeyValuePair.Create(count.Key, count.Value with { Shards = shards }));
 
-    /// <summary>Of those whose data the plan doesn't give up.</summary>
+    /// <summary>Drops the records of deployments and nodes whose data the plan deletes.</summary>
     public static ImmutableDictionary<string, KeyCensus> Without(this ImmutableDictionary<string, KeyCensus> counts, Plan plan)
     {
         var lost = plan.Operations.Where(o => o.LosesData).Select(o => o.Resource.Name).ToList();
-        return counts.RemoveRange(counts.Where(c => c.Value.Nodes.All(
-            node => lost.Any(name => name.StartsWith(node, StringComparison.Ordinal)))).Select(c => c.Key));
+        bool IsLost(string node) => lost.Any(name => name == node || name.StartsWith($"{node}-", StringComparison.Ordinal));
+        return counts.Where(c => !c.Value.Nodes.All(IsLost))
+            .ToImmutableDictionary(c => c.Key, c => c.Value.Nodes.Any(IsLost) ? c.Value.WithoutStartsOf(c.Value.Nodes.Where(IsLost)) : c.Value, StringComparer.Ordinal);
     }
 }

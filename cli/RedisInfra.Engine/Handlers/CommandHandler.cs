@@ -12,7 +12,7 @@ namespace RedisInfra.Engine.Handlers;
 internal sealed class CommandHandler(Shell shell) : ResourceHandler
 {
     /// <summary>How much of what a failed command wrote is told.</summary>
-    private const int ToldCharacters = 2_000;
+    private const int ToldCharacters = 8_000;
 
     public override bool ReachesOut => true;
 

@@ -51,7 +51,7 @@ internal sealed class RollingRestart(
         while (true)
         {
             var current = await status(deployment);
-            if (current.Problems.IsEmpty)
+            if (current.Problems.All(current.ServiceProblems.Contains))
                 return current;
             if (time.GetElapsedTime(began) > _timeout)
                 throw CliException.Failed("deployment-unhealthy", $"{deployment.Name}: {string.Join("; ", current.Problems)}. No further node was stopped. Run `{upCommand}` to repair the deployment");

@@ -54,6 +54,13 @@ internal sealed class VerificationRun(
         return ImmutableDictionary<string, KeyCensus>.Empty.AddRange(from c in counted where c.Census is not null select KeyValuePair.Create(c.Name, c.Census));
     }
 
+    /// <summary>Describes the keys that were lost since the recorded count. Null if none were, or if a shard has no primary to count.</summary>
+    public async Task<string?> FindLossAsync(RunningDeployment deployment, KeyCensus recorded, CancellationToken stop) =>
+        await count(deployment, false, stop) is { } now && now.Shards.Count(s => s.Value.Leads) == now.Planned
+        && new KeyLoss(deployment, now).Judge(before: null, recorded with { Unproven = false }) is { Status: VerificationStatus.Failed } loss
+            ? loss.Detail
+            : null;
+
     /// <param name="narrator">Shows each result as it comes, and what is waited for.</param>
     public async Task<VerificationReport> RunAsync(
         IEnumerable<RunningDeployment> deployments, VerificationRequest request, Narrator narrator, CancellationToken stop)

@@ -25,7 +25,7 @@ public sealed record DirectiveForm(string Allowed, Func<string, string?> Write)
         ["share"] => new("a quantity such as 64Mi, or a percentage such as 5%", WriteShare),
         ["events"] => new($"empty, or letters from {Events} including `K` or `E`. Do not combine `n` with `A` or its full expansion, because Redis drops `n`", WriteEvents),
         ["buffers"] => new(
-            "`pubsub HARD SOFT SECONDS`, `normal HARD SOFT SECONDS` or both, such as `pubsub 64Mi 16Mi 60`. The limit for replicas is derived from `memory.limit`",
+            "`pubsub HARD SOFT SECONDS`, `normal HARD SOFT SECONDS` or both, such as `pubsub 64Mi 16Mi 60`. For replicas, set `memory.replicaBuffer`",
             value => OutputBuffers.Parse(value)?.ToString()),
         _ when text.Split("..") is [var least, var most] => OfNumber(
             long.Parse(least, CultureInfo.InvariantCulture), most.Length == 0 ? long.MaxValue : long.Parse(most, CultureInfo.InvariantCulture)),

@@ -18,9 +18,11 @@ public sealed record OutputBuffers
     /// <summary>What Redis allows by itself.</summary>
     internal static OutputBuffers Default { get; } = new(["0 0 0", "268435456 67108864 60", "33554432 8388608 60"]);
 
-    /// <summary>The same, with this for replicas: half of it may be unread for a minute.</summary>
-    internal OutputBuffers ForReplicas(MemorySize hard) =>
-        new(_limits.SetItem(1, string.Create(CultureInfo.InvariantCulture, $"{hard.Bytes} {hard.Bytes / 2} 60")));
+    /// <summary>Formats the limits for replicas as <c>HARD SOFT SECONDS</c>. Half of the buffer may stay unread for a minute.</summary>
+    public static string ReplicaLimits(MemorySize hard) => string.Create(CultureInfo.InvariantCulture, $"{hard.Bytes} {hard.Bytes / 2} 60");
+
+    /// <summary>Returns these limits with the given buffer for replicas.</summary>
+    internal OutputBuffers ForReplicas(MemorySize hard) => new(_limits.SetItem(1, ReplicaLimits(hard)));
 
     /// <summary>The defaults with what a text says; null where it can't be read, or speaks of replicas.</summary>
     internal static OutputBuffers? Parse(string text)

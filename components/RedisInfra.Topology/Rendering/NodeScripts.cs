@@ -15,6 +15,9 @@ public static class NodeScripts
     /// <summary>The script that loads a snapshot into a temporary server for a test restore.</summary>
     public const string Rehearsal = "rehearse.sh";
 
+    /// <summary>The script that reads a node's log from standard input and prints the causes of its failures.</summary>
+    public const string Diagnosis = "diagnose.sh";
+
     /// <summary>The minimum shutdown timeout after a switchover, in seconds. This is the default of STOP_SECONDS.</summary>
     public const int StopSeconds = 30;
 

@@ -90,7 +90,7 @@ unmet_cluster() {
       *"cluster_known_nodes:$planned$CR"*) ;;
       *) echo "$node knows $(field "$reply" cluster_known_nodes) nodes, expected $planned" ;;
     esac
-    case $reply in *role:slave*) linked "$reply" || echo "$node has no link to its primary yet" ;; esac
+    case $reply in *role:slave*) linked "$reply" || echo "$node has no link to its primary yet [link-down]" ;; esac
   done
   [ -n "$SILENT" ] || agree || echo "the nodes disagree on slot ownership"
   [ -z "$OPEN" ] || echo "the migration of slot ${OPEN%% *} is unfinished (open slots: $(count $OPEN)) [slot-open]"

@@ -12,6 +12,7 @@ form() {
     if [ "$(now)" -ge "$ENDS" ]; then
       say "giving up after $FORM_SECONDS s without progress; the deployment still differs from the plan [no-progress]:"
       tell_unmet
+      report_causes
       return 1
     fi
     case $FAILOVER in
@@ -20,6 +21,7 @@ form() {
     esac
     [ -z "${REFUSED-}" ] || return 1 # a repair has said why it is unsafe, and waiting does not help
     keep_all_as_planned
+    case $UNMET in *'[link-down]'*) apply_buffer_limits ;; esac
     # On a slow host a look costs the servers that it looks at what they need to get on.
     # shellcheck disable=SC2031
     sleep "$(((PATIENCE - 1) / 4)).2"
@@ -50,6 +52,29 @@ formed() {
 
 tell_unmet() {
   printf '%s\n' "$UNMET" | while read -r line; do say "$line"; done
+}
+
+# Reports what the servers say about the failure. On local and Docker, the platform adds what their logs say (diagnose.sh).
+report_causes() {
+  for node in $NODES $SENTINELS; do
+    answer=$(cli -h "${node%:*}" -p "${node##*:}" PING 2>&1 | sed 1q)
+    [ "$answer" = PONG ] || say "PING to $node: ${answer:-no reply in time} [ping-failed]"
+  done
+  case $UNMET in *'[link-down]'* | *'[loading]'*) ;; *) return 0 ;; esac
+  for node in $NODES; do
+    syncs=$(field "$(call "$node" INFO stats || :)" sync_full)
+    # shellcheck disable=SC2086
+    [ "${syncs:-0}" -le "$(count $NODES)" ] ||
+      say "$node has started $syncs full syncs. If that number keeps rising, writes probably overflow the replica output buffer: raise memory.replicaBuffer [resync-loop]"
+  done
+}
+
+# Other settings are applied once the deployment is healthy, but a replica may need a larger output buffer to finish its sync.
+apply_buffer_limits() {
+  [ -z "${BUFFERS_APPLIED-}" ] || return 0
+  BUFFERS_APPLIED=yes
+  limits=$(sed -n 's/^client-output-buffer-limit //p' "$WORK/data.planned")
+  for node in ${limits:+$NODES}; do call "$node" CONFIG SET client-output-buffer-limit "$limits" >/dev/null || BUFFERS_APPLIED=''; done
 }
 
 # begin: a place for questions and answers.

@@ -11,6 +11,7 @@ run() {
   server=$!
   status=0
   wait "$server" || status=$?
+  [ "$status" != 137 ] || say "the server was ended by SIGKILL, which usually comes from the kernel's OOM killer [killed]"
   exit "$status"
 }
 

@@ -21,6 +21,7 @@ start() {
   work_out_role
   [ "$ROLE" = primary ] || reads "$(format_of "$ROLE")" || wait_for_another_version
   say "starting as $([ "$ROLE" = primary ] && echo primary || echo "replica of $ROLE")"
+  ! empty || record_empty_start
   HOLDS_WRITES=$(! holds_writes || echo yes) STANDS_BACK=$(! stands_back || echo yes)
   write_conf
   hold_off
@@ -29,6 +30,14 @@ start() {
   # shellcheck disable=SC2153
   [ -z "${TEND-}" ] || sh "$SCRIPTS/node.sh" tend $$ &
   exec "$SERVER" "$DATA_DIR/redis.conf"
+}
+
+# Records that the node starts without data files, and whether a peer can supply the data ("peer") or not ("alone"). Verification reads the record
+# from the process title, and so detects a shard that lost all its copies.
+record_empty_start() {
+  supplier=peer
+  if [ "$ROLE" = primary ] && all_empty "$(kin)"; then supplier=alone; fi
+  echo "$(date -u +%Y%m%dT%H%M%SZ)-$$-$supplier" >"$DATA_DIR/empty-start"
 }
 
 # A server that has ended three times in a row before it served, over the same files, will end a fourth time: whoever starts it
@@ -70,9 +79,10 @@ write_conf() {
     # SIGTERM is the only way to stop a server that does not accept commands.
     [ "$KEEPS/${KEEPS_DATA-}" != none/yes ] || echo "shutdown-on-sigterm save"
     [ -z "${ANNOUNCE_IP-}" ] || [ "$FAILOVER" != cluster ] || echo "cluster-announce-ip $ANNOUNCE_IP"
-    # The title's words are a protocol, not a message: PersistenceCheck, replicate.sh and tend.sh read them, across versions too.
+    # The title's words are a protocol, not a message: PersistenceCheck, EmptyStartReader, replicate.sh and tend.sh read them, across versions too.
     aside=''
     for kept in "$DATA_DIR"/damaged-*; do [ ! -d "$kept" ] || aside=' beside damaged files'; done
+    ! read -r empty_start 2>/dev/null <"$DATA_DIR/empty-start" || aside="$aside empty-start=$empty_start"
     [ -z "$PLACE" ] || aside="$aside from $PLACE"
     [ -z "$aside${NODE_HOST-}" ] || echo "proc-title-template \"{title} {listen-addr} {server-mode} {config-file}$aside${NODE_HOST:+ on $NODE_HOST}\""
     [ "$ROLE" = primary ] || echo "replicaof ${ROLE%:*} ${ROLE##*:}"

@@ -13,6 +13,13 @@ public sealed record MemorySettings
     [JsonPropertyName("maxmemory")]
     public MemorySize? MaxMemory { get; init; }
 
+    /// <summary>
+    /// The replica output buffer: how many bytes of writes a primary holds for a replica that syncs or lags, before it disconnects the replica.
+    /// Default: 10% of <see cref="Limit"/>, from 4Mi to 2Gi. A change needs no restart and leaves <c>maxmemory</c> as it is.
+    /// </summary>
+    /// <example>24Mi</example>
+    public MemorySize? ReplicaBuffer { get; init; }
+
     /// <summary>The eviction policy when <c>maxmemory</c> is reached. Default: <c>noeviction</c>, which rejects writes.</summary>
     public EvictionPolicy Policy { get; init; } = EvictionPolicy.NoEviction;
 

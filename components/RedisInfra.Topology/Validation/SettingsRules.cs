@@ -48,6 +48,24 @@ public static class SettingsRules
                 + $"({budget.Explain()}); raise `memory.limit` or remove `maxmemory`")) with
             { Code = "out-of-range" };
         }
+        else if (settings.Memory.ReplicaBuffer is { } buffer && ReplicaBuffer(buffer, budget, settings.Memory.Limit) is { } error)
+        {
+            yield return error;
+        }
+    }
+
+    private static SettingError? ReplicaBuffer(MemorySize buffer, MemoryBudget budget, MemorySize limit)
+    {
+        const string Path = "memory.replicaBuffer";
+        if (budget.ReservedReplicaBuffer.Bytes == 0)
+        {
+            return TopologyRules.Error(Path, buffer, "the deployment has no replicas; remove this setting") with { Code = "conflicting-settings" };
+        }
+
+        // Redis treats a limit below the backlog's size as that size.
+        var remedy = $"must be between {budget.Backlog}, the replication backlog, and {budget.LargestReplicaBuffer}, which is what a limit of {limit} "
+            + $"leaves beside a maxmemory of {budget.MaxMemory}; for a larger buffer, raise `memory.limit` or lower `memory.maxmemory`";
+        return buffer < budget.Backlog || buffer > budget.LargestReplicaBuffer ? TopologyRules.Error(Path, buffer, remedy) with { Code = "out-of-range" } : null;
     }
 
     private static IEnumerable<SettingError> AlertNames(AlertSettings alerts) =>

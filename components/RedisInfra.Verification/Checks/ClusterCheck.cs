@@ -22,8 +22,7 @@ internal sealed class ClusterCheck() : Check("cluster")
             if (nodes.Any(n => n is { IsMyself: true, IsPrimary: true }))
                 libraries[node.Name] = await FunctionLibraries.ReadAsync(subject.Nodes, node);
             views[node.Name] = Describe(nodes);
-            return OfView(nodes, subject.Shape)
-                .Prepend(state is "ok" ? null : $"cluster_state is {state}").OfType<string>().Select(p => $"{node.Name}: {p}");
+            return OfView(state, nodes, subject.Shape).Select(p => $"{node.Name}: {p}");
         });
 
         var different = views.GroupBy(v => v.Value, StringComparer.Ordinal).OrderByDescending(g => g.Count()).Skip(1).SelectMany(g => g);
@@ -34,8 +33,13 @@ internal sealed class ClusterCheck() : Check("cluster")
             $"{subject.Shape.Slots} slots on {Count(subject.Shape.Primaries, "shard")}, {Count(subject.Shape.ReplicasPerPrimary, "replica")} each"));
     }
 
-    private static IEnumerable<string> OfView(ImmutableArray<ClusterNode> nodes, ExpectedShape shape)
+    /// <summary>Lists the problems in one node's <c>cluster_state</c> and <c>CLUSTER NODES</c>.</summary>
+    internal static IEnumerable<string> OfView(string state, ImmutableArray<ClusterNode> nodes, ExpectedShape shape)
     {
+        if (state is not "ok")
+            yield return $"cluster_state is {state} [cluster-down]";
+        if (nodes.Any(n => n.MovesSlots))
+            yield return "has an open slot, which is migrating or importing. If no update is running, run the update to close it [slot-open]";
         if (nodes.Length != shape.DataNodes)
             yield return string.Create(CultureInfo.InvariantCulture, $"knows {nodes.Length} nodes, planned {shape.DataNodes} [node-count]");
         foreach (var node in nodes.Where(n => n.Flags.Any(f => f.StartsWith("fail", StringComparison.Ordinal) || f is "handshake" or "noaddr")))

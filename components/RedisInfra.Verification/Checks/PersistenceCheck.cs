@@ -46,9 +46,13 @@ internal sealed class PersistenceCheck() : Check("persistence")
             yield return $"{node.Name}: the append-only file is {(info["aof_enabled"] is "1" ? "on" : "off")}, planned {(appendOnly is "yes" ? "on" : "off")} [aof-differs]";
         if (Planned(node, "save") is { } planned && !string.Equals(save, planned, StringComparison.Ordinal))
             yield return $"{node.Name}: the snapshot schedule is \"{save}\", planned \"{planned}\" [save-differs]";
-        foreach (var status in s_statuses.Where(s => info[s] is not ("ok" or "")))
-            yield return $"{node.Name}: {status} is {info[status]}";
+        foreach (var failed in FailedSaves(node, info))
+            yield return failed;
     }
+
+    /// <summary>Lists the kinds of write to disk whose last attempt failed.</summary>
+    internal static IEnumerable<string> FailedSaves(RunningNode node, InfoReply info) =>
+        s_statuses.Where(s => info[s] is not ("ok" or "")).Select(status => $"{node.Name}: {status} is {info[status]} [save-failed]");
 
     private static string Summary(RunningNode node) => (Planned(node, "appendonly") is "yes", Planned(node, "save") is { Length: > 0 }) switch
     {

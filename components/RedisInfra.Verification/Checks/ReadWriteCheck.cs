@@ -52,6 +52,12 @@ internal sealed class ReadWriteCheck() : Check("read-write")
             return arrived ? [] : [$"{replica.Name} did not receive a key written to its primary [not-replicated]"];
         }));
         await client.DeleteAsync(key);
+        if (subject.Deployment.Service is null
+            && WriteHealth.NearlyOutOfMemory(shard.Primary, InfoReply.Parse(await subject.Nodes.TextAsync(shard.Primary, Login.Operator, "INFO", "memory", "errorstats"))) is { } full)
+        {
+            problems.Add(full);
+        }
+
         return problems;
     }
 }

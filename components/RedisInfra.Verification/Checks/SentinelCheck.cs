@@ -44,9 +44,22 @@ internal sealed class SentinelCheck() : Check("sentinels")
         problems.AddRange(Compare(sentinel, "quorum", state.Number("quorum"), subject.Shape.Quorum));
         problems.AddRange(Compare(sentinel, "replicas", replicas.Length, subject.Shape.ReplicasPerPrimary));
         problems.AddRange(replicas.Where(r => r["flags"] is not "slave").Select(r => $"{sentinel.Name} sees replica {r["name"]} as {r["flags"]}"));
-        if (problems.Count == 0)
-            await subject.Nodes.TextAsync(sentinel, Login.Operator, "SENTINEL", "CKQUORUM", master);
+        problems.AddRange(await QuorumAsync(subject.Nodes, sentinel, master));
         return problems;
+    }
+
+    /// <summary>Reports if the sentinel reaches too few others to fail over.</summary>
+    internal static async Task<IEnumerable<string>> QuorumAsync(IRedisNodes nodes, RunningNode sentinel, string master)
+    {
+        try
+        {
+            await nodes.TextAsync(sentinel, Login.Operator, "SENTINEL", "CKQUORUM", master);
+            return [];
+        }
+        catch (RedisNodeException e) when (e.Refused)
+        {
+            return [$"{e.Message}. No failover is possible. Start the missing sentinels, or run the update [no-quorum]"];
+        }
     }
 
     private static IEnumerable<string> Compare(RunningNode sentinel, string what, int? found, int planned) =>

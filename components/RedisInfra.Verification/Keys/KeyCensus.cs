@@ -30,7 +30,41 @@ public sealed record KeyCensus
     /// <summary>True if the count was taken before a change, and no verification has confirmed the keys since.</summary>
     public bool Unproven { get; init; }
 
+    /// <summary>
+    /// Identifies each node's last start without data files, by node name. The value is empty if the node has no record of one. Nodes that did not
+    /// answer are omitted. Null in a count by a release whose nodes kept no such record.
+    /// </summary>
+    public ImmutableSortedDictionary<string, string>? EmptyStarts { get; init; }
+
     public long Keys => Shards.Values.Sum(s => s.Keys);
+
+    /// <summary>The nodes that answered.</summary>
+    internal ImmutableHashSet<string> Counted { get; init; } = [];
+
+    private ImmutableSortedDictionary<string, string> KnownStarts => EmptyStarts ?? Nodes.ToImmutableSortedDictionary(n => n, _ => "", StringComparer.Ordinal);
+
+    /// <summary>Creates a census without key counts, which still reveals a shard that starts empty later.</summary>
+    public static KeyCensus WithoutCounts(RunningDeployment deployment, ImmutableSortedDictionary<string, string>? emptyStarts) => new()
+    {
+        At = default,
+        Platform = deployment.Platform,
+        Nodes = [.. deployment.DataNodes.Select(n => n.Name)],
+        Planned = deployment.DataNodes.Select(n => n.Shard ?? 0).Distinct().Count(),
+        Persistent = deployment.DataNodes.Any(n => n.Configuration.GetValueOrDefault("appendonly") is "yes" || n.Configuration.GetValueOrDefault("save") is { Length: > 0 }),
+        Shards = ImmutableSortedDictionary<int, KeyCount>.Empty,
+        EmptyStarts = emptyStarts,
+    };
+
+    /// <summary>Forgets nodes that are deleted on purpose, so that new nodes with their names may start empty.</summary>
+    public KeyCensus WithoutStartsOf(IEnumerable<string> nodes) => this with { EmptyStarts = KnownStarts.RemoveRange(nodes) };
+
+    /// <summary>Returns whether a node has started empty since the earlier census, with no peer to supply the data.</summary>
+    public bool StartedAloneSince(KeyCensus earlier, string node) =>
+        KnownStarts.TryGetValue(node, out var start) && EmptyStartReader.WasAlone(start) && earlier.KnownStarts.TryGetValue(node, out var then) && then != start;
+
+    /// <summary>Returns whether a node has had its data files without interruption since the earlier census.</summary>
+    internal bool KeptFilesSince(KeyCensus earlier, string node) =>
+        KnownStarts.TryGetValue(node, out var start) && earlier.KnownStarts.GetValueOrDefault(node) == start;
 
     /// <summary>The same, where nothing that was removed since an earlier count explains what is missing.</summary>
     internal KeyCensus WithRemovalsOf(KeyCensus earlier) => this with
@@ -60,13 +94,10 @@ public sealed record KeyCensus
         var data = deployment.DataNodes.ToList();
         var seen = await Task.WhenAll(data.Select(async node => (Shard: node.Shard ?? 0, Count: await CountAsync(nodes, node))));
         var shards = seen.Where(s => s.Count is not null).GroupBy(s => s.Shard, s => s.Count!).ToList();
-        return new()
+        return WithoutCounts(deployment, emptyStarts: null) with
         {
             At = time.GetUtcNow(),
-            Platform = deployment.Platform,
-            Nodes = [.. data.Select(n => n.Name)],
-            Planned = data.Select(n => n.Shard ?? 0).Distinct().Count(),
-            Persistent = data.Any(n => n.Configuration.GetValueOrDefault("appendonly") is "yes" || n.Configuration.GetValueOrDefault("save") is { Length: > 0 }),
+            Counted = [.. seen.Select(s => s.Count?.Node).OfType<string>()],
             Copied = [.. shards.Where(s => s.Any(c => c is { Leads: false, Keys: > 0 })).Select(s => s.Key)],
             Evicted = seen.Select(s => s.Count).OfType<KeyCount>().DistinctBy(c => c.Process, StringComparer.Ordinal).ToImmutableDictionary(c => c.Process, c => c.Evicted, StringComparer.Ordinal),
             Shards = shards.ToImmutableSortedDictionary(

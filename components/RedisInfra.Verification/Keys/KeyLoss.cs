@@ -12,6 +12,9 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
 {
     public const string Name = "keys";
 
+    /// <summary>The environment variable that, set to <c>true</c>, makes <c>pulumi up</c> accept a loss.</summary>
+    public const string AcceptVariable = "REDISINFRA_ACCEPT_LOSS";
+
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
 
     /// <param name="before">The count before a change; null if nothing changed.</param>
@@ -20,6 +23,18 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
     {
         before = Concerns(before) ? before : null;
         recorded = Concerns(recorded) ? recorded : null;
+        var byCounts = JudgeCounts(before, recorded is { Shards.IsEmpty: false } ? recorded : null);
+        if (recorded is null || byCounts.Status == VerificationStatus.Failed)
+            return byCounts;
+
+        // The counts miss keys that were written after the last count, and a loss that new writes conceal.
+        var empty = EmptyShard.Since(recorded, now, deployment).ToLookup(shard => shard.IsLoss, shard => shard.Description);
+        var result = byCounts with { Warning = empty[false].Any() ? string.Join("; ", empty[false]) : null };
+        return empty[true].Any() ? result with { Status = VerificationStatus.Failed, Detail = $"{string.Join(", ", empty[true])}. {Advice()}" } : result;
+    }
+
+    private CheckResult JudgeCounts(KeyCensus? before, KeyCensus? recorded)
+    {
         if ((before ?? recorded) is null)
             return new(Name, VerificationStatus.NotApplicable, "there is no earlier key count to compare with");
         if (!now.IsWhole)
@@ -104,7 +119,8 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
         var places = deployment.DataNodes.Select(n => n.Data).OfType<string>().ToImmutableArray();
         return "Stop all clients that write, and save a copy of the data files, which are as the nodes found or left them"
             + (places.IsEmpty ? "" : $": {string.Join(", ", places)}")
-            + "; then restore the newest files that have the data. To accept the loss instead, run `redisinfra up --accept-loss`";
+            + "; then restore the newest files that have the data, or a backup. To accept the current state, run `redisinfra up --accept-loss`, "
+            + $"or `{AcceptVariable}=true pulumi up` if Pulumi manages the stack";
     }
 
     private static string Text(long count) => count.ToString(CultureInfo.InvariantCulture);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace RedisInfra.Verification;
 
@@ -17,4 +18,8 @@ public sealed record DeploymentStatus
 
     /// <summary>The differences from the plan, one sentence each.</summary>
     public ImmutableArray<string> Problems { get; init; } = [];
+
+    /// <summary>The <see cref="Problems"/> that affect applications but leave the deployment redundant, such as a primary that is out of memory.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> ServiceProblems { get; init; } = [];
 }

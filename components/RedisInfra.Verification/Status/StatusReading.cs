@@ -1,10 +1,9 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Asks each node once how it is. A look, not a proof: that is what checks and drills are for.</summary>
+/// <summary>Reads the current status of each node. Unlike the checks, it writes nothing and does not wait for the deployment to settle.</summary>
 internal static class StatusReading
 {
     public static async Task<DeploymentStatus> ReadAsync(Subject subject)
@@ -13,38 +12,25 @@ internal static class StatusReading
         var status = new DeploymentStatus { Name = deployment.Name, Topology = deployment.Topology };
         if (deployment.Service is not null || !deployment.ReachableFromHere)
             return status with { Problems = ["its nodes can't be queried from here"] };
-        var read = await Task.WhenAll(deployment.Nodes.Select(node => ReadAsync(subject, node)));
-        var nodes = WithDistance(deployment, [.. read.Select(r => r.Node)]);
+        var readings = await NodeReading.OfAllAsync(subject);
+        var problems = new StatusProblems(subject, readings);
+        var (ofNodes, ofService) = (problems.OfNodesAsync(), problems.OfServiceAsync());
+        var sentinels = await Task.WhenAll(readings.Where(r => r is { Node.Kind: NodeKind.Sentinel, Info: not null }).Select(r => problems.OfSentinelAsync(r.Node)));
         return status with
         {
-            Nodes = nodes,
-            Failovers = read.Max(r => r.Failovers),
-            Problems = [.. read.SelectMany(r => r.Problems), .. ProblemsOf(deployment, nodes)],
+            Nodes = WithDistance(deployment, [.. readings.Select(StatusOf)]),
+            Failovers = sentinels.Max(s => s.Failovers),
+            Problems = [.. (await ofNodes).Concat(sentinels.SelectMany(s => s.Problems)).Concat(await ofService).Distinct(StringComparer.Ordinal)],
+            ServiceProblems = await ofService,
         };
     }
 
-    private static async Task<(NodeStatus Node, long? Failovers, ImmutableArray<string> Problems)> ReadAsync(Subject subject, RunningNode node)
+    private static NodeStatus StatusOf(NodeReading reading) => reading switch
     {
-        try
-        {
-            var info = InfoReply.Parse(await subject.Nodes.TextAsync(node, Login.Operator, "INFO"));
-            if (node.Kind == NodeKind.Data)
-                return (OfDataNode(node, info), null, info["loading"] is "1" ? [$"{node.Name} is still loading its data"] : []);
-            var master = await subject.Nodes.SentinelMasterAsync(node, subject.Deployment.SentinelMaster!);
-            var others = master.Number("num-other-sentinels");
-            return (
-                new() { Name = node.Name, Role = NodeRole.Sentinel, Clients = info.Number("connected_clients") },
-                master.Number("config-epoch"),
-                [
-                    .. others == subject.Shape.Sentinels - 1 ? [] : new[] { string.Create(CultureInfo.InvariantCulture, $"{node.Name} knows {others} other sentinels, planned {subject.Shape.Sentinels - 1}") },
-                    .. master["flags"] is "master" ? [] : new[] { $"{node.Name} sees the primary as {master["flags"]}" },
-                ]);
-        }
-        catch (RedisNodeException e)
-        {
-            return (new() { Name = node.Name }, null, [e.Refused ? e.Message : $"{node.Name} doesn't answer"]);
-        }
-    }
+        { Info: null } => new() { Name = reading.Node.Name },
+        { Node.Kind: NodeKind.Data } => OfDataNode(reading.Node, reading.Info),
+        _ => new() { Name = reading.Node.Name, Role = NodeRole.Sentinel, Clients = reading.Info.Number("connected_clients") },
+    };
 
     private static NodeStatus OfDataNode(RunningNode node, InfoReply info)
     {
@@ -73,19 +59,5 @@ internal static class StatusReading
         return [.. deployment.Nodes.Zip(nodes, (planned, node) => node.Role == NodeRole.Replica && written.TryGetValue(planned.Shard ?? -1, out var offset)
             ? node with { Behind = Math.Max(0, (offset - node.Offset) ?? 0) }
             : node)];
-    }
-
-    private static IEnumerable<string> ProblemsOf(RunningDeployment deployment, ImmutableArray<NodeStatus> nodes)
-    {
-        foreach (var shard in deployment.Nodes.Zip(nodes).Where(n => n.First.Kind == NodeKind.Data).GroupBy(n => n.First.Shard))
-        {
-            var where = shard.Key is { } number ? string.Create(CultureInfo.InvariantCulture, $" in shard {number}") : "";
-            var leading = shard.Count(n => n.Second.Role == NodeRole.Primary);
-            if (leading != 1)
-                yield return leading == 0 ? $"no primary{where}" : string.Create(CultureInfo.InvariantCulture, $"{leading} primaries{where}");
-        }
-
-        foreach (var node in nodes.Where(n => n.Linked == false))
-            yield return $"{node.Name} is disconnected from its primary";
     }
 }

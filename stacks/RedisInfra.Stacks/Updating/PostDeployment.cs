@@ -69,17 +69,29 @@ internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous
     {
         var run = VerificationRun.Create(TimeProvider.System);
         var narrator = new Narrator(line => Log.Info(line, ephemeral: true), _ => { });
-        var drills = new VerificationRequest(config.Verification.Drills) { Workloads = config.Verification.Workloads, Budgets = config.Verification.Budgets };
+        var checks = new VerificationRequest([]) { Recorded = Recorded(targets) };
+        var drills = checks with { Drills = config.Verification.Drills, Workloads = config.Verification.Workloads, Budgets = config.Verification.Budgets };
         var skipsDrills = Environment.GetEnvironmentVariable(SkipDrillsVariable) is "true";
         var reports = await Task.WhenAll(targets.GroupBy(t => HasChanged(t) && !skipsDrills, t => t.Running).Select(
-            group => run.RunAsync(group, group.Key ? drills : new([]), narrator, CancellationToken.None)));
+            group => run.RunAsync(group, group.Key ? drills : checks, narrator, CancellationToken.None)));
         return new() { Deployments = reports.SelectMany(r => r.Deployments).ToImmutableSortedDictionary(StringComparer.Ordinal) };
     }
+
+    // A deployment that was given another place for its data starts empty as planned.
+    private ImmutableDictionary<string, KeyCensus> Recorded(List<Target> targets) => previous.Deployments
+        .Where(_ => Environment.GetEnvironmentVariable(KeyLoss.AcceptVariable) is not "true")
+        .Where(earlier => targets.SelectMany(t => t.Running.DataNodes).IntersectBy(earlier.DataNodes.Select(n => n.Data), n => n.Data, StringComparer.Ordinal).Any())
+        .ToImmutableDictionary(d => d.Name, d => KeyCensus.WithoutCounts(d, previous.Records.GetValueOrDefault(d.Name)?.EmptyStarts), StringComparer.Ordinal);
 
     private bool HasChanged(Target target) => previous.Records.GetValueOrDefault(target.Config.Name)?.Revision != target.Revision;
 
     private ImmutableSortedDictionary<string, UpdateRecord> RecordsOf(ImmutableArray<Target> targets, VerificationReport report) =>
-        targets.ToImmutableSortedDictionary(t => t.Config.Name, t => new UpdateRecord(t.Revision, t.Config.SecretSettings(), DrillsOf(t, report)), StringComparer.Ordinal);
+        targets.ToImmutableSortedDictionary(t => t.Config.Name, t => RecordOf(t, report), StringComparer.Ordinal);
+
+    private UpdateRecord RecordOf(Target target, VerificationReport report) => new(target.Revision, target.Config.SecretSettings(), DrillsOf(target, report))
+    {
+        EmptyStarts = report.Deployments.GetValueOrDefault(target.Config.Name)?.Census?.EmptyStarts ?? previous.Records.GetValueOrDefault(target.Config.Name)?.EmptyStarts,
+    };
 
     private ImmutableArray<string> DrillsOf(Target target, VerificationReport report)
     {

@@ -19,6 +19,7 @@ public sealed class ManagedRedisRulesTests
         new("A3", "networking.port", ManagedPlan(settings: Small with { Networking = new() { Port = 6379 } }), ManagedPlan()),
         new("A3", "networking.sentinelPort", ManagedPlan(settings: Small with { Networking = new() { SentinelPort = 26379 } }), ManagedPlan()),
         new("A4", "failover", ManagedPlan(settings: Small with { Failover = new() { DownAfter = TimeSpan.FromSeconds(3) } }), ManagedPlan()),
+        new("A5", "memory.replicaBuffer", ManagedPlan(settings: new() { Memory = new() { ReplicaBuffer = MemorySize.Mebibytes(16) } }), ManagedPlan()),
         new("A5", "memory.maxmemory", ManagedPlan(settings: new() { Memory = new() { MaxMemory = MemorySize.Mebibytes(64) } }), ManagedPlan()),
         new("A6", "monitoring.port", ManagedPlan(settings: Small with { Monitoring = new() { Enabled = true, Port = 9121 } }), ManagedPlan(settings: Small with { Monitoring = new() { Enabled = true } })),
         new("A6", "monitoring.alerts.thresholds", ManagedPlan(settings: Small with { Monitoring = Warns("RedisErrors") }), ManagedPlan(settings: Small with { Monitoring = Warns("RedisMemoryHigh") })),

@@ -81,15 +81,18 @@ public sealed class LocalRecoveryTests
     }
 
     [PulumiFact]
-    public async Task Deleted_directories_are_created_again_by_up_and_do_not_stop_destroy()
+    public async Task Deleted_directories_fail_up_until_the_loss_is_accepted_and_do_not_stop_destroy()
     {
         await using var cache = await LocalCache.Deploy(Checkout.One);
         var nodes = Path.Combine(cache.Checkout.Root, ".redisinfra");
 
         await cache.Kill("cache-node-0");
         Directory.Delete(nodes, recursive: true);
-        await cache.Stack.Up();
+        var refused = await cache.Stack.UpFails();
+        MessageAssert.Contains("cache-node-0 ... [shard-empty] ... REDISINFRA_ACCEPT_LOSS=true", refused.ToString());
         Assert.Equal("PONG", await cache.Ask("cache-node-0", "ping"));
+        cache.Stack.Environment["REDISINFRA_ACCEPT_LOSS"] = "true";
+        await cache.Stack.Up();
 
         Directory.Delete(nodes, recursive: true);
         await cache.Stack.Destroy();

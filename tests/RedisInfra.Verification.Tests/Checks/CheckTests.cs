@@ -147,8 +147,8 @@ public sealed class CheckTests
             n => n.Answer("s-2 SENTINEL REPLICAS mymaster", new[] { new[] { "name", "127.0.0.1:7001", "flags", "s_down,slave,disconnected" } })));
 
     [Fact]
-    public async Task Sentinels_that_could_not_agree_fail_the_sentinels() => Assert.Equal(
-        "s-0: NOQUORUM 1 usable Sentinels",
+    public async Task Sentinels_that_could_not_agree_fail_the_sentinels() => MessageAssert.Contains(
+        "s-0: NOQUORUM 1 usable Sentinels ... [no-quorum]",
         await ProblemAsync(
             new SentinelCheck(), Deployments.Sentinel,
             n => n.Refuse("s-0 SENTINEL CKQUORUM mymaster", "NOQUORUM 1 usable Sentinels")));

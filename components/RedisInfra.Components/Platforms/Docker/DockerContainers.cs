@@ -58,7 +58,16 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
     }
 
     // What else changes its scripts read by themselves, or are told: new passwords, too.
-    private string FingerprintOf(NodePlan node) => Digest.Of($"{node.Configuration}{(request.Args.Settings.Auth.Enabled ? "" : "without passwords")}");
+    private string FingerprintOf(NodePlan node) => Digest.Of($"{WithDefaultReplicaBuffer(node.Configuration)}{(request.Args.Settings.Auth.Enabled ? "" : "without passwords")}");
+
+    // The form Command applies this limit to running nodes. Replacing them would not work while a replica cannot finish its sync.
+    private string WithDefaultReplicaBuffer(string configuration)
+    {
+        var settings = request.Args.Settings;
+        string Limits(MemorySize? buffer) =>
+            OutputBuffers.ReplicaLimits(MemoryBudget.For(settings with { Memory = settings.Memory with { ReplicaBuffer = buffer } }, plan.Shape).ReplicaBuffer);
+        return configuration.Replace($" slave {Limits(settings.Memory.ReplicaBuffer)}", $" slave {Limits(buffer: null)}", StringComparison.Ordinal);
+    }
 
     private ContainerNetworksAdvancedArgs Endpoint(NodePlan node, Network network)
     {

@@ -21,9 +21,10 @@ internal sealed class DockerReconciler(PlatformRequest request, RedisPlan plan, 
         request.Child(network));
 
     /// <summary>Makes the form Command also restart failed nodes and stop dropped nodes.</summary>
+    /// <param name="onFailure">Shell text that follows the command and handles its failure.</param>
     /// <param name="containers">The nodes and the container that uploads their files. A new one is followed by a look at the whole deployment.</param>
     /// <returns>The Command's <see cref="CommandRevision"/>.</returns>
-    public Output<string> Extend(CommandArgs form, IEnumerable<Container> containers)
+    public Output<string> Extend(CommandArgs form, string onFailure, IEnumerable<Container> containers)
     {
         var script = Script(
             ("nodes", string.Join('\n', plan.Nodes.Select(node => $"{_names.Node(node.Name)} {platform.EndpointOf(plan, node)}"))),
@@ -33,7 +34,7 @@ internal sealed class DockerReconciler(PlatformRequest request, RedisPlan plan, 
         // The stored revision need not be deleted first: a revert uploads the files again, with a container that has a new id.
         var inputs = Output.All(containers.Select(container => container.Id)).Apply(ids => $"{script} {string.Join(' ', ids)}");
         var revision = CommandRevision.Of(inputs, Run("revision"), Run("reconciled"));
-        form.Create = form.Update = "sh -s reconcile";
+        form.Create = form.Update = $"sh -s reconcile {onFailure}";
         form.Stdin = script;
         form.Environment.Add(CommandRevision.Variable, revision);
         return revision;

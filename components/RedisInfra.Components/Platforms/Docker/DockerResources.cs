@@ -137,15 +137,25 @@ internal sealed class DockerResources
         return new Command($"{_request.Name}-secrets", args, _request.Child(form));
     }
 
+    // The script runs in a new container, because the nodes' own containers may be the ones that do not start.
+    private string Diagnose()
+    {
+        var script = _platform.Docker(
+            $"run --rm -i --network none --cap-drop ALL --user {DockerSandbox.NodeUser} --volume {_names.Configuration}:{DockerNames.Root}:ro "
+            + $"--entrypoint sh {_platform.Image} {DockerNames.Root}/bin/{NodeScripts.Diagnosis} $node");
+        return $"for node in {string.Join(' ', _plan.Nodes.Select(n => n.Name))}; do {_platform.Docker($"logs --tail 300 {_names.Node("$node")}")} 2>&1 | {script}; done";
+    }
+
     // By a command: a container that ends with an error would count as deployed, and the next update not try again.
     private (Command Resource, Output<string>? Revision) Form(IReadOnlyCollection<Resource> after, Container files)
     {
         var first = _names.Node(_plan.Nodes[0].Name);
         string Verb(string verb) => _platform.Command($"exec --env NODE_HOME={DockerNames.FormHome} {first} sh {DockerNames.Script} {verb}");
+        var onFailure = $"|| {{ {Diagnose()} >&2; exit 1; }}";
         var args = new CommandArgs
         {
-            Create = Verb("form"),
-            Update = Verb("form"),
+            Create = $"{Verb("form")} {onFailure}",
+            Update = $"{Verb("form")} {onFailure}",
             // Before its nodes go: the engine kills one that can't save, and its volume stays.
             Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_trials.AllSavable}) "
                 + $"|| {{ echo 'fix the error above, or discard the data with --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
@@ -156,7 +166,7 @@ internal sealed class DockerResources
                 ["REDISINFRA_PLAN"] = $"{_plan.Fingerprint} {_platform.Image}{(_platform.Ipv6SubnetOf(_plan.Deployment) is { } second ? $" {second}" : "")}",
             },
         };
-        var revision = _reconciler?.Extend(args, after.OfType<Container>().Append(files));
+        var revision = _reconciler?.Extend(args, onFailure, after.OfType<Container>().Append(files));
         return (new Command($"{_request.Name}-form", args, _request.Child(after)), revision);
     }
 }

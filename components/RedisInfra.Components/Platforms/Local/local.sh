@@ -166,6 +166,11 @@ delete() {
 case $verb in create | update | delete | restart | rebirth | recover) [ ! -f "$run/cut" ] || sh "$bin/partition.sh" join "$NODE_HOME" ;; esac
 
 case $verb in
+  create | update | restart) trap '[ $? = 0 ] || diagnose "$NODE_HOME"' EXIT ;;
+  form | reconcile) trap '[ $? = 0 ] || diagnose "$deployment"/*' EXIT ;;
+esac
+
+case $verb in
   create) rm -f "$deployment/dissolved"; update ;;
   run) run_node ;;
   resume) as_it_was; run_node ;;

@@ -5,6 +5,17 @@ revive() {
   running || { say "the process exited and is being restarted. Last lines of its log:" && tail -n 5 "$run/log" >&2 && configured && launch run; }
 }
 
+# diagnose HOME...: after a failure, prints the causes that the logs of these nodes show.
+diagnose() {
+  for home in "$@"; do
+    if [ ! -f "$home/conf/node.env" ] || [ ! -f "$home/run/log" ]; then continue; fi
+    failing=$(sh "$bin/local.sh" probe "$home" 2>/dev/null || echo failing)
+    tail -n 300 "$home/run/log" | sh "$bin/diagnose.sh" "${home##*/}" "$failing" >&2 || :
+  done
+  # A full disk also stops the logs.
+  ! df -Pk "$deployment" | grep -q ' 0  *[0-9]*% ' || say "the disk that holds $deployment is full. Free space [disk-full]"
+}
+
 # the_dead: the names of the deployment's nodes that have ended.
 the_dead() {
   for facts in "$deployment"/*/conf/node.env; do

@@ -22,6 +22,8 @@ internal static partial class AzureRules
             "Azure detects a failed primary itself, within 10 to 15 s; remove `failover`"),
         new("A5", "memory.maxmemory", p => p.Settings.Memory.MaxMemory is not null, p => p.Settings.Memory.MaxMemory,
             "Azure derives maxmemory from the SKU; remove this setting, and set `memory.limit` to the memory that the data needs"),
+        new("A5", "memory.replicaBuffer", p => p.Settings.Memory.ReplicaBuffer is not null, p => p.Settings.Memory.ReplicaBuffer,
+            "Azure controls replication; remove this setting"),
         new("A6", "monitoring.port", p => p.Settings.Monitoring.Port is not null, p => p.Settings.Monitoring.Port,
             "there is no exporter on Azure, where `monitoring.enabled` creates alerts on the service's own metrics; remove this setting"),
         new("A6", "monitoring.alerts.thresholds", p => Unmeasured(p).Any(), p => string.Join(", ", Unmeasured(p)),

@@ -1,0 +1,69 @@
+#!/bin/sh
+# usage: diagnose.sh NODE [failing] <LOG
+# Reads the end of a node's log and prints each unresolved failure with its remedy, one per line. If it recognizes none, it prints the last
+# relevant lines, provided that the log ends before the node served or `failing` is given. Needs no other file.
+set -eu
+
+node=$1 failing=${2-}
+NL='
+'
+# Each of these holds "explanation NL log line" until a later line shows that the failure is over.
+startup='' link='' disk='' fork='' memory='' buffer=''
+serving=yes replica=no last1='' last2='' last3=''
+
+# Valkey writes PRIMARY where Redis writes MASTER.
+while IFS= read -r line || [ -n "$line" ]; do
+  case $line in
+    '' | *masterauth* | *auth-pass* | *sentinel-pass*) continue ;; # a configuration error quotes its line
+    *'REPLICA sync started'* | *'Non blocking connect'* | *'replied to PING'*) continue ;;
+    *'* Connecting to '* | *'* Reconnecting to '*) serving=no replica=yes && continue ;;
+    *'Ready to accept connections'* | *'Sentinel ID is'*) serving=yes startup='' disk='' fork='' buffer='' ;;
+    *'sync: Finished with success'* | *'Successful partial resynchronization'* | *' MODE enabled'* | *'Failover election won'*)
+      serving=yes replica=no link='' memory=''
+      ;;
+    *'terminated with success'* | *'DB saved on disk'* | *'write error looks solved'*) disk='' fork='' ;;
+    *': starting as '*) serving=no replica=no link='' ;;
+    *': waiting for '* | *'Waiting for one'*) serving=no ;;
+    *'Address already in use'* | *'Address in use'*)
+      startup="another process uses its port. Stop that process, or change networking.port [port-in-use]$NL$line"
+      ;;
+    *"Can't handle RDB format version"*)
+      text="this server cannot read the RDB version of the data. Run the server version that wrote the data [rdb-version]$NL$line"
+      if [ "$replica" = yes ]; then link=$text; else startup=$text; fi
+      ;;
+    *'crashed by signal'* | *'ASSERTION FAILED'*) serving=no startup="the server crashed. Its log has a bug report [server-crashed]$NL$line" ;;
+    *'Out Of Memory allocating'* | *'[killed]'*)
+      serving=no memory="the server ran out of memory or was killed. Raise memory.limit, or free memory on the host [out-of-memory]$NL$line"
+      ;;
+    *' fork: '* | *'terminated by signal 9'*)
+      fork="the process that writes a snapshot could not start or was killed. Raise memory.limit or the limit on processes, and set vm.overcommit_memory=1 on the host [fork-failed]$NL$line"
+      ;;
+    *'No space left on device'* | *'uota exceeded'*) disk="its disk is full. Free space, or enlarge the volume [disk-full]$NL$line" ;;
+    *'Read-only file system'* | *'Permission denied'* | *'Is a directory'* | *'Input/output error'* | *'File too large'*)
+      disk="it cannot write to its data directory. Fix the error that the log names [disk-unwritable]$NL$line"
+      ;;
+    *' flags=S'*'output buffer limits'*)
+      buffer="writes overflowed a replica's output buffer, which restarts its sync. Raise memory.replicaBuffer, or reduce writes until the replica has synchronized [replica-buffer-overflow]$NL${line%% laddr=*} ... ${line##*resp=? }"
+      ;;
+    *'Unable to AUTH to'* | *'reply to PSYNC'*NOAUTH* | *'reply to PSYNC'*NOPERM*)
+      link="its primary rejects the replication user. Run the update, which restores users and passwords, then restart this node if the link stays down [replication-auth]$NL$line"
+      ;;
+    *'socket for SYNC'*SSL* | *'socket for SYNC'*certificate*)
+      link="the TLS handshake with its primary fails. Both need the same tls settings, and unexpired certificates of one CA [replication-tls]$NL$line"
+      ;;
+    *'reply to PING from'*'max number of clients'*)
+      link="its primary is at maxclients. Close connections, or raise redis.maxclients [primary-maxclients]$NL$line"
+      ;;
+    *'socket for SYNC'* | *'Timeout connecting to the'* | *'Failed to read response from the server'*)
+      link="it cannot connect to its primary. Check that the primary runs, is reachable and has the same tls settings [primary-unreachable]$NL$line"
+      ;;
+  esac
+  last1=$last2 last2=$last3 last3=$line
+done
+
+[ "$serving/$failing" != yes/ ] || memory=''
+for cause in "$startup" "$memory" "$disk" "$fork" "$buffer" "$link"; do
+  [ -z "$cause" ] || printf '%s: %s (log: %.300s)\n' "$node" "${cause%%"$NL"*}" "${cause#*"$NL"}"
+done
+[ -z "$startup$memory$disk$fork$buffer$link" ] && [ "$serving/$failing" != yes/ ] && [ -n "$last3" ] || exit 0
+printf '%s: its log ends with: %.200s%s%.200s%s%.500s [last-log-lines]\n' "$node" "$last1" "${last1:+ | }" "$last2" "${last2:+ | }" "$last3"

@@ -1,0 +1,33 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>Reads the record of each node's last start without data files, which <c>start.sh</c> publishes in the process title.</summary>
+internal static class EmptyStartReader
+{
+    private const string Prefix = "empty-start=";
+
+    /// <summary>Whether no peer had keys to supply at that start.</summary>
+    public static bool WasAlone(string start) => start.EndsWith("-alone", StringComparison.Ordinal);
+
+    /// <inheritdoc cref="KeyCensus.EmptyStarts"/>
+    public static async Task<ImmutableSortedDictionary<string, string>> ReadAsync(IRedisNodes nodes, IEnumerable<RunningNode> dataNodes)
+    {
+        var starts = await Task.WhenAll(dataNodes.Select(async node => (node.Name, Start: await ReadAsync(nodes, node))));
+        return starts.Where(s => s.Start is not null).ToImmutableSortedDictionary(s => s.Name, s => s.Start!, StringComparer.Ordinal);
+    }
+
+    private static async Task<string?> ReadAsync(IRedisNodes nodes, RunningNode node)
+    {
+        try
+        {
+            var words = (await nodes.ListAsync(node, Login.Operator, "CONFIG", "GET", "proc-title-template")).SelectMany(text => text.Split(' '));
+            return words.FirstOrDefault(word => word.StartsWith(Prefix, StringComparison.Ordinal))?[Prefix.Length..] ?? "";
+        }
+        catch (RedisNodeException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Security.Authentication;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>Finds the causes of failures in the servers' replies and in the nodes' logs. Asks nothing of a healthy deployment.</summary>
+internal sealed class Diagnosis(Subject subject, IReadOnlyList<NodeReading> readings)
+{
+    private const int LogLines = 300;
+
+    private static readonly TimeSpan s_logTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Appends the causes to the details of the checks that failed.</summary>
+    public static async Task<ImmutableArray<CheckResult>> ExplainAsync(Subject subject, ImmutableArray<CheckResult> results)
+    {
+        if (results.All(r => r.Status != VerificationStatus.Failed))
+            return results;
+        var diagnosis = new Diagnosis(subject, await NodeReading.OfAllAsync(subject));
+        return [.. await Task.WhenAll(results.Select(async result =>
+        {
+            var causes = result.Status != VerificationStatus.Failed ? [] : result.Name switch
+            {
+                "ping" => await diagnosis.OfUnavailableNodesAsync(),
+                "replication" => await diagnosis.OfBrokenLinksAsync(),
+                "persistence" => await diagnosis.OfFailedSavesAsync(),
+                _ => [],
+            };
+            return result with { Detail = string.Join("; ", causes.Prepend(result.Detail)) };
+        }))];
+    }
+
+    /// <summary>Explains each node that does not reply to <c>INFO</c>, or is loading.</summary>
+    public Task<string[]> OfUnavailableNodesAsync() => CollectAsync(readings.Where(r => r.Info is null || r.IsLoading), async reading =>
+    {
+        var (replied, problem) = await PingAsync(reading);
+        return [problem, .. replied ? [] : await LogAsync(reading.Node, isFailing: true)];
+    });
+
+    /// <summary>Explains replicas without a link. The cause is as often in the primary's log as in the replica's.</summary>
+    public Task<string[]> OfBrokenLinksAsync()
+    {
+        var shards = readings.Where(r => r.Replication is { IsPrimary: false, LinkUp: false }).Select(r => r.Node.Shard).ToHashSet();
+        return CollectAsync(
+            readings.Where(r => shards.Contains(r.Node.Shard) && r.Replication is { LinkUp: false }),
+            async reading => reading.Node.Control?.Log is null ? [.. ResyncLoop(reading)] : await LogAsync(reading.Node, isFailing: !reading.Replication!.IsPrimary));
+    }
+
+    public Task<string[]> OfFailedSavesAsync() => CollectAsync(
+        readings.Where(r => r.Info is not null && PersistenceCheck.FailedSaves(r.Node, r.Info).Any()),
+        async reading => IsDiskFull(reading.Node)
+            ? [$"{reading.Node.Name}: the disk that holds {reading.Node.Data} is full. Free space [disk-full]"]
+            : await LogAsync(reading.Node, isFailing: true));
+
+    private static async Task<string[]> CollectAsync(IEnumerable<NodeReading> suspects, Func<NodeReading, Task<string[]>> causes) =>
+        [.. (await Task.WhenAll(suspects.Select(causes))).SelectMany(c => c)];
+
+    // On this machine the log shares the disk, so the log cannot tell.
+    private static bool IsDiskFull(RunningNode node) => Directory.Exists(node.Data) && new DriveInfo(node.Data).AvailableFreeSpace < 1024 * 1024;
+
+    // Without a log, the counter is the only trace of an overflowing buffer.
+    private IEnumerable<string> ResyncLoop(NodeReading reading) => reading.Info!.Number("sync_full") is { } syncs && syncs > subject.Shape.DataNodes
+        ? [string.Create(
+            CultureInfo.InvariantCulture,
+            $"{reading.Node.Name} has started {syncs} full syncs. If that number keeps rising, writes probably overflow the replica output buffer: raise memory.replicaBuffer [resync-loop]")]
+        : [];
+
+    // StackExchange.Redis hides the error with which a server refuses its handshake, so this uses a raw connection.
+    private async Task<(bool Replied, string Problem)> PingAsync(NodeReading reading)
+    {
+        var node = reading.Node;
+        try
+        {
+            return (true, OfReply(reading, await PingAsync(node)));
+        }
+        catch (RedisNodeException e) when (e.Refused)
+        {
+            return (true, OfReply(reading, e.Reason));
+        }
+        catch (Exception e) when (e is RedisNodeException or IOException or TimeoutException)
+        {
+            var failure = e is RedisNodeException ? e.InnerException ?? e : e;
+            var cause = failure switch
+            {
+                _ when RedisFailure.IsLate(failure) => "The node is frozen, overloaded or cut off, or a long command blocks it",
+                AuthenticationException => "The TLS handshake failed. Check the certificates' CA and expiry",
+                IOException => "It closes the connection. It is at maxclients, or its TLS settings differ from the plan",
+                _ => "Run the update to start it",
+            };
+            return (false, $"{node.Name} doesn't answer at {node.Address}: {RedisFailure.ReasonOf(failure).TrimEnd('.')}. {cause} [no-answer]");
+        }
+    }
+
+    private async Task<string> PingAsync(RunningNode node)
+    {
+        if (subject.Deployment.OperatorPassword is not { } password)
+            return await subject.Nodes.StrangerAsync(node, "PING");
+        using var connection = await subject.Nodes.LogInAsync(node, AclUsers.Operator, password);
+        return await connection.AskAsync("PING").WaitAsync(TimeSpan.FromSeconds(2), subject.Time);
+    }
+
+    private static string OfReply(NodeReading reading, string reply)
+    {
+        var error = reply.TrimStart('-');
+        var remedy = error.Split(' ')[0] switch
+        {
+            "BUSY" => "A script blocks it. Wait, or send SCRIPT KILL or FUNCTION KILL as operator [busy]",
+            "LOADING" => "Wait until it has loaded its data [loading]",
+            "WRONGPASS" or "NOAUTH" => "Its passwords differ from the plan. Run the update [login-failed]",
+            "ERR" when error.Contains("max number of clients", StringComparison.Ordinal) => "Close connections, or raise redis.maxclients [maxclients]",
+            _ => null,
+        };
+        return remedy is not null
+            ? $"{reading.Node.Name} answers \"{error}\". {remedy}"
+            : reading.Failure?.Message ?? $"{reading.Node.Name} is still loading its data [loading]";
+    }
+
+    private async Task<string[]> LogAsync(RunningNode node, bool isFailing)
+    {
+        if (node.Control?.Log is not { } log)
+            return [];
+        var command = string.Create(
+            CultureInfo.InvariantCulture,
+            $"(LINES={LogLines} FOLLOW=; {log}) 2>&1 | sh -c {Quoted(NodeScripts.All[NodeScripts.Diagnosis])} sh {Quoted(node.Name)} {(isFailing ? "failing" : "")}");
+        var (output, _) = await Shell.ReadAsync(command, s_logTimeout, subject.Time, CancellationToken.None);
+        return output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
+
+    private static string Quoted(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+}

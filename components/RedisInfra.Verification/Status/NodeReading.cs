@@ -1,0 +1,25 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>A node's reply to <c>INFO</c>, or the reason why there is none.</summary>
+internal sealed record NodeReading(RunningNode Node, InfoReply? Info, RedisNodeException? Failure)
+{
+    /// <summary>The replication state; null for a sentinel, and for a node that did not reply.</summary>
+    public ReplicationInfo? Replication { get; } = Info is null || Node.Kind != NodeKind.Data ? null : ReplicationInfo.Of(Info);
+
+    public bool IsLoading => Info?["loading"] is "1";
+
+    /// <summary>Queries all nodes at the same time.</summary>
+    public static Task<NodeReading[]> OfAllAsync(Subject subject) => Task.WhenAll(subject.Deployment.Nodes.Select(async node =>
+    {
+        try
+        {
+            return new NodeReading(node, InfoReply.Parse(await subject.Nodes.TextAsync(node, Login.Operator, "INFO")), Failure: null);
+        }
+        catch (RedisNodeException e)
+        {
+            return new NodeReading(node, Info: null, e);
+        }
+    }));
+}

@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>Lists what is wrong with a deployment right now, with the causes.</summary>
+internal sealed class StatusProblems(Subject subject, IReadOnlyList<NodeReading> readings)
+{
+    private readonly Diagnosis _diagnosis = new(subject, readings);
+
+    private IEnumerable<NodeReading> Serving => readings.Where(r => r.Replication is not null && !r.IsLoading);
+
+    private IEnumerable<NodeReading> Primaries => Serving.Where(r => r.Replication!.IsPrimary);
+
+    /// <summary>Finds missing nodes, primaries and links, and a cluster that is not healthy.</summary>
+    public async Task<ImmutableArray<string>> OfNodesAsync()
+    {
+        var (unavailable, links, cluster) = (_diagnosis.OfUnavailableNodesAsync(), _diagnosis.OfBrokenLinksAsync(), OfClusterAsync());
+        return [.. await unavailable, .. OfShards(), .. await links, .. await cluster];
+    }
+
+    /// <summary>Finds the reasons why nodes that run would still turn applications away, or not save their writes.</summary>
+    public async Task<ImmutableArray<string>> OfServiceAsync()
+    {
+        var writes = await Task.WhenAll(Primaries.Select(r => WriteHealth.ProblemAsync(subject.Nodes, r.Node, r.Info!)));
+        return
+        [
+            .. writes.OfType<string>(),
+            .. Serving.SelectMany(r => PersistenceCheck.FailedSaves(r.Node, r.Info!)),
+            .. await _diagnosis.OfFailedSavesAsync(),
+            .. from reading in Serving
+               let limit = reading.Info!.Number("maxclients")
+               where reading.Info!.Number("connected_clients") + (reading.Info!.Number("cluster_connections") ?? 0) >= limit
+               select string.Create(CultureInfo.InvariantCulture, $"{reading.Node.Name} has reached its limit of {limit} connections. Close connections, or raise redis.maxclients [maxclients]"),
+            .. from reading in Primaries
+               where subject.Shape.Failover == FailoverMode.Manual && reading.Node.Role != NodeRole.Primary
+               select $"{reading.Node.Name} is the primary, but applications write to the planned primary. Run the update to switch back [wrong-primary]",
+        ];
+    }
+
+    /// <summary>Finds what keeps a sentinel from failing over, or from directing clients to the primary.</summary>
+    public async Task<(long? Failovers, ImmutableArray<string> Problems)> OfSentinelAsync(RunningNode sentinel)
+    {
+        var (name, problems) = (subject.Deployment.SentinelMaster!, new List<string>());
+        long? failovers = null;
+        try
+        {
+            var master = await subject.Nodes.SentinelMasterAsync(sentinel, name);
+            failovers = master.Number("config-epoch");
+            if (master.Number("num-other-sentinels") is var others && others != subject.Shape.Sentinels - 1)
+                problems.Add(string.Create(CultureInfo.InvariantCulture, $"{sentinel.Name} knows {others} other sentinels, planned {subject.Shape.Sentinels - 1}"));
+            if (master["flags"] is not "master")
+                problems.Add($"{sentinel.Name} sees the primary as {master["flags"]}");
+            if (Serving.FirstOrDefault(r => r.Node.Address.ToString() == $"{master["ip"]}:{master["port"]}") is { Replication.IsPrimary: false } named)
+                problems.Add($"{sentinel.Name} names {named.Node.Name} as the primary, which is a replica [wrong-primary]");
+            problems.AddRange(await SentinelCheck.QuorumAsync(subject.Nodes, sentinel, name));
+        }
+        catch (RedisNodeException e)
+        {
+            problems.Add(e.Message);
+        }
+
+        return (failovers, [.. problems]);
+    }
+
+    private IEnumerable<string> OfShards()
+    {
+        foreach (var shard in readings.Where(r => r.Node.Kind == NodeKind.Data).GroupBy(r => r.Node.Shard))
+        {
+            var where = shard.Key is { } number ? string.Create(CultureInfo.InvariantCulture, $" in shard {number}") : "";
+            var primaries = shard.Where(r => r.Replication?.IsPrimary == true).ToList();
+            var linked = shard.Count(r => r.Replication?.LinkUp == true);
+            if (primaries is not [var primary])
+                yield return primaries.Count == 0 ? $"no primary{where}" : string.Create(CultureInfo.InvariantCulture, $"{primaries.Count} primaries{where}");
+            else if (primary.Replication!.Replicas.Length < linked)
+                yield return string.Create(CultureInfo.InvariantCulture, $"only {primary.Replication.Replicas.Length} of {linked} linked replicas replicate from {primary.Node.Name}. Run the update [replica-count]");
+        }
+
+        foreach (var reading in readings.Where(r => r.Replication is { IsPrimary: false, LinkUp: false }))
+        {
+            var syncing = reading.Info!["master_sync_in_progress"] is "1" ? ", and a full sync is in progress" : "";
+            yield return $"{reading.Node.Name} is disconnected from its primary{syncing} [link-down]";
+        }
+    }
+
+    // Most nodes see the same problem, so each problem is listed once.
+    private async Task<IEnumerable<string>> OfClusterAsync()
+    {
+        if (subject.Shape.Failover != FailoverMode.Cluster)
+            return [];
+        var views = await Task.WhenAll(Serving.Select(async reading => (reading.Node.Name, Problems: await ClusterViewAsync(reading.Node))));
+        return from view in views
+               from problem in view.Problems
+               group view.Name by problem into same
+               select $"{string.Join(", ", same)}: {same.Key}";
+    }
+
+    private async Task<IEnumerable<string>> ClusterViewAsync(RunningNode node)
+    {
+        try
+        {
+            var info = InfoReply.Parse(await subject.Nodes.TextAsync(node, Login.Operator, "CLUSTER", "INFO"));
+            return ClusterCheck.OfView(info["cluster_state"], await subject.Nodes.ClusterNodesAsync(node), subject.Shape);
+        }
+        catch (RedisNodeException e)
+        {
+            return [e.Reason];
+        }
+    }
+}

@@ -1,0 +1,52 @@
+using System.Globalization;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>Finds out whether a primary rejects writes, without writing.</summary>
+internal static class WriteHealth
+{
+    /// <summary>A script with a shebang and no flags counts as a write. The server rejects it whenever it would reject a write.</summary>
+    public const string Probe = "#!lua\nreturn 1";
+
+    private const double FullShare = 0.98;
+
+    private static readonly Dictionary<string, string> s_remedies = new(StringComparer.Ordinal)
+    {
+        ["MISCONF"] = "Free disk space, or fix the error in the node's log",
+        ["OOM"] = "Raise memory.limit, delete keys, or set an eviction policy in memory.policy",
+        ["NOREPLICAS"] = "Start its replicas, or repair their links",
+    };
+
+    public static async Task<string?> ProblemAsync(IRedisNodes nodes, RunningNode primary, InfoReply info)
+    {
+        try
+        {
+            await nodes.TextAsync(primary, Login.Operator, "EVAL", Probe, "0");
+        }
+        catch (RedisNodeException e) when (!e.Refused)
+        {
+            return $"{primary.Name} does not complete writes, which may be paused: {e.Reason} [writes-blocked]";
+        }
+        catch (RedisNodeException e)
+        {
+            // Other errors concern scripts, not writes.
+            if (s_remedies.TryGetValue(e.Reason.Split(' ')[0], out var remedy))
+                return $"{primary.Name} rejects writes: \"{e.Reason}\". {remedy} [writes-rejected]";
+        }
+
+        return NearlyOutOfMemory(primary, info);
+    }
+
+    /// <summary>A full node hovers around <c>maxmemory</c> as client buffers come and go, so a small write can succeed while applications get OOM.</summary>
+    public static string? NearlyOutOfMemory(RunningNode primary, InfoReply info)
+    {
+        var (used, limit) = (info.Number("used_memory") - (info.Number("mem_not_counted_for_evict") ?? 0), info.Number("maxmemory"));
+        var rejected = InfoReply.Parse(info["errorstat_OOM"].Replace('=', ':')).Number("count");
+        return info["maxmemory_policy"] is "noeviction" && limit > 0 && used >= limit * FullShare && rejected > 0
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{primary.Name} uses {used} of its {limit} bytes and has rejected {rejected} writes with OOM. {s_remedies["OOM"]} [writes-rejected]")
+            : null;
+    }
+}

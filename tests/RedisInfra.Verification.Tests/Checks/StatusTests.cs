@@ -1,0 +1,83 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification.Tests;
+
+public sealed class StatusTests
+{
+    private const string Overflow = "1:M 01 Jan 2026 00:00:00.000 # Client id=9 addr=127.0.0.1:4000 laddr=127.0.0.1:7000 flags=S resp=2 closed for overcoming of output buffer limits.";
+
+    private static readonly RunningDeployment s_cluster = Deployments.Cluster with { Nodes = [.. Deployments.Cluster.Nodes.Select((n, i) => n with { Shard = i / 2 })] };
+
+    [Fact]
+    public async Task Healthy_deployments_have_no_problems()
+    {
+        foreach (var deployment in new[] { s_cluster, Deployments.Sentinel, Deployments.Replication })
+            Assert.Empty((await ReadAsync(deployment, Healthy())).Problems);
+    }
+
+    [Fact]
+    public async Task A_cluster_that_is_down_is_reported_once_for_all_nodes() => MessageAssert.Contains(
+        "d-0, d-1, d-2, d-3 ... fail ... [cluster-down]", await ProblemAsync(s_cluster, Healthy().Answer("* CLUSTER INFO", "cluster_state:fail\r\n")));
+
+    [Theory]
+    [InlineData("0-8191 [5->-ccc]", "d-0 ... [slot-open]")]
+    [InlineData("1-8191", "d-0 ... 16383 ... [slots-uncovered]")]
+    public async Task An_open_or_unassigned_slot_fails_status_and_the_cluster_check(string slots, string expected)
+    {
+        var nodes = Healthy().Answer("d-0 CLUSTER NODES", Deployments.ClusterNodesSeenBy(0).Replace("0-8191", slots, StringComparison.Ordinal));
+        MessageAssert.Contains(expected, await ProblemAsync(s_cluster, nodes));
+        MessageAssert.Contains(expected, (await new ClusterCheck().LookAsync(Deployments.Subject(s_cluster, nodes))).Detail);
+    }
+
+    [Fact]
+    public async Task A_sentinel_without_a_quorum_is_quoted() => MessageAssert.Contains(
+        "s-1 ... NOQUORUM 1 usable ... [no-quorum]", await ProblemAsync(Deployments.Sentinel, Healthy().Refuse("s-1 SENTINEL CKQUORUM mymaster", "NOQUORUM 1 usable Sentinels")));
+
+    [Fact]
+    public async Task A_node_that_hovers_at_maxmemory_is_reported_although_a_small_write_passes()
+    {
+        const string Full = "used_memory:995\r\nmaxmemory:1000\r\nmaxmemory_policy:noeviction\r\nerrorstat_OOM:count=7\r\n";
+        var nodes = Healthy().Answer("d-0 INFO", Deployments.PrimaryInfo + Full).Answer("d-0 INFO memory errorstats", Full);
+        var status = await ReadAsync(Deployments.Standalone, nodes);
+        MessageAssert.Contains("d-0 ... 995 ... 1000 ... 7 ... [writes-rejected]", Assert.Single(status.Problems));
+        Assert.Equal(status.Problems[0], Assert.Single(status.ServiceProblems));
+        Assert.Equal(status.Problems[0], (await new ReadWriteCheck().LookAsync(Deployments.Subject(Deployments.Standalone, nodes))).Detail);
+    }
+
+    [Fact]
+    public async Task A_loading_node_is_quoted() => MessageAssert.Contains(
+        "d-0 ... LOADING Redis is loading ... [loading]",
+        await ProblemAsync(
+            Deployments.Standalone with { OperatorPassword = null },
+            Healthy().Answer("d-0 INFO", "loading:1\r\nrole:master\r\n").Answer("d-0 stranger PING", "-LOADING Redis is loading the dataset in memory")));
+
+    [Fact]
+    public async Task A_broken_link_is_explained_from_the_log_of_the_primary_by_status_and_by_the_check()
+    {
+        var deployment = Deployments.Replication with
+        {
+            Nodes = [.. Deployments.Replication.Nodes.Select(n => n with { Control = new() { Crash = "", Restart = "", Log = n.Role == NodeRole.Primary ? $"echo '{Overflow}' >&2" : ":" } })],
+        };
+        var nodes = Healthy().Answer("d-1 INFO", "role:slave\r\nmaster_link_status:down\r\n");
+        const string Cause = "d-0 ... memory.replicaBuffer ... [replica-buffer-overflow]";
+
+        MessageAssert.Contains($"d-1 ... [link-down] ... {Cause}", string.Join("; ", (await ReadAsync(deployment, nodes)).Problems));
+        var explained = await Diagnosis.ExplainAsync(Deployments.Subject(deployment, nodes), [new("replication", VerificationStatus.Failed, "down")]);
+        MessageAssert.Contains($"down; {Cause}", explained[0].Detail);
+    }
+
+    [Fact]
+    public async Task Without_logs_a_broken_link_is_explained_by_the_number_of_full_syncs()
+    {
+        var nodes = Healthy().Answer("d-0 INFO", $"{Deployments.PrimaryInfo}sync_full:35\r\n").Answer("d-1 INFO", "role:slave\r\nmaster_link_status:down\r\n");
+        MessageAssert.Contains("d-0 ... 35 ... memory.replicaBuffer ... [resync-loop]", (await ReadAsync(Deployments.Replication, nodes)).Problems[^1]);
+    }
+
+    private static FakeNodes Healthy() => Deployments.Healthy()
+        .Answer("* INFO", Deployments.ReplicaInfo).Answer("d-0 INFO", Deployments.PrimaryInfo).Answer("d-2 INFO", Deployments.PrimaryInfo)
+        .Answer($"* EVAL {WriteHealth.Probe} 0", "1");
+
+    private static Task<DeploymentStatus> ReadAsync(RunningDeployment deployment, FakeNodes nodes) => StatusReading.ReadAsync(Deployments.Subject(deployment, nodes));
+
+    private static async Task<string> ProblemAsync(RunningDeployment deployment, FakeNodes nodes) => Assert.Single((await ReadAsync(deployment, nodes)).Problems);
+}
