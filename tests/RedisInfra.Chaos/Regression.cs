@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Chaos;
 
-/// <summary>A seed whose sequence once found a fault. CI repeats all of them.</summary>
+/// <summary>A seed whose sequence once found a fault, or provokes one that a user met. CI repeats all of them.</summary>
 /// <param name="BeforeOverload">Whether it was found before sequences had busy nodes and kills during a slot migration.</param>
 /// <param name="BeforeTls">Whether it was found before sequences drew TLS. That draw would give the seed other steps.</param>
 /// <param name="Damage">Damage to the primary that leads to the fault. The dice alone would not pick it in every run.</param>
@@ -24,5 +24,9 @@ internal sealed record Regression(int Seed, bool BeforeOverload = false, bool Be
         new(83003, BeforeOverload: true, Damage: new(".manifest", DamageKind.CutInHalf)),
         // A primary with a truncated AOF rolled its replicas back.
         new(8203566, BeforeOverload: true, Damage: new(".incr.aof", DamageKind.CutInHalf)),
+        // Updates meet a node that runs a long script, and one at maxclients.
+        new(900098),
+        // The source of a slot migration is killed, and then the target of the next one.
+        new(900234),
     ];
 }
