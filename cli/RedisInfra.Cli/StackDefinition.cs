@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Stacks;
-using RedisInfra.Verification;
 
 namespace RedisInfra.Cli;
 
@@ -18,18 +17,8 @@ internal sealed record StackDefinition(
     public static StackDefinition Redis { get; } = new(
         StackConfig.Read,
         () => RedisDeployments.OfStackForEmbeddedEngine().Outputs,
-        StackProgram.ReadTargets)
-    {
-        AdviseChange = (config, running) => config.AdviseChange(running),
-        CheckRoom = (config, counts) => config.CheckRoom(counts),
-    };
+        StackProgram.ReadTargets);
 
-    /// <summary>
-    /// Compares a sound configuration with what runs (keys and memory, by deployment). Throws <see cref="Topology.SettingsException"/>
-    /// where it can't hold that.
-    /// </summary>
-    public Action<StackConfig, IReadOnlyDictionary<string, KeyCensus>> CheckRoom { get; init; } = (_, _) => { };
-
-    /// <summary>What becoming that means for what runs.</summary>
-    public Func<StackConfig, IEnumerable<Topology.RunningDeployment>, ImmutableArray<Topology.SettingAdvice>> AdviseChange { get; init; } = (_, _) => [];
+    /// <summary>Describes the configured deployments for the preflight.</summary>
+    public Func<StackConfig, ImmutableArray<PlannedDeployment>> Describe { get; init; } = StackPreflight.Describe;
 }

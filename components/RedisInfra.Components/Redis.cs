@@ -48,6 +48,7 @@ public sealed class Redis : ComponentResource
             values => Variables.Keys.Zip(values).ToImmutableDictionary(v => v.First, v => v.Second, StringComparer.Ordinal));
         Users = args.Settings.Auth.Users.Keys.ToImmutableSortedDictionary(
             user => user, user => new RedisUser(deployed, HasPassword, user, CertificateAuthority), StringComparer.Ordinal);
+        ComponentUpdate.VerifyWhenRunning(args, deployed);
         RegisterOutputs();
     }
 
@@ -135,7 +136,7 @@ public sealed class Redis : ComponentResource
         var plan = args.Platform.Plan(name!, args);
         Refuse([.. args.Platform.Check(plan, args.Settings), .. DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(options))]);
         Refuse(HostInspection.IsEnabled ? OwnershipRules.Validate(args.Platform, plan) : []);
-        return args.With(args.Platform, plan);
+        return args.With(args.Platform, plan, ComponentUpdate.Begin(args, plan));
     }
 
     // A parent may pass on its own, which nobody can see.

@@ -26,6 +26,18 @@ public sealed class RedisArgs : ResourceArgs
     public ImmutableSortedDictionary<string, Input<string>> UserPasswords { get; init; } =
         ImmutableSortedDictionary.Create<string, Input<string>>(StringComparer.Ordinal);
 
+    /// <summary>
+    /// Consent to one change that gives up data, or to a loss of keys. The error that refuses such an update prints the value, which is valid for
+    /// that change only. Default: none.
+    /// </summary>
+    public string? Confirm { get; init; }
+
+    /// <summary>
+    /// Whether <c>pulumi up</c> ends with the checks, a comparison of key counts, and the drills of <see cref="RedisSettings.Verification"/>. A failure
+    /// fails the update. Previews and unit tests with mocks never verify. Default: true.
+    /// </summary>
+    public bool Verify { get; init; } = true;
+
     /// <summary>A fingerprint of the plan, so that the component counts as updated when any node's plan changes.</summary>
     [Input("plan")]
     internal Input<string>? Fingerprint => field ??= Plan is null ? null : (Input<string>)Plan.Fingerprint;
@@ -33,14 +45,20 @@ public sealed class RedisArgs : ResourceArgs
     /// <summary>What was planned from the rest.</summary>
     internal RedisPlan? Plan { get; private init; }
 
+    /// <summary>The result of the preflight. Null before it has run, and under mocks or the embedded engine.</summary>
+    internal CheckedUpdate? Checked { get; private init; }
+
     /// <summary>A copy, since the caller may use the same arguments for another deployment.</summary>
-    internal RedisArgs With(RedisPlatform platform, RedisPlan? plan = null) => new()
+    internal RedisArgs With(RedisPlatform platform, RedisPlan? plan = null, CheckedUpdate? passed = null) => new()
     {
         Topology = Topology,
         Platform = platform,
         Settings = Settings,
         Password = Password,
         UserPasswords = UserPasswords,
+        Confirm = Confirm,
+        Verify = Verify,
         Plan = plan,
+        Checked = passed ?? Checked,
     };
 }

@@ -17,21 +17,10 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
     public RedisPlan Plan() => Platform.Plan(Name, ToArgs());
 
     /// <summary>Returns the path of a changed setting that stops updated nodes from reaching the nodes not yet updated, or null if there is none.</summary>
-    public string? PartedBy(RunningDeployment now)
-    {
-        if ((now.Password is not null) != Settings.Auth.Enabled)
-        {
-            return "auth.enabled";
-        }
+    public string? PartedBy(RunningDeployment now) => ChangeAdvice.FindSettingRequiringFullRestart(DeploymentSpec.Of(now), Describe().ToSpec());
 
-        if (now.Tls != Settings.Tls.Enabled)
-        {
-            return "tls.enabled";
-        }
-
-        var addresses = now.DataNodes.ToDictionary(n => n.Name, n => n.Address, StringComparer.Ordinal);
-        return Plan().DataNodes.Any(n => addresses.TryGetValue(n.Name, out var address) && address != n.Address) ? "networking.port" : null;
-    }
+    /// <summary>Describes this deployment for the preflight.</summary>
+    internal PlannedDeployment Describe() => Platform.Describe(Topology, Settings.ToRedisSettings(), Plan());
 
     /// <summary>Returns the paths of the settings whose values must not be printed.</summary>
     internal ImmutableArray<string> SecretSettings()

@@ -35,6 +35,7 @@ public sealed class RedisDeployments
             AdviceLog.Write(advice);
         }
 
+        var updates = engine == DeploymentEngine.Pulumi && HostInspection.IsEnabled ? StackProgram.CheckedUpdates(config) : null;
         var cluster = new ClusterResources(config.Cluster, config.Deployments);
         var engines = new DockerEngines(config.Deployments);
         var deployments = config.Deployments.Select(d =>
@@ -42,7 +43,7 @@ public sealed class RedisDeployments
             var options = cluster.OptionsFor(d);
             engines.AddTo(options, d);
             var args = (d with { Platform = d.Platform with { Engine = engine } }).ToArgs();
-            return (d.Name, d.Platform.Kind, Redis: new Redis(d.Name, args, options));
+            return (d.Name, d.Platform.Kind, Redis: new Redis(d.Name, args.With(args.Platform, passed: updates?[d.Name]), options));
         }).ToList();
         var byName = deployments.ToImmutableSortedDictionary(d => d.Name, d => d.Redis, StringComparer.Ordinal);
         var encrypted = EncryptedSettings.Read();

@@ -16,12 +16,17 @@ public sealed record StackConfig(
     /// <summary>Warnings and notes about settings that are valid, with full paths.</summary>
     public ImmutableArray<SettingAdvice> Advice { get; init; } = [];
 
+    /// <summary>The consent to a change that gives up data, by deployment. The error that refuses such a change prints the value.</summary>
+    public ImmutableSortedDictionary<string, string> Confirm { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    internal const string ConfirmKey = "confirm";
+
     private const string Namespace = "redisinfra:";
 
     private static readonly JsonDocumentOptions s_strict = new() { AllowDuplicateProperties = false, MaxDepth = 32 };
 
     /// <summary>The keys that a stack file may have under <c>redisinfra:</c>.</summary>
-    public static ImmutableArray<string> Keys { get; } = [OwnKinds.Key, "cluster", "defaults", "deployments", "environment", "verification"];
+    public static ImmutableArray<string> Keys { get; } = [OwnKinds.Key, "cluster", ConfirmKey, "defaults", "deployments", "environment", "verification"];
 
     /// <summary>Reads and validates the whole configuration. Changes nothing.</summary>
     /// <param name="config">Values by full key (<c>redisinfra:defaults</c>), structured ones as JSON.</param>
@@ -46,6 +51,7 @@ public sealed record StackConfig(
         var cluster = binder.Bind<ClusterConfig>(root["cluster"]);
         binder.Add(cluster.Errors());
         var environment = binder.BindScalar(root["environment"], EnvironmentRules.Of(stack));
+        var confirm = binder.BindScalar(root[ConfirmKey], ImmutableSortedDictionary<string, string>.Empty);
         var errors = binder.Errors.ToList();
         if (errors.Count == 0)
         {
@@ -57,6 +63,7 @@ public sealed record StackConfig(
             ? new StackConfig(deployments, verification, cluster)
             {
                 Environment = environment,
+                Confirm = confirm,
                 Advice = [.. StackRules.Advice(deployments), .. cluster.Advice()],
             }
             : throw new SettingsException(errors);
@@ -85,7 +92,7 @@ public sealed record StackConfig(
     }
 
     /// <summary>Returns warnings and notes about how this configuration would affect the data and clients of the running deployments.</summary>
-    public ImmutableArray<SettingAdvice> AdviseChange(IEnumerable<RunningDeployment> running) => [.. ChangeRules.Advice(Deployments, running)];
+    public ImmutableArray<SettingAdvice> AdviseChange(IEnumerable<RunningDeployment> running) => [.. StackRules.Advice(Deployments, running)];
 
     /// <summary>Checks the hosts for missing programs and ports in use.</summary>
     /// <exception cref="SettingsException">A host is not ready. The exception lists every problem.</exception>

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Pulumi;
 using RedisInfra.Components;
-using RedisInfra.Operations;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
@@ -10,8 +10,11 @@ namespace RedisInfra.Stacks;
 /// <summary>The Pulumi program that <c>pulumi up</c> runs for a stack file.</summary>
 public static class StackProgram
 {
+    // One process may run several programs.
+    private static readonly ConditionalWeakTable<DeploymentInstance, ImmutableDictionary<string, CheckedUpdate>> s_checked = [];
+
     /// <summary>
-    /// Checks the hosts and that the data still fits, registers the resources of <paramref name="define"/>, and verifies the deployments. A deployment that changed also gets the
+    /// Runs the preflight, checks the hosts, registers the resources of <paramref name="define"/>, and verifies the deployments. A deployment that changed also gets the
     /// configured drills and workloads. A failure fails the update. The outputs <c>verification</c> and <c>verifiedDrills</c> hold the results.
     /// </summary>
     /// <param name="define"><see cref="RedisDeployments.OfStack"/>, or a method that calls it and adds its own resources.</param>
@@ -20,19 +23,19 @@ public static class StackProgram
 
     /// <summary>Does the same as <see cref="RunAsync"/>, inside a Pulumi deployment that is already running.</summary>
     /// <returns>The stack's outputs.</returns>
-    /// <exception cref="RunException">The configuration is invalid or too small for the data, or a host lacks a prerequisite.</exception>
+    /// <exception cref="RunException">The configuration is invalid, a guard refuses the change, or a host lacks a prerequisite.</exception>
     public static IDictionary<string, object?> Run(Func<RedisDeployments> define)
     {
         var config = Load();
         UpdateLock.Hold();
-        Refuse(config.CheckHosts);
         Refuse(config.CheckCluster);
         // The program waits here, because the engine starts on a resource as soon as it is registered.
         var previous = Task.Run(PreviousUpdate.ReadAsync);
-        Refuse(() => Task.Run(() => CheckCapacityAsync(config, previous)).GetAwaiter().GetResult());
+        var updates = StackPreflight.RunUnderPulumi(config, previous.GetAwaiter().GetResult(), () => Refuse(config.CheckHosts));
+        s_checked.AddOrUpdate(Deployment.Instance, updates);
         var stack = define();
         _ = Output.Create(ChangeLog.WriteAsync(config, previous)); // the SDK waits for the task of every output
-        PostDeployment.AddOutputs(config, stack, previous);
+        PostDeployment.AddOutputs(config, stack, previous, updates);
         LongOutputs.Collapse(stack.Outputs);
         return stack.Outputs;
     }
@@ -41,6 +44,17 @@ public static class StackProgram
     public static ImmutableArray<RunningDeployment> ReadTargets(string targets) =>
         [.. (JsonSerializer.Deserialize<Dictionary<string, string>>(targets) ?? []).Values
             .Select(json => RunningDeployment.FromJson(json ?? "null") ?? throw new JsonException("a deployment is null"))];
+
+    /// <summary>Returns the preflight's result for each deployment. Runs the preflight if the program registers its deployments without <see cref="Run"/>.</summary>
+    internal static IReadOnlyDictionary<string, CheckedUpdate> CheckedUpdates(StackConfig config)
+    {
+        if (s_checked.TryGetValue(Deployment.Instance, out var updates))
+        {
+            return updates.ToDictionary(entry => entry.Key, entry => entry.Value with { IsVerifiedByStack = true }, StringComparer.Ordinal);
+        }
+
+        return StackPreflight.RunUnderPulumi(config, Task.Run(PreviousUpdate.ReadAsync).GetAwaiter().GetResult(), checkHosts: () => { });
+    }
 
     internal static StackConfig Load()
     {
@@ -57,15 +71,6 @@ public static class StackProgram
         StackConfig? read = null;
         Refuse(() => read = StackConfig.Read(values, deployment.RootDirectory, deployment.StackName));
         return read!;
-    }
-
-    private static async Task CheckCapacityAsync(StackConfig config, Task<PreviousUpdate> previous)
-    {
-        var shrinking = StackRules.Shrinking(config.Deployments, (await previous).Deployments).ToList();
-        if (shrinking.Count > 0)
-        {
-            config.CheckRoom(await VerificationRun.Create(TimeProvider.System).CountAsync(shrinking, CancellationToken.None));
-        }
     }
 
     // Pulumi shows a RunException's words alone, anything else with a stack trace.

@@ -1,5 +1,4 @@
 using RedisInfra.Components;
-using RedisInfra.Operations;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -36,22 +35,19 @@ internal static class StackRules
         from error in OwnershipRules.Validate(deployment.Platform with { Engine = DeploymentEngine.Embedded }, deployment.Plan())
         select error.Under(PathOf(deployment));
 
-    /// <summary>Finds the running deployments whose memory, shards or databases are lowered. Only their data can become too much.</summary>
-    public static IEnumerable<RunningDeployment> Shrinking(IEnumerable<DeploymentConfig> deployments, IEnumerable<RunningDeployment> running) =>
-        from deployment in deployments
-        from now in running
-        where now.Name == deployment.Name && CapacityOf(deployment).Lowers(now)
-        select now;
-
     /// <summary>Finds the limits that are too small for the counted data. A deployment that changes its platform starts empty.</summary>
     public static IEnumerable<SettingError> Capacity(IEnumerable<DeploymentConfig> deployments, IReadOnlyDictionary<string, KeyCensus> counts) =>
         from deployment in deployments
-        let census = counts.GetValueOrDefault(deployment.Name)
-        where census?.Platform == deployment.Platform.Kind
-        from error in CapacityOf(deployment).Validate(census!)
+        where counts.GetValueOrDefault(deployment.Name)?.Platform == deployment.Platform.Kind
+        from error in new CapacityRules(deployment.Topology, deployment.Settings.ToRedisSettings()).Validate(counts[deployment.Name])
         select error.Under(PathOf(deployment));
 
-    private static CapacityRules CapacityOf(DeploymentConfig deployment) => new(deployment.Topology, deployment.Settings.ToRedisSettings());
+    /// <summary>Returns what the changes mean for the data and clients of the running deployments.</summary>
+    public static IEnumerable<SettingAdvice> Advice(IEnumerable<DeploymentConfig> deployments, IEnumerable<RunningDeployment> running) =>
+        from deployment in deployments
+        join now in running on deployment.Name equals now.Name
+        from advice in ChangeAdvice.Of(DeploymentSpec.Of(now), deployment.Describe().ToSpec(), deployment.Settings.Memory)
+        select advice with { Path = $"{PathOf(deployment)}.{advice.Path}" };
 
     /// <summary>What is accepted and worth telling.</summary>
     public static IEnumerable<SettingAdvice> Advice(IEnumerable<DeploymentConfig> deployments) =>

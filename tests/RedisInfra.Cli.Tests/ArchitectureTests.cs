@@ -25,7 +25,7 @@ public sealed class ArchitectureTests
     public static TheoryData<System.Reflection.Assembly, string[]> Projects { get; } = new()
     {
         { typeof(RedisTopology).Assembly, [] },
-        { typeof(Redis).Assembly, ["Topology"] },
+        { typeof(Redis).Assembly, ["Operations", "Topology", "Verification"] },
         { typeof(Verifier).Assembly, ["Topology"] },
         { typeof(BackupManifest).Assembly, ["Topology", "Verification"] },
         { typeof(WorkloadRun).Assembly, ["Topology", "Verification"] },

@@ -51,12 +51,14 @@ public sealed class UpgradeTests
         checkout.Cli = Checkout.DefaultCli;
         await VerifyRunsEveryReleasedCheck(checkout);
         await ThePlanOpens(checkout);
+        await GuardsHoldWithoutARecord(checkout);
         await checkout.Up();
 
         await AssertClientsNoticeNothing(checkout, outputs);
         await ForEachDeployment(outputs, async database => Assert.True(await database.KeyExistsAsync(WrittenAfterBackup)));
         Assert.Equal(servers, checkout.DataServerIds());
         Assert.Equal(passwords, InternalPasswords(checkout));
+        Assert.All(s_deployments, deployment => AssertHasRecord(checkout, deployment, passwords));
         await checkout.Succeeds("preview", "--detailed-exitcode");
         await TheProofOpens(checkout);
         await TheBackupsRestore(checkout, outputs);
@@ -163,6 +165,20 @@ public sealed class UpgradeTests
         var released = Checks(Read(checkout, "proof.json")["proof"]!["report"]!).ToHashSet();
         Assert.NotEmpty(released);
         Assert.Superset(released, Checks(Read(checkout, "report.json")).ToHashSet());
+    }
+
+    private static async Task GuardsHoldWithoutARecord(Checkout checkout)
+    {
+        var refused = await checkout.Run("preview", "-c", "redisinfra:deployments.cache.platform.directory=elsewhere");
+        Assert.True(refused.ExitCode == 2 && refused.Error.Contains("[directory-change]", StringComparison.Ordinal), refused.ToString());
+        Assert.False(File.Exists(checkout.Home("cache", "record.json")));
+    }
+
+    private static void AssertHasRecord(Checkout checkout, string deployment, List<string> passwords)
+    {
+        var record = File.ReadAllText(checkout.Home(deployment, "record.json"));
+        Assert.Equal(Keys + 1, (int)JsonNode.Parse(record)!["keys"]!["keys"]!);
+        Assert.DoesNotContain(passwords, password => record.Contains(password.Trim(), StringComparison.Ordinal));
     }
 
     private static JsonNode Read(Checkout checkout, string file) => JsonNode.Parse(File.ReadAllText(Path.Combine(checkout.Root, file)))!;

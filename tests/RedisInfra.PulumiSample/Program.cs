@@ -9,5 +9,6 @@ return await Deployment.RunAsync(() => new Config().Require("scenario") switch
     "failing" => Scenarios.Chain("echo reason-of-failure >&2; exit 7"),
     "hanging" => Scenarios.Chain("touch started; exec sleep 600"),
     "logged-error" => Scenarios.LoggedError(),
+    "redis" => BareComponent.Define(),
     var other => throw new RunException($"unknown scenario {other}"),
 });

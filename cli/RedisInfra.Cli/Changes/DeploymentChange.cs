@@ -21,8 +21,5 @@ internal sealed record DeploymentChange(string Deployment)
 
     public DataFate Data { get; init; }
 
-    /// <summary>Whether its data is deleted, or stays behind while other nodes begin without it.</summary>
-    public bool GivesUpData => Data == DataFate.Deleted || (Data == DataFate.Kept && Of(NodeFate.Starts).Any());
-
     public IEnumerable<string> Of(NodeFate fate) => Nodes.Where(n => n.Fate == fate).Select(n => n.Node);
 }

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Cli.Verifying;
 
 namespace RedisInfra.Cli.Commands;
 
@@ -46,10 +45,12 @@ internal static class PreviewCommand
         var state = session.Read().State;
         using var engine = session.Engine();
         engine.DeletesData = deletesData;
+        var preflight = new EmbeddedPreflight(session, config, state, deletesData, stop);
         var plan = await session.View(json).WhileAsync("planning", () => engine.PlanAsync(session.Run, state));
-        var counts = plan.Changes.Any() ? KeyRecords.Read(state).With(await session.CountAsync(state, stop)) : KeyRecords.None;
-        session.CheckChange(config, state, counts);
-        var preview = new Preview(file, plan, await session.ForeseeAsync(plan, file, config, state), session.AdviseChange(config, state));
+        var verdict = await preflight.RunAsync(plan.Changes.Any());
+        foreach (var confirmation in verdict.Unconfirmed)
+            session.Warn(confirmation.ToString());
+        var preview = new Preview(file, plan, await session.ForeseeAsync(plan, file, config, state), verdict.Advice);
         if (json)
         {
             var text = RunJson.Of(session.Stack, plan);

@@ -27,8 +27,9 @@ internal static class RenderCommand
 
     private static async Task<int> RunAsync(Session session, string output, bool withSecrets)
     {
-        var (file, _) = session.Configure();
+        var (file, config) = session.Configure();
         using var store = withSecrets ? session.Open(file.EncryptionSalt) : null;
+        Session.Refuse(store is null ? [] : EmbeddedPreflight.CheckRendered(config, store.State));
         using var engine = session.Engine();
         var directory = Path.GetFullPath(output, session.Services.WorkingDirectory);
         var resources = await engine.RecordAsync(session.Run, store, s_writers);

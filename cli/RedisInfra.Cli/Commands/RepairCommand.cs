@@ -37,7 +37,7 @@ internal static class RepairCommand
         var session = stack.Session;
         using var store = stack.Source == StackSource.Embedded ? session.Open(session.Read().Salt) : null;
         using var held = store is null ? stack.Lock() : null;
-        var recorded = KeyRecords.Read(store?.State ?? stack.State);
+        var recorded = await KeyRecords.ReadAsync(store?.State ?? stack.State, chosen.Select(c => c.Deployment));
         var (output, damaged, unfinished) = (session.Services.Terminal.Out, 0, false);
         foreach (var (deployment, nodes) in chosen)
         {
@@ -61,7 +61,9 @@ internal static class RepairCommand
 
             if (accept && found.Count > 0 && await new Verifier(session.Services.Time).CountAsync(deployment, settles: true, stop) is { } now)
             {
-                recorded = recorded.With(KeyRecords.None.SetItem(deployment.Name, now));
+                recorded = recorded.SetItem(deployment.Name, KeyCounts.Merge(then, now)!);
+                if (PlatformAccess.Of(deployment) is { } access)
+                    await access.UpdateRecordAsync(record => record is null ? null : record with { Keys = recorded[deployment.Name] });
                 output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: continues with {now.Keys:#,0} keys"));
             }
         }

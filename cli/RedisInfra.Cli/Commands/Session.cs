@@ -77,9 +77,18 @@ internal sealed class Session
         var file = ReadFile();
         var reading = _reading = Task.Run(Read); // meanwhile
         var config = ConfigurationOf(file);
-        Refuse(DirectoryRules.Validate(config, new(() => reading.GetAwaiter().GetResult().State)));
         Refuse(StackRules.OwnedByPulumi(config.Deployments));
-        config.CheckHosts();
+        try
+        {
+            config.CheckHosts();
+        }
+        catch (SettingsException)
+        {
+            // The preflight may know the cause: a deployment whose directory changed finds its ports in use.
+            new EmbeddedPreflight(this, config, reading.GetAwaiter().GetResult().State, deletesData: false, CancellationToken.None).RunAsync(changesResources: false).GetAwaiter().GetResult();
+            throw;
+        }
+
         Say(config.Advice);
         file.Export();
         return (file, config);
@@ -122,10 +131,6 @@ internal sealed class Session
     public StateStore Open(string? salt) => StateStore.Open(
         Paths, Project.Name, salt, _passphrases, earlier: Interlocked.Exchange(ref _reading, null) is { IsCompletedSuccessfully: true } read ? read.Result : null);
 
-    /// <summary>How many keys there are, of what the state tells and answers.</summary>
-    public Task<ImmutableDictionary<string, KeyCensus>> CountAsync(StackState state, CancellationToken stop) =>
-        Services.Verification.CountAsync(Targets(state), stop);
-
     /// <summary>Heals what a drill that was killed left, under the stack's lock; where the drills of this run note what they disturb.</summary>
     public async Task<DrillJournal> HealAsync(ImmutableArray<RunningDeployment> running, IRunView view, CancellationToken stop)
     {
@@ -144,27 +149,12 @@ internal sealed class Session
         return journal;
     }
 
-    /// <exception cref="SettingsException">The configuration has no room for what is there, or can't be reached from it.</exception>
-    public void CheckChange(StackConfig config, StackState state, IReadOnlyDictionary<string, KeyCensus> counts)
-    {
-        Services.Definition.CheckRoom(config, counts);
-        var running = Targets(state);
-        Refuse([.. AuthorityRules.Validate(config, state), .. PublishedPortRules.Validate(config, running), .. DroppedShardRules.Validate(config, running)]);
-    }
-
-    private static void Refuse(IEnumerable<SettingError> found)
+    /// <exception cref="SettingsException">There are errors.</exception>
+    public static void Refuse(IEnumerable<SettingError> found)
     {
         var errors = found.ToList();
         if (errors.Count > 0)
             throw new SettingsException(errors);
-    }
-
-    /// <summary>Says what becoming what the configuration asks for costs what runs.</summary>
-    public ImmutableArray<SettingAdvice> AdviseChange(StackConfig config, StackState state)
-    {
-        var advice = Services.Definition.AdviseChange(config, Targets(state));
-        Say(advice);
-        return advice;
     }
 
     /// <summary>What a plan makes of the deployments.</summary>
@@ -185,7 +175,7 @@ internal sealed class Session
 
     public void Warn(string message) => Services.Terminal.Error.WriteLine($"warning: {message}");
 
-    private void Say(IEnumerable<SettingAdvice> advice)
+    public void Say(IEnumerable<SettingAdvice> advice)
     {
         foreach (var each in advice)
             Services.Terminal.Error.WriteLine($"{(each.IsWarning ? "warning" : "note")}: {each}");

@@ -40,7 +40,7 @@ internal static class StatusCommand
     private static async Task<int> RunAsync(DeployedStack stack, bool watch, bool json, CancellationToken stop)
     {
         var session = stack.Session;
-        var recorded = KeyRecords.Read(stack.State);
+        var recorded = await KeyRecords.ReadAsync(stack.State, stack.Deployments);
         Task<DeploymentStatus> StatusOfAsync(RunningDeployment deployment) => PlatformSupport.RefusalOf(DayTwoOperation.Status, deployment) is { } refusal
             ? Task.FromResult(new DeploymentStatus { Name = deployment.Name, Topology = deployment.Topology, Problems = [refusal] })
             : ReadAsync(session.Services, deployment, recorded.GetValueOrDefault(deployment.Name));

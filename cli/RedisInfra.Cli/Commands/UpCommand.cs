@@ -65,12 +65,10 @@ internal static class UpCommand
         engine.DeletesData = options.DeleteData;
         var view = session.View(options.Json);
         var journal = await session.HealAsync(session.Targets(store.State), view, stop);
+        var preflight = new EmbeddedPreflight(session, config, store.State, options.DeleteData, stop);
         var plan = await view.WhileAsync("planning", () => engine.PlanAsync(session.Run, store.State));
         options.Agreed?.Check(session.Stack, plan, file);
-        var recorded = KeyRecords.Read(store.State);
-        var before = plan.Changes.Any() ? await session.CountAsync(store.State, stop) : KeyRecords.None;
-        session.CheckChange(config, store.State, plan.Changes.Any() ? recorded.With(before) : before);
-        session.AdviseChange(config, store.State);
+        var verdict = await preflight.RunAsync(plan.Changes.Any());
         var changes = await session.ForeseeAsync(plan, file, config, store.State);
         if (!options.Json)
         {
@@ -78,12 +76,14 @@ internal static class UpCommand
             ChangeText.Write(session.Console, changes);
         }
 
-        if (!options.Yes && options.Agreed is null && !Confirmed(session, plan, [.. changes.Where(c => c.GivesUpData).Select(c => c.Deployment)]))
+        if (!options.Yes && options.Agreed is null && !Confirmed(session, plan, verdict.Unconfirmed))
             return ExitCodes.Failed;
 
         // Whatever ends this run, the next one knows what there was.
-        (before, recorded) = (before.Without(plan), recorded.Renewed(before).Without(plan));
-        store.SetCounts(KeyRecords.Write(recorded));
+        var updates = verdict.Updates;
+        store.SetCounts(KeyRecords.Write(KeyRecords.Read(store.State).SetItems(updates.ExpectedKeys()).Without(plan)));
+        if (plan.Changes.Any())
+            await Task.WhenAll(updates.Select(update => update.BeginAsync()));
         var began = session.Services.Time.GetTimestamp();
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var canary = new Canary(view, options.Canary ? [.. session.Targets(store.State).SelectMany(d => d.DataNodes).Select(n => n.Name)] : [], enough);
@@ -96,6 +96,8 @@ internal static class UpCommand
 
         if (stopped)
             store.SetOutputs(store.State.Outputs with { Failures = [] }); // as asked for
+        else if (outcome.ChangedAnything)
+            await Task.WhenAll(updates.Select(update => update.MarkAppliedAsync()));
         if (!options.Json)
             OutputsText.Write(session.Console, store.State.Outputs.Masked);
         var proven = outcome.ChangedAnything && !options.SkipDrills && !stopped;
@@ -104,16 +106,12 @@ internal static class UpCommand
             Workloads = proven ? config.Verification.Workloads : ImmutableSortedDictionary<WorkloadKind, WorkloadSettings>.Empty,
             Budgets = config.Verification.Budgets,
             Journal = journal,
-            Before = before,
-            Recorded = recorded,
-        };
+        }.Comparing(updates);
         var report = await view.WhileAsync("verifying", () => session.Services.Verification.RunAsync(
             session.Targets(store.State), options.AcceptLoss ? request.AcceptingLoss() : request, new(view.Say, view.Progress), stop));
         HandoverCosts.Note(session.Paths, report);
-        var whole = from d in report.Deployments
-                    where d.Value.Census is not null && !d.Value.Failures.Any(f => f.Name == KeyLoss.Name)
-                    select KeyValuePair.Create(d.Key, d.Value.Census);
-        store.SetCounts(KeyRecords.Write(report.Passed ? whole : recorded.SetItems(whole)));
+        await Task.WhenAll(updates.Select(update => Task.Run(() => update.FinishAsync(report.Deployments.GetValueOrDefault(update.Name), isApplied: !stopped))));
+        store.SetCounts(KeyRecords.Write(updates.ExpectedKeys()));
         if (report.Passed)
             store.Close();
         if (report.Passed && !outcome.ChangedAnything)
@@ -123,6 +121,8 @@ internal static class UpCommand
             Print(session, outcome, report);
         else
             ReportText.Write(session.Console, report);
+        if (updates.KeyLossesIn(report) is { IsEmpty: false } losses)
+            view.Say($"To accept the loss without a flag, {StackPreflight.Instructions(session.Stack, losses)}");
         foreach (var each in options.Reports)
             await each.WriteAsync(report, stop);
         if (stopped)
@@ -130,17 +130,18 @@ internal static class UpCommand
         return report.Passed ? ExitCodes.Done : ExitCodes.Failed;
     }
 
-    /// <param name="emptied">Deployments whose data nobody serves afterwards.</param>
-    private static bool Confirmed(Session session, Plan plan, ImmutableArray<string> emptied)
+    private static bool Confirmed(Session session, Plan plan, ImmutableArray<Confirmation> unconfirmed)
     {
-        var names = string.Join(" and ", emptied);
-        if (!emptied.IsEmpty && !session.Services.Terminal.Interactive)
+        if (!unconfirmed.IsEmpty && !session.Services.Terminal.Interactive)
         {
-            session.Error($"{names} would lose all data, and there is no terminal to ask for confirmation. Nothing was changed. To confirm, run up with --yes [confirmation-required]");
+            foreach (var confirmation in unconfirmed)
+                session.Error($"{confirmation.Deployment}: {confirmation.Consequence} There is no terminal to ask for confirmation, so run up with --yes [{Confirmation.Code}]");
+            session.Services.Terminal.Error.WriteLine($"Nothing was changed. To confirm without --yes, {StackPreflight.Instructions(session.Stack, unconfirmed)}");
             return false;
         }
 
-        var question = plan.LosesData ? "This deletes data. Continue?" : !emptied.IsEmpty ? $"The data of {names} is kept, but the new nodes start empty. Continue?" : null;
+        var names = string.Join(" and ", unconfirmed.Select(confirmation => confirmation.Deployment));
+        var question = plan.LosesData ? "This deletes data. Continue?" : !unconfirmed.IsEmpty ? $"The data of {names} is kept, but the new nodes start empty. Continue?" : null;
         return question is null || session.Services.Terminal.Agrees(question);
     }
 

@@ -85,7 +85,7 @@ internal static class VerifyCommand
         var heals = hasStackFile && (!request.Drills.IsEmpty || File.Exists(session.Paths.Drill));
         using var held = heals || !request.Drills.IsEmpty ? stack.Lock() : null;
         var view = session.View(print is not null);
-        request = request with { Recorded = KeyRecords.Read(state), Journal = heals && held is not null ? await session.HealAsync(stack.Deployments, view, stop) : null };
+        request = request with { Recorded = await KeyRecords.ReadAsync(state, targets), Journal = heals && held is not null ? await session.HealAsync(stack.Deployments, view, stop) : null };
         var report = await view.WhileAsync("verifying", () =>
             session.Services.Verification.RunAsync(targets, request, new(view.Say, view.Progress), stop));
         // Of what failed to deploy there may be nothing to verify.

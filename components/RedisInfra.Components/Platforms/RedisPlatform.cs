@@ -116,6 +116,9 @@ public abstract record RedisPlatform
     /// <summary>Returns the engine that created the deployment's nodes. Null if there are none, or if only one engine can deploy here.</summary>
     internal virtual DeploymentEngine? OwnerOf(RedisPlan plan) => null;
 
+    /// <summary>Describes a deployment on this platform for the preflight.</summary>
+    internal virtual PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) => new(Kind, topology, settings, plan);
+
     /// <summary>What a component's options lack, given those that it has: a provider that nothing else names.</summary>
     internal virtual IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options) => [];
 

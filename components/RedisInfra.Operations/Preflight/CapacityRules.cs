@@ -20,12 +20,6 @@ internal sealed class CapacityRules(RedisTopology topology, RedisSettings settin
 
     private string? WrittenDatabases => settings.Directives.GetValueOrDefault("databases").Text;
 
-    /// <summary>Returns whether the settings lower a limit of the running deployment. If they do not, there is no need to query its nodes.</summary>
-    public bool Lowers(RunningDeployment running) =>
-        running.Shape.Primaries > _shape.Primaries || running.DataNodes.Any(node =>
-            !long.TryParse(node.Configuration.GetValueOrDefault("maxmemory"), CultureInfo.InvariantCulture, out var maxMemory) || MaxMemory < maxMemory
-            || Databases(WrittenDatabases) < Databases(node.Configuration.GetValueOrDefault("databases")));
-
     /// <summary>Judges the shards that the census has. A shard that is down never causes an error, so an update can still repair it.</summary>
     public IEnumerable<SettingError> Validate(KeyCensus census) =>
         census.Shards.IsEmpty ? [] : new[] { OfMemory(census), OfShards(census), OfDatabases(census) }.OfType<SettingError>();

@@ -12,9 +12,6 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
 {
     public const string Name = "keys";
 
-    /// <summary>The environment variable that, set to <c>true</c>, makes <c>pulumi up</c> accept a loss.</summary>
-    public const string AcceptVariable = "REDISINFRA_ACCEPT_LOSS";
-
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
 
     /// <param name="before">The count before a change; null if nothing changed.</param>
@@ -120,7 +117,7 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
         return "Stop all clients that write, and save a copy of the data files, which are as the nodes found or left them"
             + (places.IsEmpty ? "" : $": {string.Join(", ", places)}")
             + "; then restore the newest files that have the data, or a backup. To accept the current state, run `redisinfra up --accept-loss`, "
-            + $"or `{AcceptVariable}=true pulumi up` if Pulumi manages the stack";
+            + "or give the consent that `pulumi up` prints if Pulumi manages the stack";
     }
 
     private static string Text(long count) => count.ToString(CultureInfo.InvariantCulture);

@@ -33,7 +33,7 @@ internal sealed class SettingsBinder
 
     /// <summary>A value that is no record, or the fallback where none is written.</summary>
     public T BindScalar<T>(SettingNode node, T fallback)
-        where T : struct => node.IsSet && BindValue(typeof(T), node) is T bound ? bound : fallback;
+        where T : notnull => node.IsSet && BindValue(typeof(T), node) is T bound ? bound : fallback;
 
     /// <summary>One of a record's kinds, chosen by its <c>kind</c>; null where none could be.</summary>
     public T? BindKind<T>(SettingNode node, string path)

@@ -55,6 +55,11 @@ public static class StackSettings
             Example = new JsonArray("House/bin/Release/net10.0/House.dll"),
         },
         Verification(),
+        RecordSettings.Of(StackConfig.ConfirmKey, typeof(ImmutableSortedDictionary<string, string>)) with
+        {
+            Description = "Consent to a change that gives up data, or to a loss of keys, by deployment. The error that refuses the update prints the value, which is valid for that change only.",
+            Example = new JsonObject { ["cache"] = "remove-3fa9c1d2" },
+        },
     ];
 
     /// <summary>Every setting with its position in a stack file. Each deployment setting is listed once.</summary>

@@ -31,11 +31,6 @@ internal static class ChangeLog
             await WriteRemovedNodesAsync(running, next);
         }
 
-        foreach (var advice in config.AdviseChange(previous.Deployments))
-        {
-            AdviceLog.Write(advice);
-        }
-
         return previous;
     }
 
@@ -88,7 +83,7 @@ internal static class ChangeLog
     {
         var census = await new Verifier(TimeProvider.System).CountAsync(running, settles: false, CancellationToken.None);
         var data = census is { Shards.IsEmpty: false } ? string.Create(CultureInfo.InvariantCulture, $"Its data ({census.Keys:#,0} keys)") : "Its data";
-        return Platforms.All.Any(platform => platform.Kind == running.Platform && platform.RetainsData)
+        return StackPreflight.RetainsData(running.Platform)
             ? $"{data} stays in its volumes, but is no longer served. [data-retained]"
             : $"{data} is deleted. [data-deleted]";
     }

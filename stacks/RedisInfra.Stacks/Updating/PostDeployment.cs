@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Components;
-using RedisInfra.Operations;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>Verifies the deployments at the end of <c>pulumi up</c>. All are checked. Those that changed also get the drills and workloads.</summary>
-internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous)
+internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous, IReadOnlyDictionary<string, CheckedUpdate> updates)
 {
     public const string SummaryOutput = "verification";
 
@@ -18,10 +17,10 @@ internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous
     private const string DrillsOutput = "verifiedDrills";
 
     /// <summary>Adds the outputs that hold the results. They fail the update if a check, drill or workload fails.</summary>
-    public static void AddOutputs(StackConfig config, RedisDeployments stack, Task<PreviousUpdate> previous)
+    public static void AddOutputs(StackConfig config, RedisDeployments stack, Task<PreviousUpdate> previous, IReadOnlyDictionary<string, CheckedUpdate> updates)
     {
         var result = Output.All(config.Deployments.Select(d => TargetOf(d, stack.ByName[d.Name], config.Verification)))
-            .Apply(async targets => await new PostDeployment(config, await previous).RunAsync(targets));
+            .Apply(async targets => await new PostDeployment(config, await previous, updates).RunAsync(targets));
         stack.Outputs[SummaryOutput] = Output.Unsecret(result.Apply(r => r.Summary));
         stack.Outputs[UpdateRecord.OutputName] = Output.CreateSecret(result.Apply(r => UpdateRecord.Write(r.Records)));
         if (!config.Verification.Drills.IsEmpty || !config.Verification.Workloads.IsEmpty)
@@ -47,51 +46,18 @@ internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous
             return new(isUnchanged && previous.Verification is { } last ? last : "not run in a preview", RecordsOf(targets, new()));
         }
 
-        var report = await VerifyAsync(targets.Where(t => t.Running.ReachableFromHere).ToList());
-        foreach (var (name, deployment) in report.Deployments)
-        {
-            foreach (var check in deployment.Checks.Where(c => c.Warning is not null))
-            {
-                Log.Warn($"{name}: {check.Name}: {check.Warning}");
-            }
-        }
-
-        if (!report.Passed)
-        {
-            var failures = report.Deployments.SelectMany(d => d.Value.Failures.Select(failure => $"{d.Key}: {failure.Name}: {failure.Detail}"));
-            throw new RunException(string.Join('\n', failures.Prepend("the resources were deployed, but verification failed [verification-failed]")));
-        }
-
+        var skipsDrills = Environment.GetEnvironmentVariable(SkipDrillsVariable) is "true";
+        var report = await PulumiVerification.RunAsync(
+            [.. targets.Select(target => new VerificationTarget(updates[target.Config.Name].Update, target.Running, HasChanged(target) && !skipsDrills))],
+            new(config.Verification.Drills) { Workloads = config.Verification.Workloads, Budgets = config.Verification.Budgets },
+            confirmations => StackPreflight.Instructions(Deployment.Instance.StackName, confirmations));
         return new(VerificationSummary.Of(config.Deployments, report), RecordsOf(targets, report));
     }
-
-    private async Task<VerificationReport> VerifyAsync(List<Target> targets)
-    {
-        var run = VerificationRun.Create(TimeProvider.System);
-        var narrator = new Narrator(line => Log.Info(line, ephemeral: true), _ => { });
-        var checks = new VerificationRequest([]) { Recorded = Recorded(targets) };
-        var drills = checks with { Drills = config.Verification.Drills, Workloads = config.Verification.Workloads, Budgets = config.Verification.Budgets };
-        var skipsDrills = Environment.GetEnvironmentVariable(SkipDrillsVariable) is "true";
-        var reports = await Task.WhenAll(targets.GroupBy(t => HasChanged(t) && !skipsDrills, t => t.Running).Select(
-            group => run.RunAsync(group, group.Key ? drills : checks, narrator, CancellationToken.None)));
-        return new() { Deployments = reports.SelectMany(r => r.Deployments).ToImmutableSortedDictionary(StringComparer.Ordinal) };
-    }
-
-    // A deployment that was given another place for its data starts empty as planned.
-    private ImmutableDictionary<string, KeyCensus> Recorded(List<Target> targets) => previous.Deployments
-        .Where(_ => Environment.GetEnvironmentVariable(KeyLoss.AcceptVariable) is not "true")
-        .Where(earlier => targets.SelectMany(t => t.Running.DataNodes).IntersectBy(earlier.DataNodes.Select(n => n.Data), n => n.Data, StringComparer.Ordinal).Any())
-        .ToImmutableDictionary(d => d.Name, d => KeyCensus.WithoutCounts(d, previous.Records.GetValueOrDefault(d.Name)?.EmptyStarts), StringComparer.Ordinal);
 
     private bool HasChanged(Target target) => previous.Records.GetValueOrDefault(target.Config.Name)?.Revision != target.Revision;
 
     private ImmutableSortedDictionary<string, UpdateRecord> RecordsOf(ImmutableArray<Target> targets, VerificationReport report) =>
-        targets.ToImmutableSortedDictionary(t => t.Config.Name, t => RecordOf(t, report), StringComparer.Ordinal);
-
-    private UpdateRecord RecordOf(Target target, VerificationReport report) => new(target.Revision, target.Config.SecretSettings(), DrillsOf(target, report))
-    {
-        EmptyStarts = report.Deployments.GetValueOrDefault(target.Config.Name)?.Census?.EmptyStarts ?? previous.Records.GetValueOrDefault(target.Config.Name)?.EmptyStarts,
-    };
+        targets.ToImmutableSortedDictionary(t => t.Config.Name, t => new UpdateRecord(t.Revision, t.Config.SecretSettings(), DrillsOf(t, report)), StringComparer.Ordinal);
 
     private ImmutableArray<string> DrillsOf(Target target, VerificationReport report)
     {

@@ -16,6 +16,9 @@ internal sealed record PreviousUpdate
 
     public string? Verification { get; init; }
 
+    /// <summary>False if the outputs could not be read.</summary>
+    public bool IsKnown { get; init; } = true;
+
     /// <summary>Reads the outputs with the engine's built-in function. A StackReference to this stack would show a change in every refresh.</summary>
     public static async Task<PreviousUpdate> ReadAsync()
     {
@@ -31,7 +34,7 @@ internal sealed record PreviousUpdate
         {
             // Without the outputs every deployment counts as changed, which is safe.
             Log.Warn($"cannot read the previous outputs of stack {name}, so changed settings are not listed and all drills run: {e.Message} [previous-outputs-unreadable]");
-            return new();
+            return new() { IsKnown = false };
         }
     }
 

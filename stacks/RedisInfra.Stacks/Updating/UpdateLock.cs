@@ -1,6 +1,5 @@
 using Pulumi;
 using RedisInfra.Components;
-using RedisInfra.Operations;
 
 namespace RedisInfra.Stacks;
 

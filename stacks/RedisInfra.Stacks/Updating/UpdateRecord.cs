@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 
 namespace RedisInfra.Stacks;
 
@@ -13,10 +12,6 @@ internal sealed record UpdateRecord(string Revision, ImmutableArray<string> Secr
     public const string OutputName = "lastUpdate";
 
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web) { RespectRequiredConstructorParameters = true };
-
-    /// <summary>The nodes' last starts without data files. Unlike key counts, they stay the same in an update that changes nothing.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public ImmutableSortedDictionary<string, string>? EmptyStarts { get; init; }
 
     public static string Write(IEnumerable<KeyValuePair<string, UpdateRecord>> records) =>
         JsonSerializer.Serialize(records.ToImmutableSortedDictionary(StringComparer.Ordinal), s_json);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Operations;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Stacks;

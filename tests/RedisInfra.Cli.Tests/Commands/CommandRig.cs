@@ -62,6 +62,9 @@ internal sealed class CommandRig : IDisposable
 
     public ImmutableArray<DrillKind> DrillsOfStack { get; set; } = [DrillKind.Graceful, DrillKind.Crash];
 
+    /// <summary>The planned persistence. The running deployment has an AOF.</summary>
+    public PersistenceMode Persistence { get; set; } = PersistenceMode.Aof;
+
     public string? Passphrase { get; set; }
 
     public string? Debug { get; set; }
@@ -95,7 +98,7 @@ internal sealed class CommandRig : IDisposable
         {
             Definition = new(Read, Define, Targets)
             {
-                AdviseChange = (_, running) => [.. running.Select(r => new SettingAdvice(r.Name, "will be another", IsWarning: true))],
+                Describe = _ => [Describe()],
             },
             Verification = new VerificationRun(
                 (_, _) => Thrown is null
@@ -166,6 +169,13 @@ internal sealed class CommandRig : IDisposable
         };
     }
 
+    /// <summary>Has no access to a platform, so the key counts are kept only in the state.</summary>
+    private PlannedDeployment Describe()
+    {
+        var (topology, settings) = (new StandaloneTopology(), new RedisSettings { Auth = new() { Enabled = false }, Persistence = new() { Mode = Persistence } });
+        return new("local", topology, settings, topology.Plan("cache", settings, new SharedHostAddressing("127.0.0.1", topology, settings)));
+    }
+
     private static ImmutableArray<RunningDeployment> Targets(string targets) =>
         [.. JsonSerializer.Deserialize<Dictionary<string, string>>(targets)!.Keys.Select(name => new RunningDeployment
         {
@@ -173,7 +183,19 @@ internal sealed class CommandRig : IDisposable
             Topology = "standalone",
             Platform = "local",
             Shape = new() { Failover = FailoverMode.None, Primaries = 1, ReplicasPerPrimary = 0 },
-            Nodes = [new() { Name = "cache-node-0", Kind = NodeKind.Data, Role = NodeRole.Primary, Host = "127.0.0.1", Port = 6379, Data = "/data" }],
+            Nodes =
+            [
+                new()
+                {
+                    Name = "cache-node-0",
+                    Kind = NodeKind.Data,
+                    Role = NodeRole.Primary,
+                    Host = "127.0.0.1",
+                    Port = 6379,
+                    Data = "/data",
+                    Configuration = ImmutableSortedDictionary<string, string>.Empty.Add("appendonly", "yes"),
+                },
+            ],
         })];
 
     /// <summary>Each time another process, which removed nothing.</summary>

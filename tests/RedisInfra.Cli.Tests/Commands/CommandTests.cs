@@ -145,10 +145,11 @@ public sealed class CommandTests : IDisposable
     public async Task What_a_change_costs_is_said_before_it_is_made(string command)
     {
         Assert.Equal(0, await _rig.RunAsync("up"));
-        Assert.DoesNotContain("will be another", _rig.Error);
+        Assert.DoesNotContain("[persistence-off]", _rig.Error);
+        _rig.Persistence = PersistenceMode.None;
         _rig.Write("Pulumi.local.yaml", "config: { redisinfra:content: two }\n");
         Assert.Equal(0, await _rig.RunAsync(command));
-        Assert.Contains("warning: cache: will be another", _rig.Error);
+        MessageAssert.Contains("warning: redisinfra:deployments.cache.persistence.mode: ... [persistence-off]", _rig.Error);
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using System.Globalization;
-using RedisInfra.Cli.Commands;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 
@@ -14,7 +13,7 @@ public sealed class DroppedShardTests
     [InlineData("docker", 4, "tls", "true", false)]
     [InlineData("docker", 5, "auth", "false", false)]
     [InlineData("local", 3, "tls", "true", false)]
-    public void Containers_are_not_dropped_with_their_slots_while_the_others_change_how_they_speak(string platform, int shards, string setting, string enabled, bool refused)
+    public void Shards_are_not_removed_on_docker_while_tls_or_auth_changes(string platform, int shards, string setting, string enabled, bool refused)
     {
         var running = new RunningDeployment
         {
@@ -30,10 +29,10 @@ public sealed class DroppedShardTests
             """);
         var config = StackConfig.Read(new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = deployments }, "/", "test");
 
-        var found = DroppedShardRules.Validate(config, [running]);
+        var found = DockerChangeRules.Validate(DeploymentSpec.Of(running), config.Deployments[0].Describe().ToSpec(), publishesPorts: false);
 
         Assert.Equal(refused ? 1 : 0, found.Count());
         Assert.All(found, e => MessageAssert.Verify(
-            $"redisinfra:deployments.cache.topology.shards: 3: ... {setting}.enabled ... 4 ... [shard-removal-with-transport-change]", e.Describe()));
+            $"topology.shards: 3: ... {setting}.enabled ... 4 ... [shard-removal-with-transport-change]", e.Describe()));
     }
 }

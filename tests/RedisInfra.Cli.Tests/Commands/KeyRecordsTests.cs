@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using RedisInfra.Cli.Verifying;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Tests.Commands;
@@ -9,7 +8,7 @@ public sealed class KeyRecordsTests
     [Fact]
     public void A_shard_that_does_not_answer_has_what_it_had() => Assert.Equal(
         [(0, 5), (1, 20)],
-        KeyRecords.None.Add("cache", Census((0, 10), (1, 20))).With(KeyRecords.None.Add("cache", Census((0, 5))))["cache"].Shards.Select(s => (s.Key, (int)s.Value.Keys)));
+        KeyCounts.Merge(Census((0, 10), (1, 20)), Census((0, 5)))!.Shards.Select(s => (s.Key, (int)s.Value.Keys)));
 
     private static KeyCensus Census(params (int Shard, int Keys)[] shards) => new()
     {

@@ -1,7 +1,5 @@
 using System.Globalization;
-using RedisInfra.Cli.Commands;
 using RedisInfra.Stacks;
-using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Tests.Commands;
 
@@ -16,20 +14,12 @@ public sealed class PublishedPortTests
     [InlineData(6379, 26380, "networking.sentinelPort: 26380: ... cache-sentinel-0 ... cache-sentinel-1 ... 3")]
     public void Containers_that_are_replaced_one_after_the_other_never_need_a_port_at_the_same_time(int port, int sentinelPort, string? expected)
     {
-        var before = Read(6379, 26379).Deployments[0].Plan();
-        var running = new RunningDeployment
-        {
-            Name = "cache",
-            Topology = before.Topology,
-            Platform = "docker",
-            Shape = before.Shape,
-            Nodes = [.. before.Nodes.Select(n => RunningNode.Of(n, control: null))],
-        };
+        var (before, next) = (Read(6379, 26379).Deployments[0].Describe(), Read(port, sentinelPort).Deployments[0].Describe());
 
-        var found = PublishedPortRules.Validate(Read(port, sentinelPort), [running]);
+        var found = DockerChangeRules.Validate(before.ToSpec(), next.ToSpec(), next.PublishesPorts);
 
         Assert.Equal(expected is null ? 0 : 1, found.Count());
-        Assert.All(found, e => MessageAssert.Verify($"redisinfra:deployments.cache.{expected} ... [port-of-other-node]", e.Describe()));
+        Assert.All(found, e => MessageAssert.Verify($"{expected} ... [port-of-other-node]", e.Describe()));
     }
 
     private static StackConfig Read(int port, int sentinelPort) => StackConfig.Read(

@@ -44,12 +44,15 @@ internal sealed class LocalCache(PulumiStack stack) : IAsyncDisposable
     public Task<string> Ask(string node, params string[] command) => Checkout.Ask(node, "cache", command);
 
     /// <summary>Kills a node's server, and waits until it is gone.</summary>
-    public async Task Kill(string node)
+    public Task Kill(string node) => Kill(Checkout, node);
+
+    /// <inheritdoc cref="Kill(string)"/>
+    public static async Task Kill(Checkout checkout, string node)
     {
-        var pid = int.Parse(await System.IO.File.ReadAllTextAsync(Path.Combine(Checkout.Home("cache", node), "run", "pid")), CultureInfo.InvariantCulture);
+        var pid = int.Parse(await System.IO.File.ReadAllTextAsync(Path.Combine(checkout.Home("cache", node), "run", "pid")), CultureInfo.InvariantCulture);
         using var server = Process.GetProcessById(pid);
         server.Kill();
-        await Eventually.TrueAsync(() => !Checkout.ServerIds().Contains(pid));
+        await Eventually.TrueAsync(() => !checkout.ServerIds().Contains(pid));
     }
 
     public ValueTask DisposeAsync() => stack.DisposeAsync();

@@ -89,9 +89,9 @@ public sealed class LocalRecoveryTests
         await cache.Kill("cache-node-0");
         Directory.Delete(nodes, recursive: true);
         var refused = await cache.Stack.UpFails();
-        MessageAssert.Contains("cache-node-0 ... [shard-empty] ... REDISINFRA_ACCEPT_LOSS=true", refused.ToString());
+        MessageAssert.Contains("cache-node-0 ... [shard-empty]", refused.ToString());
         Assert.Equal("PONG", await cache.Ask("cache-node-0", "ping"));
-        cache.Stack.Environment["REDISINFRA_ACCEPT_LOSS"] = "true";
+        cache.Stack.WriteStack(Checkout.One + refused.Consent());
         await cache.Stack.Up();
 
         Directory.Delete(nodes, recursive: true);

@@ -47,6 +47,9 @@ public sealed class LocalReportTests
         foreach (var file in new[] { renamed, Checkout.Cache("{ kind: cluster }", "", port: 12300) })
         {
             cache.Stack.WriteStack(file);
+            var refused = await cache.Stack.Fails("preview");
+            Assert.Matches(@"cache: .*5,000 keys.*\[confirmation-required\]", refused.Output);
+            cache.Stack.WriteStack(file + refused.Consent());
             Assert.Matches(@"cache: .*5,000 keys.*\[data-deleted\]", (await cache.Stack.Succeeds("preview")).Output);
         }
 

@@ -14,7 +14,7 @@ public sealed class EmptyShardTests
     {
         var result = Judge(s_deployed, Census(keys, "2-alone", "2-peer"));
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        MessageAssert.Contains($"d-0 ... [shard-empty] ... --accept-loss ... {KeyLoss.AcceptVariable}", result.Detail);
+        MessageAssert.Contains("d-0 ... [shard-empty] ... --accept-loss ... pulumi up", result.Detail);
     }
 
     [Theory]

@@ -136,6 +136,11 @@ public sealed record DockerPlatform : NodePlatform
 
     internal override DeploymentEngine? OwnerOf(RedisPlan plan) => new DockerHost(Host).OwnerOf(NamesOf(plan.Deployment));
 
+    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
+        base.Describe(topology, settings, plan) with { Access = AccessTo(plan), PublishesPorts = HostPorts, PlatformSettings = $"{Image} {Containers}" };
+
+    internal DockerAccess AccessTo(RedisPlan plan) => new(Docker("").TrimEnd(), StackName, plan.Deployment);
+
     private protected override NodeControl? ControlOf(RedisPlan plan, NodePlan node)
     {
         var names = NamesOf(plan.Deployment);

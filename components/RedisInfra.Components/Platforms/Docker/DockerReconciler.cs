@@ -17,7 +17,7 @@ internal sealed class DockerReconciler(PlatformRequest request, RedisPlan plan, 
     /// <remarks>It is deleted after the nodes and before the network, which those containers would keep in use.</remarks>
     public Command Cleanup(Network network) => new(
         $"{request.Name}-cleanup",
-        new CommandArgs { Create = "sh -s claim", Delete = "sh -s sweep", Stdin = Script() },
+        new CommandArgs { Create = "sh -s claim", Delete = "sh -s sweep", Stdin = Script(("remove_record", platform.AccessTo(plan).RemoveRecordCommand)) },
         request.Child(network));
 
     /// <summary>Makes the form Command also restart failed nodes and stop dropped nodes.</summary>

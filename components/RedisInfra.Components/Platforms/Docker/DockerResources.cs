@@ -106,10 +106,19 @@ internal sealed class DockerResources
     {
         var sample = _plan.DataNodes.First();
         var check = $"{_trials.Readable} && {_trials.Savable} && {_trials.Loadable}";
-        return new Command(
-            $"{_request.Name}-readable",
-            new CommandArgs { Create = check, Update = check, Environment = { ["REDISINFRA_IMAGE"] = image.ImageId, ["REDISINFRA_CONFIGURATION"] = Digest.Of($"{sample.Configuration} {_platform.Containers} {DockerPlatform.GraceSeconds(_plan, sample)}") } },
-            _request.Child(files));
+        var args = new CommandArgs
+        {
+            Create = check,
+            Update = check,
+            Environment = { ["REDISINFRA_IMAGE"] = image.ImageId, ["REDISINFRA_CONFIGURATION"] = Digest.Of($"{sample.Configuration} {_platform.Containers} {DockerPlatform.GraceSeconds(_plan, sample)}") },
+        };
+        if (_reconciler is null)
+        {
+            // This Command is deleted after the nodes. Under Pulumi it may be replaced, so there the reconciler removes the record.
+            args.Delete = _platform.AccessTo(_plan).RemoveRecordCommand;
+        }
+
+        return new Command($"{_request.Name}-readable", args, _request.Child(files));
     }
 
     // Nodes run on while users come, change and go, passwords are changed, and certificates are renewed.

@@ -5,7 +5,7 @@
 #   reconciled   exit 0 if reconcile has nothing to do, else say why
 #   revision     print the stored revision
 #   claim        store and print an id that entitles this Command to sweep
-#   sweep        remove the containers that Pulumi does not have in its state
+#   sweep        remove the containers that Pulumi does not have in its state, and the deployment's record
 set -eu
 
 # containers: a line "NAME ROLE STATE" for each container of the deployment.
@@ -101,11 +101,12 @@ claim() {
 sweep() {
   left=$(containers)
   left=$(echo "$left" | cut -d ' ' -f 1 | grep -Fvx "$files") || :
-  [ -n "$left" ] && [ "$(in_volume 'cat instance')" = "$PULUMI_COMMAND_STDOUT" ] || return 0
+  [ -z "$left" ] || [ "$(in_volume 'cat instance')" = "$PULUMI_COMMAND_STDOUT" ] || return 0
   for name in $left; do
     docker stop "$name"
     docker rm --force --volumes "$name"
   done
+  eval "$remove_record"
 }
 
 "$1"

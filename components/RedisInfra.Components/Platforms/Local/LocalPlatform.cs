@@ -73,6 +73,11 @@ public sealed record LocalPlatform : NodePlatform
 
     internal override DeploymentEngine? OwnerOf(RedisPlan plan) => LocalCommands.OwnerOf(LayoutOf(plan).Nodes);
 
+    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
+        base.Describe(topology, settings, plan) with { Access = AccessTo(plan), PlatformSettings = Server ?? "" };
+
+    internal LocalAccess AccessTo(RedisPlan plan) => new(LayoutOf(plan).Nodes);
+
     private protected override NodeControl? ControlOf(RedisPlan plan, NodePlan node)
     {
         var layout = LayoutOf(plan);

@@ -22,6 +22,10 @@ for home in "$root"/* "$root"; do
   [ "$home" = "$root" ] || rmdir "$home" 2>/dev/null
 done
 end_processes # one may have been starting
-rm -rf "${root:?}/bin" "$root/dissolved"
+if [ -f "$root/pointer" ]; then
+  pointer=$(cat "$root/pointer")
+  rm -f "$pointer" && rmdir "${pointer%/*}" 2>/dev/null
+fi
+rm -rf "${root:?}/bin" "$root/dissolved" "$root/pointer" "$root/record.json" "$root/record.json.new"
 rmdir "$1" "${1%/*}" 2>/dev/null
 exit 0

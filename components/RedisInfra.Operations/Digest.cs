@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace RedisInfra.Components;
+namespace RedisInfra.Operations;
 
 /// <summary>Sixteen characters that change with a text: for what is compared or named by it, and isn't secret.</summary>
 internal static class Digest

@@ -1,7 +1,7 @@
 using Pulumi;
 using RedisInfra.Topology;
 
-namespace RedisInfra.Stacks;
+namespace RedisInfra.Components;
 
 /// <summary>Prints advice among the engine's diagnostics.</summary>
 internal static class AdviceLog

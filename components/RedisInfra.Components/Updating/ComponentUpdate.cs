@@ -1,0 +1,91 @@
+using Pulumi;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Components;
+
+/// <summary>Gives a <see cref="Redis"/> in a user's own program the preflight and the verification that the stack program gives its deployments.</summary>
+internal static class ComponentUpdate
+{
+    /// <summary>Runs the preflight unless the stack program has, and records that the update begins. Does nothing under mocks or the embedded engine.</summary>
+    /// <exception cref="RunException">A guard refuses the update.</exception>
+    public static CheckedUpdate? Begin(RedisArgs args, RedisPlan plan)
+    {
+        if (!HostInspection.IsEnabled || args.Platform.Engine != DeploymentEngine.Pulumi)
+            return null;
+        var passed = args.Checked ?? Check(args, plan);
+        if (!Deployment.Instance.IsDryRun)
+            passed.Update.BeginAsync().GetAwaiter().GetResult();
+        return passed;
+    }
+
+    /// <summary>Verifies the deployment once it runs. The SDK waits for every output, so a failure fails the update.</summary>
+    public static void VerifyWhenRunning(RedisArgs args, PlatformDeployment deployed)
+    {
+        if (args.Checked is not { IsVerifiedByStack: false } passed || Deployment.Instance.IsDryRun)
+            return;
+        _ = Output.Tuple(deployed.Running, deployed.Revision ?? Output.Create("")).Apply(async values =>
+        {
+            var (running, verification) = (values.Item1, args.Settings.Verification);
+            var revision = Digest.Of(string.Join('\n', [values.Item2, running.ToJson(), .. verification.Drills.Select(WireName.Of)]));
+            var isVerified = args.Verify && IsReachable(args.Platform, deployed.Plan);
+            var target = new VerificationTarget(passed.Update, running, HasChanged: revision != passed.Update.Previous?.Record.DrilledRevision)
+            {
+                IsVerified = isVerified,
+                Revision = isVerified ? revision : null,
+            };
+            LeavePointer(args.Platform, deployed.Plan);
+            var report = await PulumiVerification.RunAsync([target], new(verification.Drills) { Budgets = verification.Budgets }, passed.Instructions);
+            return report.Passed;
+        });
+    }
+
+    private static CheckedUpdate Check(RedisArgs args, RedisPlan plan)
+    {
+        var request = PulumiPreflight.Request([args.Platform.Describe(args.Topology, args.Settings, plan)]) with
+        {
+            Confirmed = args.Confirm is null ? [] : new Dictionary<string, string>(StringComparer.Ordinal) { [plan.Deployment] = args.Confirm },
+            OtherLocations = _ => OtherLocations(args.Platform, plan),
+            RetainsData = kind => kind == DeploymentSpec.Docker,
+        };
+        var result = PulumiPreflight.Run(request);
+
+        // The other host checks do not apply, because the program's own resources may still prepare the host.
+        var ports = args.Platform is LocalPlatform ? args.Platform.CheckHost(plan).Where(error => error.Code == "port-of-other-node") : [];
+        PulumiPreflight.Enforce(result with { Errors = [.. result.Errors, .. ports.Select(error => error.Under(plan.Deployment))] }, Instructions);
+        return new(result.Updates.Single(), Instructions);
+    }
+
+    private static string Instructions(IEnumerable<Confirmation> confirmations) =>
+        $"add this line to the deployment's RedisArgs:\n  Confirm = \"{confirmations.Single().Token}\",";
+
+    private static IEnumerable<(string Platform, PlatformAccess Access)> OtherLocations(RedisPlatform platform, RedisPlan plan)
+    {
+        var directory = DefaultDirectory(platform, plan);
+        if (directory.FollowPointer() is { } other)
+            yield return (DeploymentSpec.Local, other);
+        yield return (DeploymentSpec.Local, directory);
+        yield return (DeploymentSpec.Docker, new DockerPlatform { Stack = platform.Stack }.AccessTo(plan));
+    }
+
+    private static void LeavePointer(RedisPlatform platform, RedisPlan plan)
+    {
+        try
+        {
+            (platform as LocalPlatform)?.AccessTo(plan).LeavePointerAt(DefaultDirectory(platform, plan));
+        }
+        catch (CliException e)
+        {
+            Log.Warn($"{plan.Deployment}: a later change of platform.directory will not be noticed: {e.Message}");
+        }
+    }
+
+    private static LocalAccess DefaultDirectory(RedisPlatform platform, RedisPlan plan) => new LocalPlatform { Stack = platform.Stack }.AccessTo(plan);
+
+    private static bool IsReachable(RedisPlatform platform, RedisPlan plan)
+    {
+        if (platform is not DockerPlatform || platform.CheckHost(plan).FirstOrDefault() is not { } obstacle)
+            return platform.ReachableFromHere;
+        Log.Warn($"{plan.Deployment} is not verified: {obstacle} [not-verified]");
+        return false;
+    }
+}

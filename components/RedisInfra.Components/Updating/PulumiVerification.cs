@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using Pulumi;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Components;
+
+/// <summary>Verifies deployments at the end of <c>pulumi up</c> and updates their records, for a stack file or for one component.</summary>
+internal static class PulumiVerification
+{
+    /// <param name="drills">What runs after the checks, on the targets that have changed.</param>
+    /// <param name="instructions">Says how to give consents.</param>
+    /// <exception cref="RunException">A check, drill or workload failed.</exception>
+    public static async Task<VerificationReport> RunAsync(
+        IReadOnlyCollection<VerificationTarget> targets, VerificationRequest drills, Func<IEnumerable<Confirmation>, string> instructions)
+    {
+        var run = VerificationRun.Create(TimeProvider.System);
+        var narrator = new Narrator(line => Log.Info(line, ephemeral: true), _ => { });
+        var updates = targets.Select(target => target.Update).ToList();
+        var reports = await Task.WhenAll(targets.Where(target => target.IsVerified).GroupBy(target => target.HasChanged, target => target.Running).Select(
+            group => run.RunAsync(group, (group.Key ? drills : new([])).Comparing(updates), narrator, CancellationToken.None)));
+        var report = new VerificationReport { Deployments = reports.SelectMany(r => r.Deployments).ToImmutableSortedDictionary(StringComparer.Ordinal) };
+
+        // Pulumi deletes removed nodes only if the whole program succeeds.
+        await Task.WhenAll(targets.Select(target => target.Update.FinishAsync(
+            report.Deployments.GetValueOrDefault(target.Update.Name), isApplied: report.Passed, report.Passed ? target.Revision : null)));
+        foreach (var (name, deployment) in report.Deployments)
+        {
+            foreach (var check in deployment.Checks.Where(c => c.Warning is not null))
+                Log.Warn($"{name}: {check.Name}: {check.Warning}");
+        }
+
+        return report.Passed ? report : throw new RunException(Describe(report, updates.KeyLossesIn(report), instructions));
+    }
+
+    private static string Describe(VerificationReport report, ImmutableArray<Confirmation> losses, Func<IEnumerable<Confirmation>, string> instructions) => string.Join(
+        '\n',
+        [
+            "the resources were deployed, but verification failed [verification-failed]",
+            .. report.Deployments.SelectMany(d => d.Value.Failures.Select(failure => $"{d.Key}: {failure.Name}: {failure.Detail}")),
+            .. losses.IsEmpty ? Array.Empty<string>() : [$"To accept the loss under Pulumi, {instructions(losses)}"],
+        ]);
+}

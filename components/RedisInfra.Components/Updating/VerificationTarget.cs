@@ -1,0 +1,14 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Components;
+
+/// <summary>A deployment whose resources an update has applied.</summary>
+/// <param name="HasChanged">Whether the update changed or repaired it, so that the drills run.</param>
+internal sealed record VerificationTarget(DeploymentUpdate Update, RunningDeployment Running, bool HasChanged)
+{
+    /// <summary>False if only the record is written.</summary>
+    public bool IsVerified { get; init; } = Running.ReachableFromHere;
+
+    /// <inheritdoc cref="DeploymentRecord.DrilledRevision"/>
+    public string? Revision { get; init; }
+}

@@ -1,0 +1,77 @@
+using System.Globalization;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>The files that a platform holds for a deployment's nodes. They include secrets.</summary>
+/// <param name="texts">By path, such as <c>cache-node-0/conf/node.env</c> or <c>form/secrets/operator</c>.</param>
+internal sealed class DeployedFiles(IReadOnlyDictionary<string, string> texts)
+{
+    private const string NodeFacts = "conf/node.env";
+    private const string DeploymentFacts = "conf/deployment.env";
+
+    public static DeployedFiles None { get; } = new(new Dictionary<string, string>(StringComparer.Ordinal));
+
+    /// <summary>The files that are needed, relative to a node's directory or to the directory <c>form</c>.</summary>
+    public static IReadOnlyList<string> Names { get; } = [NodeFacts, DeploymentFacts, "secrets/operator", "secrets/ca.crt", "secrets/tls.crt", "secrets/tls.key"];
+
+    public string? OperatorPassword => Secret("operator")?.Trim();
+
+    public RunningCertificates? ClientCertificates => (Secret("ca.crt"), Secret("tls.crt"), Secret("tls.key")) is ({ } authority, { } certificate, { } key)
+        ? new() { Authority = authority, Certificate = certificate, Key = key }
+        : null;
+
+    /// <summary>Reconstructs the settings of a deployment that has no record. Returns null if it was never bootstrapped. Rotation counters stay unknown.</summary>
+    public DeploymentSpec? ToSpec(string name, string platform)
+    {
+        var facts = Facts($"form/{DeploymentFacts}");
+        if (!facts.TryGetValue("FAILOVER", out var mode) || !Enum.TryParse<FailoverMode>(mode, ignoreCase: true, out var failover))
+            return null;
+        var (addresses, shards, sentinels) = (Words(facts, "NODES"), Words(facts, "NODE_SHARDS"), Words(facts, "SENTINELS"));
+        var nodes = new List<NodeSpec>();
+        foreach (var (place, address) in addresses.Concat(sentinels).Index())
+        {
+            // The files of removed nodes may still be there.
+            var node = texts.Keys.Where(path => path.EndsWith(NodeFacts, StringComparison.Ordinal)).Order(StringComparer.Ordinal).Select(Facts).FirstOrDefault(
+                own => $"{own.GetValueOrDefault("HOST")}:{own.GetValueOrDefault("PORT")}" == address && own.GetValueOrDefault("FAILOVER") == mode);
+            if (node?.GetValueOrDefault("NODE_NAME") is not { } nodeName || Number(node["PORT"]) is not { } port)
+                continue;
+            var shard = Number(shards.ElementAtOrDefault(place));
+            nodes.Add(place >= addresses.Length
+                ? new(nodeName, NodeKind.Sentinel, NodeRole.Sentinel, node["HOST"], port)
+                : new(nodeName, NodeKind.Data, nodes.Any(other => other.Shard == shard) ? NodeRole.Replica : NodeRole.Primary, node["HOST"], port, shard));
+        }
+
+        var primaries = nodes.Count(node => node.Role == NodeRole.Primary);
+        return primaries == 0 ? null : new()
+        {
+            Name = name,
+            Platform = platform,
+            Topology = failover switch { FailoverMode.None => "standalone", FailoverMode.Manual => "replication", _ => WireName.Of(failover) },
+            Shape = new() { Failover = failover, Primaries = primaries, ReplicasPerPrimary = (addresses.Length / primaries) - 1, Sentinels = sentinels.Length },
+            Nodes = [.. nodes],
+            Auth = facts.GetValueOrDefault("AUTH") == "yes",
+            Tls = facts.GetValueOrDefault("TLS") == "yes",
+            Persistent = facts.GetValueOrDefault("KEEPS") != WireName.Of(PersistenceMode.None),
+        };
+    }
+
+    private string? Secret(string name) => texts.GetValueOrDefault($"form/secrets/{name}");
+
+    /// <summary>Parses lines of the form <c>NAME='value'</c>.</summary>
+    private Dictionary<string, string> Facts(string path)
+    {
+        var facts = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var line in texts.GetValueOrDefault(path, "").Split('\n'))
+        {
+            if (line.Split('=', 2) is [var name, var value])
+                facts[name] = value.Trim('\'');
+        }
+
+        return facts;
+    }
+
+    private static string[] Words(Dictionary<string, string> facts, string name) => facts.GetValueOrDefault(name, "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    private static int? Number(string? text) => int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
+}

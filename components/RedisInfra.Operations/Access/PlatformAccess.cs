@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Reaches one deployment on its platform, without any engine's state.</summary>
+internal abstract class PlatformAccess
+{
+    /// <summary>Where the deployment is. Two objects with the same location reach the same deployment.</summary>
+    public abstract string Location { get; }
+
+    /// <summary>Returns the access to a deployment from a stack's <c>targets</c> output, or null if its platform stores no record.</summary>
+    public static PlatformAccess? Of(RunningDeployment running) => running.Platform switch
+    {
+        DeploymentSpec.Local => LocalAccess.Find(running),
+        DeploymentSpec.Docker => DockerAccess.Find(running),
+        _ => null,
+    };
+
+    /// <summary>Looks for the deployment and its record. Changes nothing.</summary>
+    /// <exception cref="CliException">The record exists and cannot be read.</exception>
+    public abstract Task<PlatformContents> InspectAsync();
+
+    /// <summary>Replaces the record. A reader finds either the old or the new text, even after a crash.</summary>
+    /// <param name="current">The result of <see cref="InspectAsync"/>.</param>
+    /// <exception cref="CliException">The record cannot be written.</exception>
+    public abstract Task WriteRecordAsync(string text, PlatformContents current);
+
+    /// <summary>Reads the files that the platform holds for the nodes. The result contains secrets, and is empty if they cannot be read.</summary>
+    public abstract Task<DeployedFiles> ReadFilesAsync();
+
+    /// <summary>Returns what the operator needs to connect to the nodes, or null if the platform's secret files are missing.</summary>
+    public async Task<RunningDeployment?> ConnectAsync(DeploymentSpec spec)
+    {
+        var files = spec.Auth || spec.Tls ? await ReadFilesAsync() : DeployedFiles.None;
+        var (password, certificates) = (spec.Auth ? files.OperatorPassword : null, spec.Tls ? files.ClientCertificates : null);
+        if ((spec.Auth && password is null) || (spec.Tls && certificates is null))
+            return null;
+        var configuration = ImmutableSortedDictionary<string, string>.Empty.Add("appendonly", spec.Persistent ? "yes" : "no"); // key counts note whether data is persisted
+        return new()
+        {
+            Name = spec.Name,
+            Topology = spec.Topology,
+            Platform = spec.Platform,
+            Shape = spec.Shape,
+            Nodes =
+            [
+                .. spec.Nodes.Select(node => new RunningNode
+                {
+                    Name = node.Name, Kind = node.Kind, Role = node.Role, Host = node.Host, Port = node.Port, Shard = node.Shard, Configuration = configuration,
+                }),
+            ],
+            OperatorPassword = password,
+            Tls = spec.Tls,
+            Certificates = certificates,
+        };
+    }
+
+    protected static string Quote(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+}

@@ -1,0 +1,41 @@
+using System.Globalization;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>A loss of data that needs the user's consent.</summary>
+/// <param name="Token">The value that gives the consent. It is valid only for this deployment and this change.</param>
+/// <param name="Consequence">What happens, as whole sentences.</param>
+internal sealed record Confirmation(string Deployment, string Token, string Consequence)
+{
+    public const string Code = "confirmation-required";
+
+    public static Confirmation OfRemoval(DeploymentRecord record, KeyCensus? keys) =>
+        Create(record, "remove", "", $"the deployment is removed, and {DataOf(keys)} is deleted.");
+
+    public static Confirmation OfReplacement(DeploymentRecord record, DeploymentSpec next, KeyCensus? keys, bool retainsData)
+    {
+        var previous = record.Applied;
+        var change = previous.Platform != next.Platform ? $"{previous.Platform}-to-{next.Platform}"
+            : previous.Topology != next.Topology ? $"{previous.Topology}-to-{next.Topology}"
+            : "move";
+        var fate = retainsData ? "stays in its volumes but is no longer served" : "is deleted";
+        return Create(record, change, $"{next.Platform} {next.Topology}", $"all data nodes are replaced, the new nodes start empty, and {DataOf(keys)} {fate}.");
+    }
+
+    /// <param name="expected">The counts that the deployment no longer has. Accepting the loss replaces them, which ends the consent.</param>
+    public static Confirmation OfKeyLoss(string deployment, KeyCensus expected) => new(
+        deployment,
+        TokenOf("accept-loss", string.Create(CultureInfo.InvariantCulture, $"{deployment} {expected.At:O} {expected.Keys}")),
+        "keys are missing, and every update fails until they are restored or the loss is accepted.");
+
+    public override string ToString() => $"{Deployment}: {Consequence} [{Code}]";
+
+    private static Confirmation Create(DeploymentRecord record, string change, string target, string consequence) =>
+        new(record.Applied.Name, TokenOf(change, $"{record.Id} {record.Applied.Platform} {record.Applied.Topology} {target}"), consequence);
+
+    private static string TokenOf(string change, string facts) => $"{change}-{Digest.Of($"{change} {facts}")[..8]}";
+
+    private static string DataOf(KeyCensus? keys) =>
+        keys is { Shards.IsEmpty: false } ? string.Create(CultureInfo.InvariantCulture, $"its data ({keys.Keys:#,0} keys)") : "its data";
+}

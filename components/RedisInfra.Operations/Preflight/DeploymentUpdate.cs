@@ -1,0 +1,86 @@
+using System.Security.Cryptography;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>One deployment's part of an update that passed the preflight. It keeps the record current while the update runs. A preview must not call its methods.</summary>
+/// <param name="access">Null if there is no record to write.</param>
+/// <param name="previous">Null for a new deployment.</param>
+/// <param name="warn">Reports a record that cannot be written. That does not stop the update, which may be the one that repairs a full disk.</param>
+internal sealed class DeploymentUpdate(RecordOwner owner, DeploymentSpec next, PlatformAccess? access, PreviousDeployment? previous, Action<string> warn)
+{
+    private readonly string _newId = RandomNumberGenerator.GetHexString(16, lowercase: true);
+
+    public string Name => next.Name;
+
+    public DeploymentSpec Next => next;
+
+    public PreviousDeployment? Previous => previous;
+
+    /// <summary>Whether the settings differ from the applied ones, or an earlier update did not finish.</summary>
+    public bool ChangesSettings => previous is not { Record.Pending: null } || previous.Applied.Fingerprint != next.Fingerprint;
+
+    /// <summary>Whether no node that holds data remains. Pulumi keeps the nodes in its outputs until an update succeeds, so a revert finds those too.</summary>
+    public bool StartsEmpty { get; } = previous is { IsMissing: false } && (previous.IsElsewhere || !(previous.Applied.SharesDataWith(next)
+        || (owner.Engine == RecordOwner.Pulumi && previous.Remembered is { } remembered && DeploymentSpec.Of(remembered).SharesDataWith(next))));
+
+    /// <summary>The key counts just before this update; null if they were not taken.</summary>
+    public KeyCensus? Before { get; private set; }
+
+    /// <summary>The key counts that must still be there. After <see cref="FinishAsync"/> they are those for the next update.</summary>
+    public KeyCensus? Expected { get; private set; }
+
+    /// <summary>Whether the user accepts what earlier updates lost. What this update loses still fails it.</summary>
+    public bool AcceptsLoss { get; private set; }
+
+    public void Expect(KeyCensus? recorded, KeyCensus? before, bool acceptsLoss)
+    {
+        (Expected, Before, AcceptsLoss) = (KeyCounts.Renew(recorded, before), before, acceptsLoss);
+
+        // A node that is removed now may start empty when it is added again.
+        if (Expected?.Nodes.Except(next.DataNodes.Select(node => node.Name)) is { IsEmpty: false } removed)
+            Expected = Expected.WithoutStartsOf(removed);
+    }
+
+    /// <summary>Records that the update begins, so that the next one knows of it however this one ends.</summary>
+    public Task BeginAsync() => previous is null ? Task.CompletedTask : SaveAsync(previous.Access, Unfinished(previous.Record) with { Keys = Expected ?? previous.Record.Keys });
+
+    /// <summary>Records that the engine has applied the settings and has deleted the nodes that they no longer have.</summary>
+    public Task MarkAppliedAsync() => SaveAsync(access, Applied());
+
+    /// <summary>Records the result of the verification.</summary>
+    /// <param name="report">Null if the deployment was not verified.</param>
+    /// <param name="isApplied">False if some nodes may still have the previous settings, or the engine keeps the previous nodes.</param>
+    /// <param name="drilledRevision">See <see cref="DeploymentRecord.DrilledRevision"/>.</param>
+    public Task FinishAsync(DeploymentReport? report, bool isApplied, string? drilledRevision = null)
+    {
+        if (report is null || (report.Census is not null && !HasLostKeys(report)))
+            Expected = report?.Census;
+        if (isApplied || previous is null || previous.IsMissing)
+            return SaveAsync(access, Applied() with { DrilledRevision = drilledRevision });
+        return StartsEmpty ? Task.CompletedTask : SaveAsync(access, Unfinished(previous.Record) with { Keys = Expected });
+    }
+
+    /// <summary>Returns the consent that would accept the lost keys in this report, or null if none were lost.</summary>
+    public Confirmation? KeyLossIn(DeploymentReport? report) =>
+        report is not null && HasLostKeys(report) && Expected is not null ? Confirmation.OfKeyLoss(Name, Expected) : null;
+
+    private static bool HasLostKeys(DeploymentReport report) => report.Failures.Any(failure => failure.Name == KeyLoss.Name);
+
+    // A revert leaves the unfinished settings in the record, because some nodes may still have them.
+    private DeploymentRecord Unfinished(DeploymentRecord record) => record.Applied.Fingerprint == next.Fingerprint ? record : record with { Pending = next };
+
+    private DeploymentRecord Applied() => new() { Id = previous is null || StartsEmpty ? _newId : previous.Record.Id, Owner = owner, Applied = next, Keys = Expected };
+
+    private async Task SaveAsync(PlatformAccess? place, DeploymentRecord record)
+    {
+        try
+        {
+            await (place?.UpdateRecordAsync(current => record with { DisturbedNodes = current?.DisturbedNodes ?? [] }) ?? Task.CompletedTask);
+        }
+        catch (CliException e)
+        {
+            warn($"{Name}: {e.Message}");
+        }
+    }
+}

@@ -1,0 +1,51 @@
+using System.Globalization;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Changes that cannot work on Docker, where containers are replaced one at a time and removed containers are not replaced at all.</summary>
+internal static class DockerChangeRules
+{
+    public static IEnumerable<SettingError> Validate(DeploymentSpec previous, DeploymentSpec next, bool publishesPorts)
+    {
+        if (next.Platform != DeploymentSpec.Docker)
+            return [];
+
+        // If all nodes have the same port, then none is published.
+        var movesPorts = publishesPorts && previous.DataNodes.DistinctBy(node => node.Port).Skip(1).Any();
+        return
+        [
+            .. movesPorts ? PortCollision(previous, [.. next.DataNodes.Reverse()], "networking.port") : [],
+            .. movesPorts ? PortCollision(previous, [.. next.Nodes.Except(next.DataNodes)], "networking.sentinelPort") : [],
+            .. DroppedShards(previous, next),
+        ];
+    }
+
+    /// <param name="nodes">In the order in which they are replaced.</param>
+    private static IEnumerable<SettingError> PortCollision(DeploymentSpec previous, IReadOnlyList<NodeSpec> nodes, string setting)
+    {
+        var held = previous.Nodes.ToLookup(node => node.Name, node => node.Port, StringComparer.Ordinal);
+        var collisions = from entry in nodes.Index()
+                         from later in nodes.Skip(entry.Index + 1)
+                         where held[later.Name].Contains(entry.Item.Port) && !held[entry.Item.Name].Contains(entry.Item.Port)
+                         select (Node: entry.Item, Later: later);
+        foreach (var (node, later) in collisions.Take(1))
+        {
+            var (first, last) = (nodes.Min(n => n.Port), nodes.Max(n => n.Port));
+            yield return new(setting, first.ToString(CultureInfo.InvariantCulture),
+                $"{node.Name} would need port {node.Port} while {later.Name} still uses it, because containers are replaced one at a time. Move the ports by {last - first + 1} or more")
+            { Code = "port-of-other-node" };
+        }
+    }
+
+    private static IEnumerable<SettingError> DroppedShards(DeploymentSpec previous, DeploymentSpec next)
+    {
+        var switched = previous.Tls != next.Tls ? "tls" : previous.Auth != next.Auth ? "auth" : null;
+        if (switched is not null && previous.Shape.Primaries > next.Shape.Primaries)
+        {
+            yield return new("topology.shards", next.Shape.Primaries.ToString(CultureInfo.InvariantCulture),
+                $"can't be lowered while `{switched}.enabled` changes, because the removed shards couldn't migrate their keys. Keep {previous.Shape.Primaries} until that change is applied")
+            { Code = "shard-removal-with-transport-change" };
+        }
+    }
+}

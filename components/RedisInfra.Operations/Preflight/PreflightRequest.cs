@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>An update that is about to run or to be previewed.</summary>
+internal sealed record PreflightRequest(RecordOwner Owner, ImmutableArray<PlannedDeployment> Deployments)
+{
+    /// <summary>Null for a component in a user's program, which cannot see its engine's state.</summary>
+    public EngineMemory? Memory { get; init; }
+
+    /// <summary>Where else a deployment may be. It is used only without <see cref="Memory"/>, and only if the deployment is not where its settings say.</summary>
+    public Func<PlannedDeployment, IEnumerable<(string Platform, PlatformAccess Access)>> OtherLocations { get; init; } = _ => [];
+
+    /// <summary>Counts the keys of a running deployment. Null under mocks, where the preflight must not touch any host.</summary>
+    public Func<RunningDeployment, Task<KeyCensus?>>? Count { get; init; }
+
+    /// <summary>The consent that the user gave, by deployment. See <see cref="Confirmation"/>.</summary>
+    public IReadOnlyDictionary<string, string> Confirmed { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>Returns whether a platform, by its kind, still stores the data of nodes that this update removes.</summary>
+    public Func<string, bool> RetainsData { get; init; } = _ => false;
+
+    /// <summary>Prints a warning while the update runs.</summary>
+    public Action<string> Warn { get; init; } = _ => { };
+
+    public bool InspectsHosts => Count is not null;
+}

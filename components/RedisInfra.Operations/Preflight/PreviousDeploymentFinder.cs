@@ -1,0 +1,88 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Finds what an update starts from: the record, else the engine's outputs, else the nodes' own files. It does not contact the nodes.</summary>
+internal sealed class PreviousDeploymentFinder(PreflightRequest request)
+{
+    private static readonly PlatformContents s_nothing = new(IsDeployed: false, Record: null);
+
+    /// <summary>Returns null for a new deployment.</summary>
+    /// <exception cref="CliException">A record cannot be read.</exception>
+    public async Task<PreviousDeployment?> FindAsync(PlannedDeployment next)
+    {
+        var remembered = request.Memory?.Deployments.FirstOrDefault(deployment => deployment.Name == next.Name);
+        var access = request.InspectsHosts ? next.Access : null;
+        var contents = await InspectAsync(access);
+        if (contents.Parse() is { } record)
+        {
+            // Nodes of another owner are refused by other rules. The project's name alone proves nothing, because a project can be renamed.
+            var isOurs = record.Owner.Engine == request.Owner.Engine && (record.Owner.Project == request.Owner.Project || remembered is not null);
+            return isOurs ? new(record, access) { Remembered = remembered } : null;
+        }
+
+        if (remembered is not null)
+            return await FindRememberedAsync(remembered, next.Platform, access, contents);
+        if (request.Memory is not null)
+            return null;
+        return contents.IsDeployed ? await ReadFilesAsync(next.Name, next.Platform, access!) : await SearchAsync(next);
+    }
+
+    /// <summary>Finds a deployment where the engine remembers it.</summary>
+    /// <exception cref="CliException">Its record cannot be read.</exception>
+    public async Task<PreviousDeployment> FindAsync(RunningDeployment remembered)
+    {
+        var access = AccessOf(remembered);
+        return Describe(remembered, access, await InspectAsync(access));
+    }
+
+    private async Task<PreviousDeployment> FindRememberedAsync(RunningDeployment remembered, string platform, PlatformAccess? planned, PlatformContents atPlanned)
+    {
+        var access = AccessOf(remembered);
+        var isSamePlatform = remembered.Platform == platform;
+        if (isSamePlatform && (atPlanned.IsDeployed || access is null || access.Location == planned?.Location))
+            return Describe(remembered, planned, atPlanned) with { IsMissing = planned is not null && !atPlanned.HasData };
+
+        // A directory that is gone holds nothing to protect. A daemon that shows nothing may only be down.
+        var contents = await InspectAsync(access);
+        var isMissing = access is LocalAccess && !contents.IsDeployed;
+        return Describe(remembered, access, contents) with { IsElsewhere = isSamePlatform && !isMissing, IsMissing = isMissing };
+    }
+
+    private PreviousDeployment Describe(RunningDeployment remembered, PlatformAccess? access, PlatformContents contents)
+    {
+        var spec = DeploymentSpec.Of(remembered, request.Memory!.Settings.GetValueOrDefault(remembered.Name));
+        var generatedPassword = remembered.Service is null ? remembered.OperatorPassword : remembered.Password;
+        return new(contents.Parse() ?? Derive(spec, generatedPassword), access) { Remembered = remembered };
+    }
+
+    private async Task<PreviousDeployment?> ReadFilesAsync(string name, string platform, PlatformAccess access)
+    {
+        var files = await access.ReadFilesAsync();
+        return files.ToSpec(name, platform) is { } spec ? new(Derive(spec, files.OperatorPassword), access) : null;
+    }
+
+    private async Task<PreviousDeployment?> SearchAsync(PlannedDeployment next)
+    {
+        foreach (var (platform, access) in request.InspectsHosts ? request.OtherLocations(next) : [])
+        {
+            if (access.Location == next.Access?.Location || await access.InspectAsync() is not { IsDeployed: true } contents)
+                continue;
+
+            // A daemon is shared by all projects, so there only a record can show that the deployment is this program's.
+            var found = contents.Parse() is { } record ? new(record, access) : access is LocalAccess ? await ReadFilesAsync(next.Name, platform, access) : null;
+            if (found?.Record.Owner == request.Owner)
+                return found with { IsElsewhere = platform == next.Platform };
+        }
+
+        return null;
+    }
+
+    // The id must be the same in a preview and in the update that follows. A generated password is unique, and too long to be guessed from a hash.
+    private DeploymentRecord Derive(DeploymentSpec spec, string? generatedPassword) =>
+        new() { Id = Digest.Of($"record of {spec.Name} {generatedPassword}"), Owner = request.Owner, Applied = spec };
+
+    private PlatformAccess? AccessOf(RunningDeployment remembered) => request.InspectsHosts ? PlatformAccess.Of(remembered) : null;
+
+    private static async Task<PlatformContents> InspectAsync(PlatformAccess? access) => access is null ? s_nothing : await access.InspectAsync();
+}

@@ -1,0 +1,30 @@
+using System.Globalization;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Nodes know the current, the next and the previous generation of the CA and of the passwords. They cannot reach a node that uses any other.</summary>
+internal static class RotationRules
+{
+    /// <param name="pending">The settings of an update that did not finish, or null.</param>
+    public static IEnumerable<SettingError> Validate(DeploymentSpec applied, DeploymentSpec? pending, DeploymentSpec next)
+    {
+        foreach (var (path, planned) in next.Rotations)
+        {
+            if (!applied.Rotations.TryGetValue(path, out var deployed) || planned == deployed)
+                continue;
+            var found = planned.ToString(CultureInfo.InvariantCulture);
+            var begun = pending?.Rotations.GetValueOrDefault(path, deployed) ?? deployed;
+            if (begun != deployed && begun != planned)
+            {
+                yield return new(path, found, $"the rotation from {deployed} to {begun} has not finished, so some nodes would be left behind. Set {begun} and finish that update first")
+                { Code = "rotation-unfinished" };
+            }
+            else if (path == DeploymentSpec.CaRotation && Math.Abs(planned - deployed) > 1)
+            {
+                yield return new(path, found, $"isn't the next rotation, so the running nodes would not trust the new CA. Set {deployed + 1}, and apply that before you raise it again")
+                { Code = "rotation-skipped" };
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>What a deployment stores about itself on its platform, for the next update and for day-two commands. It holds no secret.</summary>
+internal sealed record DeploymentRecord
+{
+    public int Format { get; init; } = RecordFormat.Current;
+
+    /// <summary>Distinguishes this deployment from an earlier or later one of the same name. It changes when the deployment starts empty.</summary>
+    public required string Id { get; init; }
+
+    public required RecordOwner Owner { get; init; }
+
+    /// <summary>The settings of the last update that finished.</summary>
+    public required DeploymentSpec Applied { get; init; }
+
+    /// <summary>The settings of an update that began and did not finish. Each node may have these or the applied ones.</summary>
+    public DeploymentSpec? Pending { get; init; }
+
+    /// <summary>The key counts that the next verification compares with.</summary>
+    public KeyCensus? Keys { get; init; }
+
+    /// <summary>The nodes that a drill has disturbed and not yet brought back.</summary>
+    public ImmutableArray<string> DisturbedNodes { get; init; } = [];
+
+    /// <summary>The revision that last passed its drills. Only a component that verifies itself sets it, because it has no stack outputs.</summary>
+    public string? DrilledRevision { get; init; }
+}

@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>
+/// A deployment's settings, resolved to the facts that change rules compare. It has no free text, such as directives or module arguments, because
+/// any of those may be a secret.
+/// </summary>
+internal sealed record DeploymentSpec
+{
+    public const string Local = "local";
+    public const string Docker = "docker";
+
+    /// <summary>The path of the CA's rotation counter in <see cref="Rotations"/>.</summary>
+    public const string CaRotation = "tls.rotation";
+
+    public required string Name { get; init; }
+
+    public required string Platform { get; init; }
+
+    public required string Topology { get; init; }
+
+    public required ExpectedShape Shape { get; init; }
+
+    /// <summary>Empty for a managed service.</summary>
+    public required ImmutableArray<NodeSpec> Nodes { get; init; }
+
+    public bool Auth { get; init; }
+
+    public bool Tls { get; init; }
+
+    /// <summary>Whether the nodes save their data to disk.</summary>
+    public bool Persistent { get; init; }
+
+    /// <summary>The rotation counters that are in use, by setting path.</summary>
+    public ImmutableSortedDictionary<string, int> Rotations { get; init; } = ImmutableSortedDictionary<string, int>.Empty;
+
+    /// <summary>Changes with every setting that reconfigures or restarts a node. Empty if the settings were not read from a record.</summary>
+    public string Fingerprint { get; init; } = "";
+
+    [JsonIgnore]
+    public IEnumerable<NodeSpec> DataNodes => Nodes.Where(node => node.Kind == NodeKind.Data);
+
+    /// <summary>Describes a deployment that has no record, from an engine's outputs.</summary>
+    /// <param name="settings">The stack file's values at the last update, by path. Null if they are unknown.</param>
+    public static DeploymentSpec Of(RunningDeployment running, IReadOnlyDictionary<string, string>? settings = null) => new()
+    {
+        Name = running.Name,
+        Platform = running.Platform,
+        Topology = running.Topology,
+        Shape = running.Shape,
+        Nodes = running.Service is null ? [.. running.Nodes.Select(NodeSpec.Of)] : [],
+        Auth = (running.OperatorPassword ?? running.Password) is not null,
+        Tls = running.Tls,
+        Persistent = running.DataNodes.Any(node =>
+            node.Configuration.GetValueOrDefault("appendonly") is "yes" || node.Configuration.GetValueOrDefault("save") is { Length: > 0 }),
+        Rotations = settings is null || running.Service is not null ? ImmutableSortedDictionary<string, int>.Empty : RotationCounters.Of(running, settings),
+    };
+
+    /// <summary>Returns whether any node that holds data remains in the next settings. A managed service remains if its platform does.</summary>
+    public bool SharesDataWith(DeploymentSpec next) =>
+        Platform == next.Platform && (Nodes.IsEmpty || DataNodes.Any(node => next.DataNodes.Any(planned => planned.Name == node.Name)));
+}

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Collects the rotation counters that a deployment uses, by setting path.</summary>
+internal static class RotationCounters
+{
+    private const string Passwords = "auth.rotation";
+
+    public static ImmutableSortedDictionary<string, int> Of(RedisSettings settings)
+    {
+        var counters = ImmutableSortedDictionary.CreateBuilder<string, int>(StringComparer.Ordinal);
+        if (settings.Tls is { Enabled: true, Issuer: TlsIssuer.SelfSigned })
+            counters[DeploymentSpec.CaRotation] = settings.Tls.Rotation;
+        if (settings.Auth.Enabled)
+        {
+            counters[Passwords] = settings.Auth.Rotation;
+            foreach (var (name, user) in settings.Auth.Users)
+                counters[PathOfUser(name)] = user.Rotation;
+        }
+
+        return counters.ToImmutable();
+    }
+
+    /// <param name="written">The stack file's values, by path.</param>
+    public static ImmutableSortedDictionary<string, int> Of(RunningDeployment running, IReadOnlyDictionary<string, string> written)
+    {
+        var isSelfSigned = !written.TryGetValue("tls.issuer", out var issuer) || issuer.Equals(WireName.Of(TlsIssuer.SelfSigned), StringComparison.OrdinalIgnoreCase);
+        var paths = new List<string>();
+        if (running.Tls && isSelfSigned)
+            paths.Add(DeploymentSpec.CaRotation);
+        if (running.OperatorPassword is not null)
+            paths.AddRange([Passwords, .. running.Users?.Keys.Select(PathOfUser) ?? []]);
+        return paths.ToImmutableSortedDictionary(
+            path => path, path => int.TryParse(written.GetValueOrDefault(path), CultureInfo.InvariantCulture, out var counter) ? counter : 0, StringComparer.Ordinal);
+    }
+
+    private static string PathOfUser(string name) => $"auth.users.{name}.rotation";
+}

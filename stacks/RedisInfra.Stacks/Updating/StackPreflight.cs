@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using RedisInfra.Components;
+
+namespace RedisInfra.Stacks;
+
+/// <summary>Prepares the preflight of a stack file's deployments, for either engine.</summary>
+internal static class StackPreflight
+{
+    /// <summary>The path under which the stack file has its deployments.</summary>
+    public const string Path = "redisinfra:deployments";
+
+    public static ImmutableArray<PlannedDeployment> Describe(StackConfig config) => [.. config.Deployments.Select(deployment => deployment.Describe())];
+
+    public static bool RetainsData(string platform) => Platforms.All.Any(known => known.Kind == platform && known.RetainsData);
+
+    /// <summary>Says which lines of the stack file give these consents.</summary>
+    public static string Instructions(string stack, IEnumerable<Confirmation> confirmations) => string.Join(
+        '\n',
+        [$"add these lines under `config:` in Pulumi.{stack}.yaml:", $"  redisinfra:{StackConfig.ConfirmKey}:", .. confirmations.Select(c => $"    {c.Deployment}: {c.Token}")]);
+
+    /// <summary>Checks all deployments under the Pulumi engine, and reports all errors together.</summary>
+    /// <param name="checkHosts">Runs only if there are no errors, because a moved deployment finds its ports in use.</param>
+    /// <returns>The result for each component, by deployment name.</returns>
+    /// <exception cref="Pulumi.RunException">A guard refuses the update.</exception>
+    public static ImmutableDictionary<string, CheckedUpdate> RunUnderPulumi(StackConfig config, PreviousUpdate previous, Action checkHosts)
+    {
+        var request = PulumiPreflight.Request(Describe(config)) with
+        {
+            Memory = previous.IsKnown ? new(previous.Deployments, previous.Settings) : null,
+            Confirmed = config.Confirm,
+            RetainsData = RetainsData,
+        };
+        var result = PulumiPreflight.Run(request).Under(Path);
+        if (result.Errors.IsEmpty)
+            checkHosts();
+        string InThisStack(IEnumerable<Confirmation> confirmations) => Instructions(request.Owner.Stack, confirmations);
+        PulumiPreflight.Enforce(result, InThisStack);
+        return result.Updates.ToImmutableDictionary(update => update.Name, update => new CheckedUpdate(update, InThisStack), StringComparer.Ordinal);
+    }
+}

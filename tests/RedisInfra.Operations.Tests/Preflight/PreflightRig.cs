@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations.Tests;
+
+/// <summary>A local deployment named <c>cache</c> that has a real directory and record, but no servers.</summary>
+internal sealed class PreflightRig : IDisposable
+{
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("redisinfra-preflight-");
+
+    public string Root => Path.Combine(_directory.FullName, "nodes", "test", "cache");
+
+    public string RecordFile => Path.Combine(Root, "record.json");
+
+    public string? Consent { get; set; }
+
+    public EngineMemory? Memory { get; set; }
+
+    /// <summary>What the nodes answer when their keys are counted.</summary>
+    public KeyCensus? Keys { get; set; }
+
+    public int Counts { get; private set; }
+
+    public List<string> Warnings { get; } = [];
+
+    /// <summary>Auth is off by default, so that a connection needs no secret file.</summary>
+    public static RedisSettings Settings { get; } = new() { Auth = new() { Enabled = false } };
+
+    public static KeyCensus Census(long keys, int day = 1) => new()
+    {
+        At = DateTimeOffset.UnixEpoch.AddDays(day),
+        Platform = "local",
+        Nodes = ["cache-node-0"],
+        Planned = 1,
+        Persistent = true,
+        Shards = ImmutableSortedDictionary<int, KeyCount>.Empty.Add(0, new() { Node = "cache-node-0", Leads = true, Keys = keys }),
+    };
+
+    public PlannedDeployment Plan(RedisTopology? topology = null, RedisSettings? settings = null)
+    {
+        (topology, settings) = (topology ?? new StandaloneTopology(), settings ?? Settings);
+        return new("local", topology, settings, topology.Plan("cache", settings, new SharedHostAddressing("127.0.0.1", topology, settings))) { Access = new LocalAccess(Root) };
+    }
+
+    /// <param name="next">Null removes the deployment.</param>
+    public Task<PreflightResult> Check(PlannedDeployment? next, LiveReads reads = LiveReads.Changed) => new Preflight(new(new(RecordOwner.Pulumi, "project", "test"), next is null ? [] : [next])
+    {
+        Memory = Memory,
+        Confirmed = Consent is null ? [] : new Dictionary<string, string> { ["cache"] = Consent },
+        Warn = Warnings.Add,
+        Count = _ =>
+        {
+            Counts++;
+            return Task.FromResult(Keys);
+        },
+    }).RunAsync(reads);
+
+    /// <summary>Begins an update that the preflight must allow.</summary>
+    public async Task<DeploymentUpdate> Begin(PlannedDeployment next)
+    {
+        var result = await Check(next);
+        Assert.Empty(result.Errors);
+        Assert.Empty(result.Unconfirmed);
+        await result.Updates.Single().BeginAsync();
+        Directory.CreateDirectory(Path.Combine(Root, "bin"));
+        return result.Updates.Single();
+    }
+
+    public async Task Deploy(PlannedDeployment next) => await (await Begin(next)).FinishAsync(new() { Census = Keys }, isApplied: true);
+
+    public void Dispose() => _directory.Delete(recursive: true);
+}

@@ -1,0 +1,194 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations.Tests;
+
+public sealed class PreflightTests : IDisposable
+{
+    private readonly PreflightRig _rig = new();
+
+    [Theory]
+    [InlineData("tls", 0, null, 1, null)]
+    [InlineData("tls", 2, null, 1, null)]
+    [InlineData("tls", 0, null, 2, "rotation-skipped")]
+    [InlineData("tls", 2, null, 0, "rotation-skipped")]
+    [InlineData("tls", 0, 1, 2, "rotation-unfinished")]
+    [InlineData("tls", 1, 2, 0, "rotation-unfinished")]
+    [InlineData("tls", 0, 1, 1, null)]
+    [InlineData("tls", 0, 1, 0, null)]
+    [InlineData("auth", 0, null, 5, null)]
+    [InlineData("auth", 0, 1, 2, "rotation-unfinished")]
+    [InlineData("auth", 0, 1, 0, null)]
+    public async Task A_rotation_may_be_finished_or_reverted_but_not_skipped(string secret, int applied, int? begun, int next, string? code)
+    {
+        PlannedDeployment Rotated(int number) => _rig.Plan(settings: secret == "tls"
+            ? new() { Tls = new() { Enabled = true, Rotation = number } }
+            : new() { Auth = new() { Rotation = number } });
+        await _rig.Deploy(Rotated(applied));
+        if (begun is { } number)
+            await _rig.Begin(Rotated(number));
+
+        var result = await _rig.Check(Rotated(next));
+
+        Assert.Equal(code is null ? [] : [($"cache.{secret}.rotation", code)], result.Errors.Select(error => (error.Path, error.Code!)));
+    }
+
+    [Fact]
+    public async Task Consent_is_valid_for_its_retry_but_not_for_the_same_change_later()
+    {
+        var (standalone, cluster) = (_rig.Plan(), _rig.Plan(new ClusterTopology()));
+        await _rig.Deploy(standalone);
+        var first = await Confirm(cluster);
+        await _rig.Begin(cluster);
+        await _rig.Deploy(cluster);
+        await Confirm(standalone);
+        await _rig.Deploy(standalone);
+
+        _rig.Consent = first;
+
+        Assert.StartsWith("standalone-to-cluster-", first, StringComparison.Ordinal);
+        Assert.Single((await _rig.Check(cluster)).Unconfirmed);
+    }
+
+    [Fact]
+    public async Task Reverting_an_unfinished_replacement_needs_no_consent()
+    {
+        await _rig.Deploy(_rig.Plan());
+        await Confirm(_rig.Plan(new ClusterTopology()));
+        await (await _rig.Begin(_rig.Plan(new ClusterTopology()))).FinishAsync(new(), isApplied: false);
+        _rig.Consent = null;
+
+        await _rig.Deploy(_rig.Plan());
+
+        Assert.Null((await new LocalAccess(_rig.Root).ReadRecordAsync())!.Pending);
+    }
+
+    [Fact]
+    public async Task Consent_to_one_key_loss_does_not_accept_the_next()
+    {
+        _rig.Keys = PreflightRig.Census(10);
+        await _rig.Deploy(_rig.Plan());
+        var lost = new DeploymentReport { Census = _rig.Keys = PreflightRig.Census(0, day: 2), Checks = [new(KeyLoss.Name, VerificationStatus.Failed, "lost")] };
+        var update = await _rig.Begin(_rig.Plan());
+        await update.FinishAsync(lost, isApplied: false);
+
+        _rig.Consent = update.KeyLossIn(lost)!.Token;
+        Assert.True((await _rig.Check(_rig.Plan())).Updates.Single().AcceptsLoss);
+        await _rig.Deploy(_rig.Plan());
+
+        var later = await _rig.Check(_rig.Plan());
+        Assert.False(later.Updates.Single().AcceptsLoss);
+        Assert.EndsWith("[confirmation-unused]", later.Advice.Single().Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Unchanged_settings_query_no_node()
+    {
+        await _rig.Deploy(_rig.Plan());
+
+        await _rig.Check(_rig.Plan());
+        Assert.Equal(0, _rig.Counts);
+
+        await _rig.Check(_rig.Plan(new ReplicationTopology()));
+        Assert.Equal(1, _rig.Counts);
+    }
+
+    [Fact]
+    public async Task The_record_of_a_destroyed_deployment_is_ignored()
+    {
+        _rig.Keys = PreflightRig.Census(10);
+        await _rig.Deploy(_rig.Plan());
+        Directory.Delete(Path.Combine(_rig.Root, "bin"));
+
+        var update = await _rig.Begin(_rig.Plan(new ClusterTopology()));
+
+        Assert.Null(update.Expected);
+    }
+
+    [Theory]
+    [InlineData("", "record-damaged")]
+    [InlineData("null", "record-damaged")]
+    [InlineData("[]", "record-damaged")]
+    [InlineData("""{"format":"1"}""", "record-damaged")]
+    [InlineData("""{"format":1}""", "record-damaged")]
+    [InlineData("""{"format":1,"id":"a","owner":null,"applied":null}""", "record-damaged")]
+    [InlineData("""{"format":2,"anything":"else"}""", "record-too-new")]
+    public async Task An_unreadable_record_is_refused_with_the_command_that_removes_it(string text, string code)
+    {
+        await _rig.Deploy(_rig.Plan());
+        await File.WriteAllTextAsync(_rig.RecordFile, text);
+
+        var error = Assert.Single((await _rig.Check(_rig.Plan())).Errors).Describe();
+
+        Assert.Contains($"rm '{_rig.RecordFile}'", error, StringComparison.Ordinal);
+        Assert.EndsWith($"[{code}]", error, StringComparison.Ordinal);
+        Assert.Equal(text, await File.ReadAllTextAsync(_rig.RecordFile));
+    }
+
+    [Fact]
+    public async Task A_record_holds_no_directive_or_module_argument()
+    {
+        const string Secret = "hunter2-hunter2";
+        var settings = PreflightRig.Settings with { Modules = [$"/module.so {Secret}"], Directives = PreflightRig.Settings.Directives.Add("syslog-ident", Secret) };
+
+        await _rig.Deploy(_rig.Plan(settings: settings));
+
+        Assert.DoesNotContain(Secret, await File.ReadAllTextAsync(_rig.RecordFile), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_record_that_cannot_be_written_only_causes_a_warning()
+    {
+        await _rig.Deploy(_rig.Plan());
+        Directory.CreateDirectory($"{_rig.RecordFile}.new");
+
+        await _rig.Begin(_rig.Plan(new ReplicationTopology()));
+
+        Assert.EndsWith("[record-not-written]", Assert.Single(_rig.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_update_keeps_the_nodes_that_a_drill_noted()
+    {
+        var access = new LocalAccess(_rig.Root);
+        await _rig.Deploy(_rig.Plan());
+        var update = await _rig.Begin(_rig.Plan());
+
+        await access.UpdateRecordAsync(record => record! with { DisturbedNodes = ["cache-node-0"] });
+        await update.FinishAsync(new(), isApplied: true);
+
+        Assert.Equal("cache-node-0", Assert.Single((await access.ReadRecordAsync())!.DisturbedNodes));
+    }
+
+    [Fact]
+    public async Task A_managed_service_needs_consent_to_be_removed_or_to_change_its_platform()
+    {
+        var service = new RunningDeployment { Name = "cache", Topology = "standalone", Platform = "azure", Shape = _rig.Plan().Plan.Shape, Nodes = [], Service = new() };
+        _rig.Memory = new([service], ImmutableDictionary<string, ImmutableDictionary<string, string>>.Empty);
+
+        Assert.StartsWith("remove-", await Confirm(next: null), StringComparison.Ordinal);
+        Assert.Empty((await _rig.Check(next: null)).Unconfirmed);
+        Assert.StartsWith("azure-to-local-", await Confirm(_rig.Plan()), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("standalone")]
+    [InlineData("sentinel")]
+    [InlineData("cluster")]
+    public void The_nodes_files_give_the_nodes_of_the_plan(string kind)
+    {
+        var planned = _rig.Plan(((RedisTopology[])[new StandaloneTopology(), new SentinelTopology(), new ClusterTopology()]).Single(topology => topology.Kind == kind));
+        var files = planned.Plan.Nodes.ToDictionary(node => $"{node.Name}/conf/node.env", node => node.Facts);
+        files["form/conf/deployment.env"] = planned.Plan.Facts;
+
+        var spec = new DeployedFiles(files).ToSpec("cache", "local")!;
+
+        Assert.Equal(planned.ToSpec().Nodes.AsEnumerable(), spec.Nodes);
+        Assert.Equal((kind, planned.Plan.Shape.Primaries), (spec.Topology, spec.Shape.Primaries));
+    }
+
+    public void Dispose() => _rig.Dispose();
+
+    private async Task<string> Confirm(PlannedDeployment? next) => _rig.Consent = Assert.Single((await _rig.Check(next)).Unconfirmed).Token;
+}

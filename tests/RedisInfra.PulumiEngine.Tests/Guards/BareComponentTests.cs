@@ -1,0 +1,82 @@
+using System.Runtime.Versioning;
+using System.Text.RegularExpressions;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>A user's own program with <c>new Redis(...)</c> gets the guards and the verification.</summary>
+[Isolated]
+[UnsupportedOSPlatform("windows")]
+public sealed class BareComponentTests
+{
+    private const string Node = "cache-node-0";
+
+    [PulumiFact]
+    public async Task A_component_is_guarded_and_verified_with_only_its_record_or_its_files()
+    {
+        await using var stack = await PulumiStack.Init(Config(), program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        await stack.Up();
+        await stack.Checkout.Ask(Node, "cache", "-n", "5", "SET", "in", "five");
+
+        // As for a deployment from before records existed.
+        File.Delete(stack.Checkout.Home("cache", "record.json"));
+        await Refused(stack, "databases-in-use", "databases: 2");
+        var refused = await Refused(stack, "confirmation-required", "topology: cluster", "port: 12200");
+
+        stack.WriteStack(Config());
+        await stack.Up("--expect-no-changes");
+        await LocalCache.Kill(stack.Checkout, Node);
+        Directory.Delete(Path.Combine(stack.Checkout.Home("cache", Node), "data"), recursive: true);
+        var lost = (await stack.UpFails()).Output;
+        MessageAssert.Contains("[verification-failed]", lost);
+        MessageAssert.Contains("[shard-empty]", lost);
+        stack.WriteStack(Config(ConsentIn(lost)));
+        await stack.Up();
+
+        stack.WriteStack(Config("topology: cluster", "port: 12200", ConsentIn(refused)));
+        await stack.Succeeds("preview");
+    }
+
+    [PulumiFact(Effort.Thorough)]
+    public async Task A_changed_directory_is_refused_and_destroy_removes_the_pointer_to_it()
+    {
+        await using var stack = await PulumiStack.Init(Config("directory: first"), program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        await stack.Up();
+
+        await Refused(stack, "directory-change", "directory: second");
+        await Refused(stack, "directory-change");
+
+        await stack.Destroy();
+        Assert.Empty(Directory.GetFileSystemEntries(Path.Combine(stack.Checkout.Root, ".redisinfra", "nodes")));
+        stack.WriteStack(Config("directory: second"));
+        await stack.Succeeds("preview");
+    }
+
+    [PulumiFact(Effort.Thorough)]
+    public async Task Drills_run_once_after_a_change_and_not_at_all_without_verification()
+    {
+        await using var stack = await PulumiStack.Init(Config("drill: true", "verify: false"), program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        int Starts() => File.ReadLines(Path.Combine(stack.Checkout.Home("cache", Node), "run", "log")).Count(line => line.Contains("Ready to accept connections", StringComparison.Ordinal));
+        await stack.Up();
+        Assert.Equal(1, Starts());
+
+        stack.WriteStack(Config("drill: true"));
+        await stack.Up();
+        Assert.Equal(2, Starts());
+
+        await stack.Up("--expect-no-changes");
+        Assert.Equal(2, Starts());
+    }
+
+    private static string Config(params string[] settings) => string.Join("\n  redisinfra:", ["config:", "scenario: redis", .. settings]);
+
+    private static async Task<string> Refused(PulumiStack stack, string code, params string[] settings)
+    {
+        stack.WriteStack(Config(settings));
+        var output = (await stack.Fails("preview")).Output;
+        Assert.True(output.Contains($"[{code}]", StringComparison.Ordinal), output);
+        return output;
+    }
+
+    private static string ConsentIn(string output) =>
+        $"confirm: {Regex.Match(output, "Confirm = \"(?<token>[^\"]+)\"", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(10)).Groups["token"].Value}";
+}

@@ -1,0 +1,14 @@
+using System.Text.RegularExpressions;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+internal static class Consents
+{
+    /// <summary>Returns the lines that a refused run says to add to the stack file for the deployment <c>cache</c>.</summary>
+    public static string Consent(this Finished run)
+    {
+        var lines = Regex.Match(run.ToString(), @"redisinfra:confirm:\s+(?<line>cache: \S+)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(10));
+        Assert.True(lines.Success, run.ToString());
+        return $"\n  redisinfra:confirm:\n    {lines.Groups["line"].Value}";
+    }
+}

@@ -1,0 +1,65 @@
+using System.Runtime.Versioning;
+using System.Security.Cryptography;
+using RedisInfra.Docker.Tests;
+using RedisInfra.Topology;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>The guards that need Docker give the same verdict and code under both engines.</summary>
+[Independent]
+[UnsupportedOSPlatform("windows")]
+public sealed class DockerGuardTests
+{
+    [PulumiTheory]
+    [InlineData(EngineStack.Pulumi, 11310)]
+    [InlineData(EngineStack.Embedded, 11410)]
+    public async Task Both_engines_give_the_same_verdicts(string engine, int port)
+    {
+        Requires.That(DockerDaemon.Try("image", "inspect", TestImage.Name) is not null, $"Docker has no image {TestImage.Name}: run tests/images/build.sh");
+        var (name, deployed) = ($"g{RandomNumberGenerator.GetHexString(6, lowercase: true)}", Stack(port));
+        string[] List(params string[] words) => DockerDaemon.Do([.. words, "--quiet", "--filter", $"label=redisinfra.stack={name}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        string[] Records() => List("volume", "ls", "--filter", "label=redisinfra.role=record");
+        await using var stack = await EngineStack.Init(engine, deployed, name);
+        try
+        {
+            await stack.Deploy(deployed);
+            var record = Assert.Single(Records());
+            foreach (var shard in Enumerable.Range(0, 4))
+                Fill(name, $"cache-shard-{shard}-0", port + (shard * Layout.PlacesOfShard));
+
+            await stack.AssertVerdicts(
+                new("less memory than is in use", Stack(port, "memory: { maxmemory: 4Mi }"), "memory-in-use"),
+                new("fewer shards than hold the data", Stack(port, "memory: { maxmemory: 8Mi }", shards: 3), "shards-too-small"),
+                new("fewer shards together with TLS", Stack(port, "tls: { enabled: true }", shards: 3), "shard-removal-with-transport-change"),
+                new("colliding published ports", Stack(port - Layout.PlacesOfShard), "port-of-other-node"),
+                new("another platform", Checkout.Cache("{ kind: standalone }", "", port + 50), "confirmation-required"));
+            Assert.Equal([record], Records());
+
+            await stack.Destroy(deployed);
+            Assert.Empty(Records());
+        }
+        finally
+        {
+            DockerDaemon.Try(["rm", "--force", "--volumes", .. List("ps", "--all")]);
+            DockerDaemon.Try(["network", "rm", .. List("network", "ls")]);
+            DockerDaemon.Try(["volume", "rm", .. List("volume", "ls")]);
+        }
+    }
+
+    /// <summary>Writes 5 MB under each of four hash tags. The node refuses the three that belong to other shards.</summary>
+    private static void Fill(string stack, string node, int port) => DockerDaemon.Redis(
+        $"{stack}-{node}",
+        node,
+        from tag in (string[])["k596", "b", "c", "a"] select $"EVAL \"for i = 1, 50 do redis.call('SET', KEYS[1] .. i, string.rep('x', 100000)) end\" 1 {{{tag}}}",
+        port);
+
+    private static string Stack(int port, string setting = "", int shards = 4) => $$"""
+        config:
+          redisinfra:deployments:
+            cache:
+              topology: { kind: cluster, shards: {{shards}}, replicasPerShard: 0 }
+              platform: { kind: docker, image: "{{TestImage.Name}}", subnet: 10.128.0.0/11, hostPorts: true }
+              networking: { port: {{port}} }
+              {{setting}}
+        """;
+}

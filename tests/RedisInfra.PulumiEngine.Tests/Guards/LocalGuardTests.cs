@@ -1,0 +1,96 @@
+using System.Runtime.Versioning;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>Every guard gives the same verdict and code under both engines. <see cref="DockerGuardTests"/> has those that need Docker.</summary>
+[Isolated]
+[UnsupportedOSPlatform("windows")]
+public sealed class LocalGuardTests
+{
+    private const string Node = "cache-node-0";
+    private const string Pair = "{ kind: replication, replicas: 1 }";
+    private const string Fill = "for i = 1, 45 do redis.call('SET', 'key-' .. i, string.rep('x', 1048576)) end";
+
+    private static readonly string s_deployed = Stack();
+
+    [PulumiTheory]
+    [InlineData(EngineStack.Pulumi)]
+    [InlineData(EngineStack.Embedded)]
+    public async Task Both_engines_give_the_same_verdicts(string engine)
+    {
+        await using var stack = await EngineStack.Init(engine, s_deployed);
+        await stack.Deploy(s_deployed);
+        await stack.Checkout.Ask(Node, "cache", "-n", "5", "EVAL", Fill, "0");
+        var (servers, recordFile) = (stack.Checkout.ServerIds(), stack.Checkout.Home("cache", "record.json"));
+        var record = await File.ReadAllTextAsync(recordFile);
+
+        await stack.AssertVerdicts(
+            new("less memory than is in use", Stack("memory: { limit: 64Mi }"), "memory-in-use"),
+            new("fewer databases than hold keys", Stack("redis: { databases: 2 }"), "databases-in-use"),
+            new("persistence off", Stack("persistence: { mode: none }"), "persistence-off", Refuses: false),
+            new("all nodes restart at once", Stack(port: 12200), "full-restart", Refuses: false),
+            new("another topology", Stack(topology: "{ kind: cluster }", port: 12200), "confirmation-required"),
+            new("a removed deployment", Stack(port: 12200).Replace("cache:", "other:", StringComparison.Ordinal), "confirmation-required"),
+            new("a skipped CA generation", Stack(caRotation: 2), "rotation-skipped"),
+            new("another directory", s_deployed.Replace("kind: local", "kind: local, directory: elsewhere", StringComparison.Ordinal), "directory-change"),
+            new("the port of another node", Stack(port: 12101), "port-of-other-node"));
+        Assert.Equal(record, await File.ReadAllTextAsync(recordFile));
+
+        await File.WriteAllTextAsync(recordFile, record[..^20]);
+        await stack.AssertVerdicts(new Guard("a damaged record", s_deployed, "record-damaged"));
+        await File.WriteAllTextAsync(recordFile, record.Replace("\"format\":1", "\"format\":2", StringComparison.Ordinal));
+        await stack.AssertVerdicts(new Guard("a newer record", s_deployed, "record-too-new"));
+        Assert.Equal(servers, stack.Checkout.ServerIds());
+
+        // Without a record the engine's outputs stand in, and the next update writes it again.
+        File.Delete(recordFile);
+        await stack.AssertVerdicts(new Guard("a skipped CA generation without a record", Stack(caRotation: 2), "rotation-skipped"));
+
+        // The replica gets its new certificate. Then the update fails, because it cannot write the primary's files.
+        var obstacle = Directory.CreateDirectory(Path.Combine(stack.Checkout.Home("cache", Node), "conf", "redis.conf.new"));
+        Assert.NotEqual(0, (await stack.Up(Stack(caRotation: 1))).ExitCode);
+        obstacle.Delete();
+        await stack.AssertVerdicts(new Guard("a rotation while the last is unfinished", Stack(caRotation: 2), "rotation-unfinished"));
+        await stack.Deploy(s_deployed);
+        Assert.Equal("45", await stack.Checkout.Ask(Node, "cache", "-n", "5", "DBSIZE"));
+        await stack.AssertNoChanges(s_deployed);
+        AssertHoldsNoSecret(await File.ReadAllTextAsync(recordFile), stack.Checkout);
+    }
+
+    [PulumiTheory]
+    [InlineData(EngineStack.Pulumi)]
+    [InlineData(EngineStack.Embedded)]
+    public async Task Lost_keys_and_a_removal_need_the_consent_that_the_error_prints(string engine)
+    {
+        var renamed = Checkout.One.Replace("cache:", "other:", StringComparison.Ordinal).Replace("12100", "12200", StringComparison.Ordinal);
+        await using var stack = await EngineStack.Init(engine, Checkout.One);
+        await stack.Deploy(Checkout.One);
+        await stack.Checkout.Ask(Node, "cache", "EVAL", "for i = 1, 100 do redis.call('SET', i, i) end", "0");
+        await stack.Deploy(Checkout.One);
+
+        await LocalCache.Kill(stack.Checkout, Node);
+        Directory.Delete(Path.Combine(stack.Checkout.Home("cache", Node), "data"), recursive: true);
+        await stack.Up(Checkout.One);
+        var lost = await stack.Up(Checkout.One); // a retry must not pass either
+        Assert.True(lost.ExitCode != 0 && lost.ToString().Contains("[shard-empty]", StringComparison.Ordinal), lost.ToString());
+        await stack.Deploy(Checkout.One + lost.Consent());
+
+        var refused = await stack.Up(renamed + lost.Consent());
+        Assert.Contains("[confirmation-required]", refused.ToString(), StringComparison.Ordinal);
+        await stack.Deploy(renamed + refused.Consent());
+        Assert.False(Directory.Exists(stack.Checkout.Home("cache", "")));
+
+        await stack.Destroy(renamed);
+        Assert.False(Directory.Exists(stack.Checkout.Home("other", "")));
+    }
+
+    private static string Stack(string setting = "", string topology = Pair, int port = 12100, int caRotation = 0) =>
+        Checkout.Cache(topology, $"tls: {{ enabled: true, rotation: {caRotation} }}\n      {setting}", port);
+
+    private static void AssertHoldsNoSecret(string record, Checkout checkout)
+    {
+        var secrets = Directory.GetFiles(Path.Combine(checkout.Home("cache", Node), "secrets")).SelectMany(File.ReadAllLines).Where(line => line.Length >= 32).ToList();
+        Assert.NotEmpty(secrets);
+        Assert.DoesNotContain(secrets, secret => record.Contains(secret, StringComparison.Ordinal));
+    }
+}
