@@ -139,12 +139,14 @@ from_conda() {
   finish "$1" debian:trixie
 }
 
-# The files are where redis-commander's own image has them.
+# As in redis-commander's own image: the same paths, a configuration that only its user and group 0 can read, and no chown or chmod.
 commander() {
   quietly npm install --omit=dev --omit=optional --no-audit --no-fund --prefix "$work/npm" redis-commander@0.9.0
   mv "$work/npm/node_modules/redis-commander" "$layer/redis-commander"
   mv "$work/npm/node_modules" "$layer/redis-commander/node_modules"
-  from_debian "$1" bookworm nodejs
+  from_debian "$1" bookworm nodejs 'USER 0' \
+    'RUN chown -R 10000:0 /redis-commander/config && chmod o-rwx /redis-commander/config/*.json && rm /bin/chown /bin/chmod' \
+    'USER 10000' 'WORKDIR /redis-commander' 'ENV HOME=/redis-commander NODE_ENV=production'
 }
 
 exporter() {
