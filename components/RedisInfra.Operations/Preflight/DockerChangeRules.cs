@@ -11,8 +11,8 @@ internal static class DockerChangeRules
         if (next.Platform != DeploymentSpec.Docker)
             return [];
 
-        // If all nodes have the same port, then none is published.
-        var movesPorts = publishesPorts && previous.DataNodes.DistinctBy(node => node.Port).Skip(1).Any();
+        // If all nodes have the same port, then none is published. A cluster has the stricter ClusterPortRules.
+        var movesPorts = publishesPorts && next.Shape.Slots == 0 && previous.DataNodes.DistinctBy(node => node.Port).Skip(1).Any();
         return
         [
             .. movesPorts ? PortCollision(previous, [.. next.DataNodes.Reverse()], "networking.port") : [],

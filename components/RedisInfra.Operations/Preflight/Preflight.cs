@@ -70,6 +70,7 @@ internal sealed class Preflight
             Errors =
             [
                 .. previous is null ? [] : RotationRules.Validate(previous.Applied, previous.Record.Pending, spec),
+                .. previous is null ? [] : ClusterPortRules.Validate(previous.Applied, previous.Record.Pending, spec),
                 .. previous is null ? [] : DockerChangeRules.Validate(previous.Applied, spec, next.PublishesPorts),
                 .. isRead && KeyCounts.Merge(recorded, counted) is { } known && known.Platform == next.Platform ? new CapacityRules(next.Topology, next.Settings).Validate(known) : [],
             ],
