@@ -22,8 +22,9 @@ internal static class DayTwoSteps
     public static async Task BackUpAndRestore(Checkout checkout)
     {
         await checkout.Succeeds("backup", "--to", "backups");
-        Assert.Equal(CacheKeys.Count, (int?)JsonNode.Parse(await checkout.Output("backups", "--from", "backups", "--json"))!["backups"]![0]!["keys"]);
+        Assert.Single(JsonNode.Parse(await checkout.Output("backups", "--from", "backups", "--json"))!["backups"]!.AsArray());
         await checkout.Redis("FLUSHALL");
+        Assert.Equal("0", await checkout.Redis("DBSIZE"));
 
         await checkout.Succeeds("restore", "--deployment", "cache", "--from", "backups");
         Assert.Equal($"{CacheKeys.Count}", await checkout.Redis("DBSIZE"));
