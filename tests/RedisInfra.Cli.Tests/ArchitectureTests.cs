@@ -46,6 +46,15 @@ public sealed class ArchitectureTests
         typeof(RedisTopology).Assembly.GetReferencedAssemblies(), a => Assert.StartsWith("System.", a.Name, StringComparison.Ordinal));
 
     [Fact]
+    public void Operations_need_neither_pulumi_nor_a_terminal() => Assert.DoesNotContain(
+        typeof(RollingRestart).Assembly.GetReferencedAssemblies(),
+        a => a.Name!.Contains("Pulumi", StringComparison.Ordinal) || a.Name is "System.Console" or "System.CommandLine" or "Spectre.Console");
+
+    [Fact]
+    public void The_embedded_engine_needs_no_terminal() => Assert.DoesNotContain(
+        typeof(StackEngine).Assembly.GetReferencedAssemblies(), a => a.Name is "System.Console" or "System.CommandLine" or "Spectre.Console");
+
+    [Fact]
     public void No_platform_names_a_topology() => Types().That().ResideInAssembly(typeof(Redis).Assembly)
         .Should().NotDependOnAny(typeof(StandaloneTopology), typeof(ReplicationTopology), typeof(SentinelTopology), typeof(ClusterTopology))
         .Check(s_components);

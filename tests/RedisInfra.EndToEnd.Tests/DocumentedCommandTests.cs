@@ -30,7 +30,7 @@ public sealed partial class DocumentedCommandTests
         ["up --stack dev"] = "needs Docker: RedisInfra.Docker.Tests",
         ["up --stack shop"] = "what init writes is deployed by FirstStepsTests",
         ["up --stack transfer"] = "the reader writes this stack",
-        ["verify --targets"] = "names the option alone",
+        ["verify --stack dev --drill graceful --proof proof.json"] = "needs a stack that Pulumi deployed: RedisInfra.PulumiEngine.Tests",
     };
 
     [RedisFact(Effort.Ci)]

@@ -21,13 +21,12 @@ internal static class BackupCommand
     private static async Task<int> RunAsync(DeployedStack stack, string? deployment, string? to, CancellationToken stop)
     {
         var session = stack.Session;
-        // With --targets and --to, there need be no stack file.
-        var config = stack.Source == StackSource.TargetsFile && !File.Exists(session.Project.StackFile(session.Stack)) ? null : session.ReadConfiguration().Config;
+        var config = stack.ReadConfiguration();
         var chosen = stack.Choose(deployment);
         if (chosen.All(target => PlatformSupport.RefusalOf(DayTwoOperation.Backup, target) is not null))
             PlatformSupport.Require(DayTwoOperation.Backup, chosen);
         var placed = (from target in chosen
-                      let place = BackupPlace.Of(session, to) ?? (config is null ? null : BackupPlace.Of(session, config, target.Name))
+                      let place = BackupPlace.Of(session, to) ?? BackupPlace.Of(session, config, target.Name)
                       where place is not null
                       select (Target: target, Place: place)).ToList();
         if (placed.Count == 0)

@@ -20,7 +20,7 @@ internal static class BackupPlace
         place is null ? null : BackupStores.Parse(place).In(session.Services.WorkingDirectory);
 
     /// <summary>What a deployment says in the stack file, as whoever runs this command reaches it; or null.</summary>
-    public static BackupTarget? Of(Session session, StackConfig config, string deployment) => config.Deployments.FirstOrDefault(d => d.Name == deployment) switch
+    public static BackupTarget? Of(Session session, StackConfig? config, string deployment) => config?.Deployments.FirstOrDefault(d => d.Name == deployment) switch
     {
         // Its credentials are a Secret's name, and its volume only pods reach.
         { Platform: KubernetesPlatform, Settings.Backup.To: { Pvc: null } to } => to with { Credentials = null },

@@ -42,9 +42,9 @@ internal static class DriftCommand
         }
 
         // Pulumi's preview would also list the stack file's edits, which are no drift.
-        if (stack.Source == StackSource.Pulumi && File.Exists(session.Project.StackFile(session.Stack)) && stack.Outputs["settings"] is JsonObject deployed)
+        if (stack.Source == StackSource.Pulumi && stack.Outputs["settings"] is JsonObject deployed && stack.ReadConfiguration() is { } config)
         {
-            if (DeployedSettings.Match(deployed, session.ReadConfiguration().Config))
+            if (DeployedSettings.Match(deployed, config))
                 return await CompareWithPulumiAsync(session, view, stop);
             session.Warn("the stack file has unapplied changes, so only the running servers are compared with the last update [changes-not-applied]");
         }

@@ -21,7 +21,7 @@ internal static class RestoreCommand
             var session = stack.Session;
             var target = refill.Target(parsed, stack, DayTwoOperation.Restore);
             var store = BackupStores.Open(BackupPlace.Of(session, parsed.GetValue(from))
-                ?? BackupPlace.Of(session, session.ReadConfiguration().Config, target.Name) ?? throw BackupPlace.Missing(target.Name, "--from"));
+                ?? BackupPlace.Of(session, stack.ReadConfiguration(), target.Name) ?? throw BackupPlace.Missing(target.Name, "--from"));
             var chosen = await new BackupCatalog(store, session.Warn).FindAsync(session.Stack, target.Name, parsed.GetValue(backup), stop);
             session.View(json: false).Say($"{chosen.Path}: {BackupText.Of(chosen)}, taken {chosen.At:u}");
             return await refill.RunAsync(parsed, stack, $"restoring {target.Name}", $"restored {target.Name}", chosen.Keys, (overwrite, report, _) =>

@@ -77,11 +77,13 @@ internal static class VerifyCommand
         var (session, state, hasStackFile) = (stack.Session, stack.State, stack.Source != StackSource.TargetsFile);
         if (hasStackFile && !(request.Drills.IsEmpty && request.Workloads.IsEmpty))
         {
-            var planned = Allowed(session, request.Drills, disturbsProduction);
-            request = request with { Budgets = planned.Budgets, Workloads = request.Workloads.SetItems(planned.Workloads.Where(w => request.Workloads.ContainsKey(w.Key))) };
+            if (Allowed(stack, request.Drills, disturbsProduction) is { } planned)
+                request = request with { Budgets = planned.Budgets, Workloads = request.Workloads.SetItems(planned.Workloads.Where(w => request.Workloads.ContainsKey(w.Key))) };
         }
 
         var targets = stack.Choose(deployment);
+        foreach (var remote in targets.Where(d => !d.ReachableFromHere))
+            session.Warn($"{remote.Name}: its pods can be checked only from inside the cluster. Set `platform.verificationImage` to verify them in a Job [unsupported-on-platform]");
         var heals = hasStackFile && (!request.Drills.IsEmpty || File.Exists(session.Paths.Drill));
         using var held = heals || !request.Drills.IsEmpty ? stack.Lock() : null;
         var view = session.View(print is not null);
@@ -106,13 +108,13 @@ internal static class VerifyCommand
         return report.Passed ? ExitCodes.Done : ExitCodes.Failed;
     }
 
-    /// <summary>How the stack is verified, where its environment allows these drills.</summary>
-    private static VerificationConfig Allowed(Session session, ImmutableArray<DrillKind> drills, bool disturbsProduction)
+    /// <summary>Returns the stack file's verification settings, if it has any. Throws if the stack's environment forbids one of the drills.</summary>
+    private static VerificationConfig? Allowed(DeployedStack stack, ImmutableArray<DrillKind> drills, bool disturbsProduction)
     {
-        var (_, config) = session.ReadConfiguration();
-        var refused = disturbsProduction ? [] : EnvironmentRules.Refused(config.Environment, drills).Distinct().Select(WireName.Of).ToList();
+        var (session, config) = (stack.Session, stack.ReadConfiguration());
+        var refused = disturbsProduction ? [] : EnvironmentRules.Refused(config?.Environment ?? EnvironmentRules.Of(session.Stack), drills).Distinct().Select(WireName.Of).ToList();
         return refused.Count == 0
-            ? config.Verification
+            ? config?.Verification
             : throw CliException.Usage(
                 "production-rule",
                 $"--drill {string.Join(", ", refused)}: may lose writes, and '{session.Stack}' is a production stack. "

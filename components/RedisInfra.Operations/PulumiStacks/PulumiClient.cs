@@ -66,7 +66,7 @@ internal sealed class PulumiClient(string program, string directory)
             ];
             // Pulumi's Automation API enables --event-log in the same way.
             var environment = request.Environment.Add("PULUMI_DEBUG_COMMANDS", "true").Add(StackLock.HolderVariable, StackLock.ThisProcess);
-            var (code, error) = await _process.RunAsync(arguments, environment, request.Output, stop);
+            var (code, error) = await _process.RunAsync(arguments, environment, request.Output, isReadOnly: false, stop);
             return PulumiEventLog.Read(File.Exists(events) ? File.ReadLines(events) : []) with { Succeeded = code == 0, Error = error };
         }
         finally
@@ -79,7 +79,7 @@ internal sealed class PulumiClient(string program, string directory)
         where T : JsonNode
     {
         await using var output = new StringWriter();
-        var (code, error) = await _process.RunAsync([.. arguments, "--json"], s_queryEnvironment, output, stop);
+        var (code, error) = await _process.RunAsync([.. arguments, "--json"], s_queryEnvironment, output, isReadOnly: true, stop);
         stop.ThrowIfCancellationRequested();
         var command = $"pulumi {string.Join(' ', arguments)}";
         if (code != 0)

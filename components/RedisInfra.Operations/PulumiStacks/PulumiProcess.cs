@@ -14,16 +14,17 @@ internal sealed class PulumiProcess(string program, string directory)
     private const string Setsid = "/usr/bin/setsid";
 
     /// <param name="output">Receives the standard output. If null, Pulumi uses this process's terminal and may ask questions.</param>
+    /// <param name="isReadOnly">Whether Pulumi has nothing to save, so that it can be killed when asked to stop.</param>
     /// <returns>The exit code, and the error output unless that went to the terminal.</returns>
     /// <exception cref="CliException">The program cannot be started.</exception>
     public async Task<(int ExitCode, string Error)> RunAsync(
-        IEnumerable<string> arguments, IReadOnlyDictionary<string, string> environment, TextWriter? output, CancellationToken stop)
+        IEnumerable<string> arguments, IReadOnlyDictionary<string, string> environment, TextWriter? output, bool isReadOnly, CancellationToken stop)
     {
         stop.ThrowIfCancellationRequested();
         var isDetached = output is not null && File.Exists(Setsid);
         string[] words = [.. isDetached ? [Setsid] : Array.Empty<string>(), program, .. arguments, .. output is null ? Array.Empty<string>() : ["--non-interactive", "--color=never"]];
         using var process = Start(words, environment, redirects: output is not null);
-        await using var forwarding = isDetached ? stop.Register(() => Interrupt(process.Id)) : default;
+        await using var forwarding = isReadOnly ? stop.Register(() => process.Kill(entireProcessTree: true)) : isDetached ? stop.Register(() => Interrupt(process.Id)) : default;
         var error = "";
         if (output is not null)
         {

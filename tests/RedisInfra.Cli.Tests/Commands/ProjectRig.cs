@@ -21,6 +21,9 @@ internal sealed class ProjectRig : IDisposable
     /// <summary>Where the command looks for the Pulumi CLI. By default it finds none.</summary>
     public string? SearchPath { get; set; }
 
+    /// <summary>Stands for Ctrl-C.</summary>
+    public CancellationToken Stop { get; set; }
+
     public string Out { get; private set; } = "";
 
     public string Error { get; private set; } = "";
@@ -57,7 +60,7 @@ internal sealed class ProjectRig : IDisposable
                 _ => null,
             },
             WorkingDirectory = _scratch.Path,
-        }, CancellationToken.None);
+        }, Stop);
         (Out, Error) = (output.ToString(), error.ToString());
         return code;
     }

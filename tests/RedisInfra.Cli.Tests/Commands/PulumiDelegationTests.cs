@@ -125,6 +125,23 @@ public sealed class PulumiDelegationTests : IDisposable
     }
 
     [Fact]
+    public async Task An_interrupted_update_lets_pulumi_save_its_state()
+    {
+        // A shell cannot trap a signal that was ignored when it started, as SIGINT is in a background job.
+        _pulumi.Runs("up", """exec env --default-signal=INT sh -c 'trap "touch saved; exit 255" INT; touch started; while [ -e started ]; do sleep 0.1; done'""");
+        using var stop = new CancellationTokenSource();
+        _rig.Stop = stop.Token;
+
+        var update = _rig.RunAsync("up", "--yes");
+        await Eventually.TrueAsync(() => File.Exists(_rig.PathOf("started")));
+        await stop.CancelAsync();
+
+        Assert.Equal(1, await update.WaitAsync(TimeSpan.FromMinutes(1), TimeProvider.System, CancellationToken.None));
+        Assert.Contains("[interrupted]", _rig.Error);
+        Assert.True(File.Exists(_rig.PathOf("saved")));
+    }
+
+    [Fact]
     public async Task A_stack_that_the_embedded_engine_deployed_is_not_handed_to_pulumi()
     {
         using var rig = new CommandRig { SearchPath = _pulumi.Directory };

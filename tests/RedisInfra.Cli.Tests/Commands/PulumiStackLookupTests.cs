@@ -182,6 +182,18 @@ public sealed class PulumiStackLookupTests : IDisposable
     }
 
     [Fact]
+    public async Task A_program_that_creates_the_components_itself_needs_no_deployments_in_its_stack_file()
+    {
+        _rig["Pulumi.prod.yaml"] = "config: { shop:size: large }\n";
+        Deploy(Cache);
+
+        Assert.Equal(2, await _rig.RunAsync("backup", "--stack", "prod"));
+        Assert.Contains("[no-backup-target]", _rig.Error);
+        Assert.Equal(2, await _rig.RunAsync("verify", "--stack", "prod", "--drill", "crash"));
+        Assert.Contains("[production-rule]", _rig.Error);
+    }
+
+    [Fact]
     public async Task With_targets_a_rotation_edits_the_stack_file_and_names_the_command_to_run()
     {
         Deploy(Cache);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Engine.State;
+using RedisInfra.Stacks;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;
@@ -32,6 +33,9 @@ internal sealed record DeployedStack(Session Session, StackSource Source, Immuta
             ? chosen
             : throw CliException.Usage("unknown-deployment", $"--deployment {name}: {Nearest.Message("deployment", name, Deployments.Select(d => d.Name))}");
     }
+
+    /// <summary>Reads the stack file. Returns null if it is missing or has no deployments, as with a program that creates the components itself.</summary>
+    public StackConfig? ReadConfiguration() => Source == StackSource.Embedded || EngineChoice.ConfiguresDeployments(Session) ? Session.ReadConfiguration().Config : null;
 
     /// <summary>Keeps other commands and updates of the stack out, including a <c>pulumi up</c> in the same project directory.</summary>
     /// <exception cref="CliException">Another run is using the stack.</exception>

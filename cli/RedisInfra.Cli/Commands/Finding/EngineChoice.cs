@@ -32,6 +32,10 @@ internal static class EngineChoice
     public static bool MayBelongToPulumi(Session session) =>
         Inspect(session, yaml => yaml["encryptionsalt"] ?? yaml["secretsprovider"]) is not null || BelongsToPulumi(session);
 
+    /// <summary>Whether there is a stack file that defines deployments, or that may define them but can't be read here.</summary>
+    public static bool ConfiguresDeployments(Session session) => File.Exists(session.Project.StackFile(session.Stack))
+        && Inspect(session, session.ReadWithoutSecrets)?.Values.ContainsKey("redisinfra:deployments") != false;
+
     // Reads only the kinds, so that every embedded update does not validate the whole file once more.
     private static IEnumerable<RedisPlatform> PlatformsOf(StackFile file)
     {
