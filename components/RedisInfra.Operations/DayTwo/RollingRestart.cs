@@ -28,7 +28,8 @@ internal sealed class RollingRestart(
         PlatformSupport.Require(DayTwoOperation.Restart, deployment);
         var ordered = (from current in (await WaitUntilHealthyAsync(stop)).Nodes
                        orderby current.Role == NodeRole.Primary
-                       join node in nodes on current.Name equals node.Name
+                       from node in nodes
+                       where node.Name == current.Name
                        select node).ToList();
         foreach (var node in ordered)
         {
