@@ -6,14 +6,9 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Commands;
 
-/// <summary><c>redisinfra repair</c>: what heals without loss <c>up</c> heals by itself; the rest takes a person's word.</summary>
+/// <summary><c>redisinfra repair</c>: handles the damage that an update leaves alone, because repairing it loses data.</summary>
 internal static class RepairCommand
 {
-    private static readonly TimeSpan s_reading = TimeSpan.FromMinutes(10);
-
-    // What an interrupted move of slots can leave behind. A failover may have erased the marks of an open slot.
-    private static readonly string[] s_slotCodes = ["[slot-open]", "[cluster-down]", "[slots-uncovered]", "[primary-count]", "[node-count]"];
-
     public static Command Create(Services services)
     {
         var common = new DayTwoOptions();
@@ -42,29 +37,23 @@ internal static class RepairCommand
         foreach (var (deployment, nodes) in chosen)
         {
             var then = recorded.GetValueOrDefault(deployment.Name);
-            var status = await session.Services.Status(deployment);
-            var found = await DamageAsync(session, status, nodes, stop);
-            if (found.Count == 0 && status.Problems.Where(IsAboutSlots).ToList() is { Count: > 0 } problems)
+            var repair = new DamageRepair(deployment, session.Services.Status, session.Services.Time);
+            var report = await repair.InspectAsync(nodes, stop);
+            foreach (var problem in report.SlotProblems)
+                output.WriteLine($"{deployment.Name}: {problem}");
+            if (!report.SlotProblems.IsEmpty)
             {
                 unfinished = true;
-                problems.ForEach(problem => output.WriteLine($"{deployment.Name}: {problem}"));
                 output.WriteLine($"{deployment.Name}: no data file is damaged, but the slots are not as planned. Run the update, which finishes or rolls back an interrupted move [slots-need-update]");
             }
 
-            damaged += found.Count;
-            foreach (var (node, damage) in found)
-            {
+            damaged += report.Nodes.Length;
+            foreach (var (node, damage) in report.Nodes)
                 output.WriteLine($"{node.Name}: {damage}{Known(then, node)}");
-                if (accept && await new ShellCommands(session.Services.Time).RunAsync(node.Control!.AcceptLoss!, s_reading, stop) is { } failed)
-                    throw CliException.Failed("repair-failed", $"{node.Name}: {failed}");
-            }
-
-            if (accept && found.Count > 0 && await new Verifier(session.Services.Time).CountAsync(deployment, settles: true, stop) is { } now)
+            if (accept && !report.Nodes.IsEmpty && await repair.AcceptLossAsync(report, then, stop) is { } remaining)
             {
-                recorded = recorded.SetItem(deployment.Name, KeyCounts.Merge(then, now)!);
-                if (PlatformAccess.Of(deployment) is { } access)
-                    await access.UpdateRecordAsync(record => record is null ? null : record with { Keys = recorded[deployment.Name] });
-                output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: continues with {now.Keys:#,0} keys"));
+                recorded = recorded.SetItem(deployment.Name, remaining);
+                output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: continues with {remaining.Keys:#,0} keys"));
             }
         }
 
@@ -75,24 +64,6 @@ internal static class RepairCommand
         else if (damaged > 0 && !accept)
             output.WriteLine("Another node or a backup (`redisinfra backups`) may still have the data. To continue with only the readable data, run: redisinfra repair --accept-loss");
         return (damaged == 0 || accept) && !unfinished ? ExitCodes.Done : ExitCodes.Failed;
-    }
-
-    private static bool IsAboutSlots(string problem) => s_slotCodes.Any(code => problem.EndsWith(code, StringComparison.Ordinal));
-
-    // A node that serves has read its files: only who is silent is asked what is wrong with them, for looking reads all of them.
-    private static async Task<IReadOnlyList<(RunningNode Node, string Damage)>> DamageAsync(
-        Session session, DeploymentStatus status, IReadOnlyList<RunningNode> nodes, CancellationToken stop)
-    {
-        var silent = status.Nodes.Where(n => n.Role is null).Select(n => n.Name).ToHashSet(StringComparer.Ordinal);
-        var found = new List<(RunningNode, string)>();
-        foreach (var node in nodes.Where(n => n is { Kind: NodeKind.Data, Control.Damage: not null } && silent.Contains(n.Name)))
-        {
-            var (damage, _) = await new ShellCommands(session.Services.Time).ReadAsync(node.Control!.Damage!, s_reading, stop);
-            if (damage.Trim() is { Length: > 0 } words)
-                found.Add((node, words));
-        }
-
-        return found;
     }
 
     private static string Known(KeyCensus? then, RunningNode node) => then?.Shards.GetValueOrDefault(node.Shard ?? 0) is { } count

@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.Verifying;
-using RedisInfra.Topology;
 using RedisInfra.Verification;
 using Spectre.Console;
 
@@ -41,10 +40,8 @@ internal static class StatusCommand
     {
         var session = stack.Session;
         var recorded = await KeyRecords.ReadAsync(stack.State, stack.Deployments);
-        Task<DeploymentStatus> StatusOfAsync(RunningDeployment deployment) => PlatformSupport.RefusalOf(DayTwoOperation.Status, deployment) is { } refusal
-            ? Task.FromResult(new DeploymentStatus { Name = deployment.Name, Topology = deployment.Topology, Problems = [refusal] })
-            : ReadAsync(session.Services, deployment, recorded.GetValueOrDefault(deployment.Name));
-        Task<DeploymentStatus[]> LookAsync() => Task.WhenAll(stack.Deployments.Select(StatusOfAsync));
+        var reader = new StatusReader(session.Services.Status, session.Services.Verification);
+        Task<DeploymentStatus[]> LookAsync() => Task.WhenAll(stack.Deployments.Select(d => reader.ReadAsync(d, recorded.GetValueOrDefault(d.Name))));
 
         var found = await LookAsync();
         if (json)
@@ -74,14 +71,6 @@ internal static class StatusCommand
         }
 
         return found.All(d => d.Problems.IsEmpty) ? ExitCodes.Done : ExitCodes.Failed;
-    }
-
-    private static async Task<DeploymentStatus> ReadAsync(Services services, RunningDeployment deployment, KeyCensus? recorded)
-    {
-        var reading = services.Status(deployment);
-        var loss = recorded is null ? null : await services.Verification.FindLossAsync(deployment, recorded, CancellationToken.None);
-        var status = await reading;
-        return loss is null ? status : status with { Problems = status.Problems.Add(loss) };
     }
 
     private static Spectre.Console.Rendering.IRenderable Draw(Session session, DeploymentStatus[] found) =>

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Finds the damage in one deployment that an update cannot repair without losing data, and accepts that loss on request.</summary>
+/// <param name="status">Queries the nodes.</param>
+internal sealed class DamageRepair(RunningDeployment deployment, Func<RunningDeployment, Task<DeploymentStatus>> status, TimeProvider time)
+{
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(10);
+
+    // What an interrupted move of slots can leave behind. A failover may have erased the marks of an open slot.
+    private static readonly string[] s_slotCodes = ["[slot-open]", "[cluster-down]", "[slots-uncovered]", "[primary-count]", "[node-count]"];
+
+    private readonly ShellCommands _shell = new(time);
+
+    /// <summary>Inspects the given nodes. Changes nothing.</summary>
+    public async Task<DamageReport> InspectAsync(IEnumerable<RunningNode> nodes, CancellationToken stop)
+    {
+        var current = await status(deployment);
+        // An inspection reads all data files. A node that answers has loaded them, so it is skipped.
+        var silent = current.Nodes.Where(n => n.Role is null).Select(n => n.Name).ToHashSet(StringComparer.Ordinal);
+        var damaged = ImmutableArray.CreateBuilder<(RunningNode, string)>();
+        foreach (var node in nodes.Where(n => n is { Kind: NodeKind.Data, Control.Damage: not null } && silent.Contains(n.Name)))
+        {
+            var (output, _) = await _shell.ReadAsync(node.Control!.Damage!, s_timeout, stop);
+            if (output.Trim() is { Length: > 0 } damage)
+                damaged.Add((node, damage));
+        }
+
+        return new(damaged.ToImmutable(), damaged.Count > 0 ? [] : [.. current.Problems.Where(IsAboutSlots)]);
+    }
+
+    /// <summary>Starts the damaged nodes with the data that is still readable, and records the remaining keys so that the next update expects no more.</summary>
+    /// <param name="recorded">The key counts from before the damage, if any are known.</param>
+    /// <returns>The new key counts, or null if the nodes cannot be counted.</returns>
+    /// <exception cref="CliException">A node did not accept the loss.</exception>
+    public async Task<KeyCensus?> AcceptLossAsync(DamageReport report, KeyCensus? recorded, CancellationToken stop)
+    {
+        foreach (var (node, _) in report.Nodes)
+        {
+            if (await _shell.RunAsync(node.Control!.AcceptLoss!, s_timeout, stop) is { } failed)
+                throw CliException.Failed("repair-failed", $"{node.Name}: {failed}");
+        }
+
+        if (await new Verifier(time).CountAsync(deployment, settles: true, stop) is not { } counted)
+            return null;
+        var remaining = KeyCounts.Merge(recorded, counted);
+        if (PlatformAccess.Of(deployment) is { } access)
+            await access.UpdateRecordAsync(record => record is null ? null : record with { Keys = remaining });
+        return remaining;
+    }
+
+    private static bool IsAboutSlots(string problem) => s_slotCodes.Any(code => problem.EndsWith(code, StringComparison.Ordinal));
+}

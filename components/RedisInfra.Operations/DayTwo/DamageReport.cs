@@ -1,0 +1,9 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>What keeps a deployment from serving its data.</summary>
+/// <param name="Nodes">The nodes that wait because their data files are damaged, each with a description.</param>
+/// <param name="SlotProblems">The traces of an interrupted slot migration. Empty if a node is damaged, because that explains them.</param>
+internal sealed record DamageReport(ImmutableArray<(RunningNode Node, string Damage)> Nodes, ImmutableArray<string> SlotProblems);

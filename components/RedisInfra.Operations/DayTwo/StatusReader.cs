@@ -1,0 +1,21 @@
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Reads a deployment's status, and adds a loss of keys to its problems.</summary>
+/// <param name="status">Queries the nodes.</param>
+internal sealed class StatusReader(Func<RunningDeployment, Task<DeploymentStatus>> status, VerificationRun verification)
+{
+    /// <param name="recorded">The last key counts, if any are known.</param>
+    public async Task<DeploymentStatus> ReadAsync(RunningDeployment deployment, KeyCensus? recorded)
+    {
+        if (PlatformSupport.RefusalOf(DayTwoOperation.Status, deployment) is { } refusal)
+            return new() { Name = deployment.Name, Topology = deployment.Topology, Problems = [refusal] };
+
+        var reading = status(deployment);
+        var loss = recorded is null ? null : await verification.FindLossAsync(deployment, recorded, CancellationToken.None);
+        var current = await reading;
+        return loss is null ? current : current with { Problems = current.Problems.Add(loss) };
+    }
+}
