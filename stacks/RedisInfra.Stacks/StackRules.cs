@@ -45,7 +45,8 @@ internal static class StackRules
     /// <summary>Returns what the changes mean for the data and clients of the running deployments.</summary>
     public static IEnumerable<SettingAdvice> Advice(IEnumerable<DeploymentConfig> deployments, IEnumerable<RunningDeployment> running) =>
         from deployment in deployments
-        join now in running on deployment.Name equals now.Name
+        from now in running
+        where now.Name == deployment.Name
         from advice in ChangeAdvice.Of(DeploymentSpec.Of(now), deployment.Describe().ToSpec(), deployment.Settings.Memory)
         select advice with { Path = $"{PathOf(deployment)}.{advice.Path}" };
 

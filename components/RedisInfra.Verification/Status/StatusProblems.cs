@@ -90,10 +90,9 @@ internal sealed class StatusProblems(Subject subject, IReadOnlyList<NodeReading>
         if (subject.Shape.Failover != FailoverMode.Cluster)
             return [];
         var views = await Task.WhenAll(Serving.Select(async reading => (reading.Node.Name, Problems: await ClusterViewAsync(reading.Node))));
-        return from view in views
-               from problem in view.Problems
-               group view.Name by problem into same
-               select $"{string.Join(", ", same)}: {same.Key}";
+        return views.SelectMany(view => view.Problems.Select(problem => (view.Name, Problem: problem)))
+            .GroupBy(seen => seen.Problem, seen => seen.Name, StringComparer.Ordinal)
+            .Select(same => $"{string.Join(", ", same)}: {same.Key}");
     }
 
     private async Task<IEnumerable<string>> ClusterViewAsync(RunningNode node)

@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using Pulumi;
 using RedisInfra.Components;
 
@@ -11,20 +12,23 @@ internal static class UpdateLock
     public static void Hold()
     {
         var deployment = Deployment.Instance;
-        if (!HostInspection.IsEnabled || deployment.IsDryRun || OperatingSystem.IsWindows())
+        if (HostInspection.IsEnabled && !deployment.IsDryRun && !OperatingSystem.IsWindows())
         {
-            return;
+            Hold(Path.Combine(deployment.RootDirectory, StackLock.Folder), deployment.StackName);
         }
+    }
 
-        var directory = Path.Combine(deployment.RootDirectory, StackLock.Folder);
-        if (Environment.GetEnvironmentVariable(StackLock.HolderVariable) is { } caller && caller == StackLock.HolderOf(directory, deployment.StackName))
+    [UnsupportedOSPlatform("windows")]
+    private static void Hold(string directory, string stack)
+    {
+        if (Environment.GetEnvironmentVariable(StackLock.HolderVariable) is { } caller && caller == StackLock.HolderOf(directory, stack))
         {
             return;
         }
 
         try
         {
-            IDisposable? held = StackLock.TakeTemporary(directory, deployment.StackName, message => Log.Debug(message));
+            var held = StackLock.TakeTemporary(directory, stack, message => Log.Debug(message));
             AppDomain.CurrentDomain.ProcessExit += (_, _) => held?.Dispose();
         }
         catch (CliException e)
