@@ -18,7 +18,7 @@ internal static class PulumiVerification
         var narrator = new Narrator(line => Log.Info(line, ephemeral: true), _ => { });
         var updates = targets.Select(target => target.Update).ToList();
         var reports = await Task.WhenAll(targets.Where(target => target.IsVerified).GroupBy(target => target.HasChanged, target => target.Running).Select(
-            group => run.RunAsync(group, (group.Key ? drills : new([])).Comparing(updates), narrator, CancellationToken.None)));
+            group => run.RunAsync(group, RequestFor(group.Key ? drills : new([]), updates), narrator, CancellationToken.None)));
         var report = new VerificationReport { Deployments = reports.SelectMany(r => r.Deployments).ToImmutableSortedDictionary(StringComparer.Ordinal) };
 
         // Pulumi deletes removed nodes only if the whole program succeeds.
@@ -32,6 +32,9 @@ internal static class PulumiVerification
 
         return report.Passed ? report : throw new RunException(Describe(report, updates.KeyLossesIn(report), instructions));
     }
+
+    private static VerificationRequest RequestFor(VerificationRequest request, List<DeploymentUpdate> updates) =>
+        Environment.GetEnvironmentVariable(KeyLoss.AcceptVariable) is "true" ? request.Comparing(updates).AcceptingLoss() : request.Comparing(updates);
 
     private static string Describe(VerificationReport report, ImmutableArray<Confirmation> losses, Func<IEnumerable<Confirmation>, string> instructions) => string.Join(
         '\n',

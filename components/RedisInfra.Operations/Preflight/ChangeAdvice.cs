@@ -7,7 +7,7 @@ internal static class ChangeAdvice
 {
     public static IEnumerable<SettingAdvice> Of(DeploymentSpec previous, DeploymentSpec next, MemorySettings memory)
     {
-        if (previous.Platform != next.Platform || previous.Nodes.IsEmpty)
+        if (previous.Platform != next.Platform)
             yield break;
         if (previous.Persistent && !next.Persistent)
             yield return new("persistence.mode", "the data on disk is discarded. After this change, the data is lost if all nodes that hold it stop [persistence-off]", IsWarning: true);

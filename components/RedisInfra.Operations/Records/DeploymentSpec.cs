@@ -54,8 +54,9 @@ internal sealed record DeploymentSpec
         Nodes = running.Service is null ? [.. running.Nodes.Select(NodeSpec.Of)] : [],
         Auth = (running.OperatorPassword ?? running.Password) is not null,
         Tls = running.Tls,
-        Persistent = running.DataNodes.Any(node =>
-            node.Configuration.GetValueOrDefault("appendonly") is "yes" || node.Configuration.GetValueOrDefault("save") is { Length: > 0 }),
+        Persistent = running.Service is null
+            ? running.DataNodes.Any(node => node.Configuration.GetValueOrDefault("appendonly") is "yes" || node.Configuration.GetValueOrDefault("save") is { Length: > 0 })
+            : settings is not null && !string.Equals(settings.GetValueOrDefault("persistence.mode"), WireName.Of(PersistenceMode.None), StringComparison.OrdinalIgnoreCase),
         Rotations = settings is null || running.Service is not null ? ImmutableSortedDictionary<string, int>.Empty : RotationCounters.Of(running, settings),
     };
 

@@ -173,6 +173,20 @@ public sealed class PreflightTests : IDisposable
     }
 
     [Theory]
+    [InlineData("aof", 1)]
+    [InlineData("none", 0)]
+    public async Task Turning_off_the_persistence_of_a_managed_service_is_warned_of(string deployed, int warnings)
+    {
+        var planned = _rig.Plan(settings: PreflightRig.Settings with { Persistence = new() { Mode = PersistenceMode.None } });
+        var service = new RunningDeployment { Name = "cache", Topology = "standalone", Platform = "azure", Shape = planned.Plan.Shape, Nodes = [], Service = new() };
+        _rig.Memory = new([service], ImmutableDictionary<string, ImmutableDictionary<string, string>>.Empty.Add("cache", ImmutableDictionary<string, string>.Empty.Add("persistence.mode", deployed)));
+
+        var result = await _rig.Check(planned with { Platform = "azure", Access = null, Plan = planned.Plan with { Nodes = [] } });
+
+        Assert.Equal(warnings, result.Advice.Count(advice => advice.Message.EndsWith("[persistence-off]", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData("standalone")]
     [InlineData("sentinel")]
     [InlineData("cluster")]

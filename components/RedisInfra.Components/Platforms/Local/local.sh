@@ -192,6 +192,6 @@ case $verb in
   reconcile) recover_nodes; form; retire_dropped ;;
   reconciled) none_dropped; exec sh "$bin/node.sh" formed ;;
   formed) exec sh "$bin/node.sh" formed ;;
-  dissolve) touch "$deployment/dissolved"; rm -rf "$NODE_HOME" ;;
+  dissolve) touch "$deployment/dissolved"; rm -rf "$NODE_HOME" "$deployment/record.json" ;;
   *) say "unknown verb $verb"; exit 2 ;;
 esac

@@ -1,0 +1,21 @@
+namespace RedisInfra.Cli.Tests.Manifests;
+
+public sealed class RenderedRotationTests
+{
+    [Fact]
+    public async Task Render_refuses_a_skipped_ca_generation_and_allows_the_next_one()
+    {
+        static string Rotation(int number) => $$"""
+            config:
+              redisinfra:deployments:
+                cache: { topology: { kind: standalone }, platform: { kind: kubernetes }, tls: { enabled: true, rotation: {{number}} } }
+            """;
+        using var rig = new RenderRig();
+        Assert.True(await rig.RunAsync(Rotation(0), "--with-secrets") == 0, rig.Error);
+
+        Assert.Equal(2, await rig.RunAsync(Rotation(2), "--with-secrets"));
+        MessageAssert.Contains("cache.tls.rotation: 2: ... [rotation-skipped]", rig.Error);
+
+        Assert.True(await rig.RunAsync(Rotation(1), "--with-secrets") == 0, rig.Error);
+    }
+}
