@@ -46,7 +46,7 @@ while IFS= read -r line || [ -n "$line" ]; do
       buffer="writes overflowed a replica's output buffer, which restarts its sync. Raise memory.replicaBuffer, or reduce writes until the replica has synchronized [replica-buffer-overflow]$NL${line%% laddr=*} ... ${line##*resp=? }"
       ;;
     *'Unable to AUTH to'* | *'reply to PSYNC'*NOAUTH* | *'reply to PSYNC'*NOPERM*)
-      link="its primary rejects the replication user. Run the update, which restores users and passwords, then restart this node if the link stays down [replication-auth]$NL$line"
+      link="its primary rejects the replication user. Undo any manual change to that user or to masterauth, or kill this replica and run the update, so that it reads its password again [replication-auth]$NL$line"
       ;;
     *'socket for SYNC'*SSL* | *'socket for SYNC'*certificate*)
       link="the TLS handshake with its primary fails. Both need the same tls settings, and unexpired certificates of one CA [replication-tls]$NL$line"
