@@ -202,7 +202,7 @@ public sealed class ReshardingTests
         foreach (var node in added)
         {
             node.Start();
-            await Eventually.Equal("OK", () => node.Ask("CLUSTER", "MEET", "127.0.0.1", $"{lab.First.Port}", $"{lab.First.BusPort}"));
+            await Eventually.Equal("OK", () => node.Ask("CLUSTER", "MEET", "127.0.0.1", lab.First.Port.ToString(CultureInfo.InvariantCulture), lab.First.BusPort.ToString(CultureInfo.InvariantCulture)));
         }
 
         await Eventually.Equal("OK", () => added[1].Ask("CLUSTER", "REPLICATE", added[0].Ask("CLUSTER", "MYID")!));

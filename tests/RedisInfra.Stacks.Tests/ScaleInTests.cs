@@ -63,7 +63,7 @@ public sealed class ScaleInTests
             Nodes = [],
             Planned = shards.Length,
             Persistent = true,
-            Shards = shards.Index().Where(s => s.Item is not null).ToImmutableSortedDictionary(s => s.Index, s => s.Item! with { Node = $"node-{s.Index}" }),
+            Shards = shards.Index().Where(s => s.Item is not null).ToImmutableSortedDictionary(s => s.Index, s => s.Item! with { Node = FormattableString.Invariant($"node-{s.Index}") }),
         };
         var refusal = Record.Exception(() => config.CheckRoom(new Dictionary<string, KeyCensus>(StringComparer.Ordinal) { ["cache"] = census }));
         return refusal is null ? [] : Assert.IsType<SettingsException>(refusal).Errors;
