@@ -24,7 +24,7 @@ public sealed class Redis : ComponentResource
         Network = deployed.Network;
         Revision = deployed.Revision;
         HasPassword = args.Platform.GivesPassword(args.Settings);
-        Running = Output.CreateSecret(deployed.Running);
+        Running = Output.CreateSecret(args.Production ? deployed.Running.Apply(r => r with { IsProduction = true }) : deployed.Running);
         Nodes = deployed.Formed.Apply(_ => deployed.Nodes.Select(NodeView.Of).ToImmutableArray());
         Endpoints = deployed.Clients.Apply(c => c.Endpoints.ToImmutableDictionary(
             e => e.Key, e => e.Value.Select(a => a.ToString()).ToImmutableArray(), StringComparer.Ordinal));
@@ -133,9 +133,13 @@ public sealed class Redis : ComponentResource
         var args = given.With(given.Platform with { Stack = given.Platform.Stack ?? Deployment.Instance.StackName });
         Refuse(args.Platform.CheckOptions(options));
         Refuse(DeploymentRules.Validate(name, args.Topology, args.Platform, args.Settings, args.Password is not null, [.. args.UserPasswords.Keys]));
+        Refuse(!args.Production ? [] :
+            [.. ProductionRules.Validate(args.Topology, args.Platform, args.Settings), .. DrillRules.ValidateForProduction("verification.drills", args.Settings.Verification.Drills)]);
         var plan = args.Platform.Plan(name!, args);
         Refuse([.. args.Platform.Check(plan, args.Settings), .. DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(options))]);
         Refuse(HostInspection.IsEnabled ? OwnershipRules.Validate(args.Platform, plan) : []);
+        foreach (var advice in args.Advise ? args.Platform.Advise(args.Topology, args.Settings) : [])
+            AdviceLog.Write(advice with { Path = $"{name}.{advice.Path}" });
         return args.With(args.Platform, plan, ComponentUpdate.Begin(args, plan));
     }
 

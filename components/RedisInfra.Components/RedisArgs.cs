@@ -38,6 +38,15 @@ public sealed class RedisArgs : ResourceArgs
     /// </summary>
     public bool Verify { get; init; } = true;
 
+    /// <summary>
+    /// Whether the deployment must meet the production rules, as in a stack with <c>redisinfra:environment: production</c>. They require auth, TLS,
+    /// persistence, replicas and monitoring, and forbid drills that may lose writes. Default: false.
+    /// </summary>
+    public bool Production { get; init; }
+
+    /// <summary>Whether to print the notes and warnings that a stack file gets for valid settings, such as an automatic choice or a risky value. Default: false.</summary>
+    public bool Advise { get; init; }
+
     /// <summary>A fingerprint of the plan, so that the component counts as updated when any node's plan changes.</summary>
     [Input("plan")]
     internal Input<string>? Fingerprint => field ??= Plan is null ? null : (Input<string>)Plan.Fingerprint;
@@ -58,6 +67,8 @@ public sealed class RedisArgs : ResourceArgs
         UserPasswords = UserPasswords,
         Confirm = Confirm,
         Verify = Verify,
+        Production = Production,
+        Advise = Advise,
         Plan = plan,
         Checked = passed ?? Checked,
     };

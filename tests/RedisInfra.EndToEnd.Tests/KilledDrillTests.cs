@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 
 namespace RedisInfra.EndToEnd.Tests;
 
@@ -23,28 +24,28 @@ public sealed class KilledDrillTests
         await using var checkout = new Checkout(Stack);
         var up = await checkout.Run("up");
         Assert.True(up.ExitCode == 0, up.ToString());
-        var journal = Path.Combine(checkout.Root, ".redisinfra", "local.drill");
+        string Disturbed() => JsonNode.Parse(File.ReadAllText(checkout.Home("cache", "record.json")))!["disturbedNodes"]!.ToJsonString();
 
         using (var drill = checkout.Start("verify", "--drill", "crash"))
         {
-            await Until(() => File.Exists(journal) && checkout.Servers().Count() == 4);
+            await Until(() => Disturbed() != "[]" && checkout.Servers().Count() == 4);
             drill.Kill();
             await drill.WaitForExitAsync();
         }
 
-        Assert.Contains("cache-node-0", await File.ReadAllTextAsync(journal));
+        Assert.Contains("cache-node-0", Disturbed());
         Assert.Equal(4, checkout.Servers().Count());
 
         var healed = await checkout.Run(next);
         Assert.True(healed.ExitCode == 0, healed.ToString());
         MessageAssert.Contains("cache ... cache-node-0 ... [drill-healed]", healed.Output);
-        Assert.False(File.Exists(journal));
+        Assert.Equal("[]", Disturbed());
         Assert.Equal(5, checkout.Servers().Count());
         Assert.Equal("PONG", await checkout.Ask("cache-node-0", "cache", "PING"));
     }
 
     [RedisFact(Effort.Ci)]
-    public async Task What_it_left_frozen_goes_on_after_the_next_run()
+    public async Task A_frozen_node_in_the_journal_file_of_an_earlier_release_is_resumed()
     {
         await using var checkout = new Checkout(Stack);
         var up = await checkout.Run("up");

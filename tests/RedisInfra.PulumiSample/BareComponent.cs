@@ -14,13 +14,14 @@ internal static class BareComponent
         _ = new Redis("cache", new RedisArgs
         {
             Topology = config.Get("topology") == "cluster" ? new ClusterTopology { ReplicasPerShard = 0 } : new StandaloneTopology(),
-            Platform = platform with { Directory = config.Get("directory") ?? platform.Directory },
+            Platform = config.Get("platform") == "kubernetes" ? new KubernetesPlatform() : platform with { Directory = config.Get("directory") ?? platform.Directory },
             Settings = new()
             {
                 Networking = new() { Port = config.GetInt32("port") ?? 12100 },
                 Directives = config.GetInt32("databases") is { } databases ? directives.Add("databases", databases) : directives,
                 Verification = new() { Drills = config.GetBoolean("drill") == true ? [DrillKind.Restart] : [] },
             },
+            Advise = config.GetBoolean("advise") ?? false,
             Confirm = config.Get("confirm"),
             Verify = config.GetBoolean("verify") ?? true,
         });

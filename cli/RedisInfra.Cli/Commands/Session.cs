@@ -131,22 +131,20 @@ internal sealed class Session
     public StateStore Open(string? salt) => StateStore.Open(
         Paths, Project.Name, salt, _passphrases, earlier: Interlocked.Exchange(ref _reading, null) is { IsCompletedSuccessfully: true } read ? read.Result : null);
 
-    /// <summary>Heals what a drill that was killed left, under the stack's lock; where the drills of this run note what they disturb.</summary>
-    public async Task<DrillJournal> HealAsync(ImmutableArray<RunningDeployment> running, IRunView view, CancellationToken stop)
+    public DrillJournal DrillJournal => new(new(Paths.Directory, Stack, Warn));
+
+    /// <summary>Brings back the nodes that an interrupted drill left disturbed. The caller holds the stack's lock.</summary>
+    /// <param name="isWholeStack">Whether these are known to be all deployments of this project's stack.</param>
+    public async Task RecoverFromDrillsAsync(ImmutableArray<RunningDeployment> running, bool isWholeStack, IRunView view, CancellationToken stop)
     {
-        var journal = DrillJournal.Open(Paths, Warn);
-        foreach (var (name, nodes) in journal.Disturbed)
+        foreach (var (deployment, disturbed) in running.Zip(await Task.WhenAll(running.Select(DrillJournal.FindDisturbedAsync))))
         {
-            var deployment = running.FirstOrDefault(d => d.Name == name);
-            var healing = deployment is null
-                ? new(Succeeded: true, "the deployment no longer exists")
-                : await view.WhileAsync("healing", () => Services.Verification.HealAsync(deployment, nodes, stop));
-            view.Say($"cleanup of {name} after an interrupted drill: {healing.Detail} [drill-healed]");
-            if (healing.Succeeded)
-                await journal.EndAsync(name);
+            if (!disturbed.IsEmpty)
+                view.Say(await view.WhileAsync("healing", () => DrillJournal.RecoverAsync(deployment, disturbed, Services.Verification, stop)));
         }
 
-        return journal;
+        foreach (var line in isWholeStack ? DrillJournal.ForgetAllExcept(running) : [])
+            view.Say(line);
     }
 
     /// <exception cref="SettingsException">There are errors.</exception>

@@ -64,7 +64,7 @@ internal static class UpCommand
         using var engine = session.Engine();
         engine.DeletesData = options.DeleteData;
         var view = session.View(options.Json);
-        var journal = await session.HealAsync(session.Targets(store.State), view, stop);
+        await session.RecoverFromDrillsAsync(session.Targets(store.State), isWholeStack: true, view, stop);
         var preflight = new EmbeddedPreflight(session, config, store.State, options.DeleteData, stop);
         var plan = await view.WhileAsync("planning", () => engine.PlanAsync(session.Run, store.State));
         options.Agreed?.Check(session.Stack, plan, file);
@@ -105,7 +105,7 @@ internal static class UpCommand
         {
             Workloads = proven ? config.Verification.Workloads : ImmutableSortedDictionary<WorkloadKind, WorkloadSettings>.Empty,
             Budgets = config.Verification.Budgets,
-            Journal = journal,
+            Journal = session.DrillJournal,
         }.Comparing(updates);
         var report = await view.WhileAsync("verifying", () => session.Services.Verification.RunAsync(
             session.Targets(store.State), options.AcceptLoss ? request.AcceptingLoss() : request, new(view.Say, view.Progress), stop));

@@ -75,19 +75,21 @@ internal static class VerifyCommand
         bool disturbsProduction, CancellationToken stop)
     {
         var (session, state, hasStackFile) = (stack.Session, stack.State, stack.Source != StackSource.TargetsFile);
-        if (hasStackFile && !(request.Drills.IsEmpty && request.Workloads.IsEmpty))
-        {
-            if (Allowed(stack, request.Drills, disturbsProduction) is { } planned)
-                request = request with { Budgets = planned.Budgets, Workloads = request.Workloads.SetItems(planned.Workloads.Where(w => request.Workloads.ContainsKey(w.Key))) };
-        }
+        var config = hasStackFile && !(request.Drills.IsEmpty && request.Workloads.IsEmpty) ? stack.ReadConfiguration() : null;
+        if (!disturbsProduction && IsProduction(stack, config))
+            DrillRules.RefuseWithoutConsent(session.Stack, request.Drills);
+        if (config?.Verification is { } planned)
+            request = request with { Budgets = planned.Budgets, Workloads = request.Workloads.SetItems(planned.Workloads.Where(w => request.Workloads.ContainsKey(w.Key))) };
 
         var targets = stack.Choose(deployment);
         foreach (var remote in targets.Where(d => !d.ReachableFromHere))
             session.Warn($"{remote.Name}: its pods can be checked only from inside the cluster. Set `platform.verificationImage` to verify them in a Job [unsupported-on-platform]");
-        var heals = hasStackFile && (!request.Drills.IsEmpty || File.Exists(session.Paths.Drill));
-        using var held = heals || !request.Drills.IsEmpty ? stack.Lock() : null;
+        var locks = !request.Drills.IsEmpty || (await Task.WhenAll(stack.Deployments.Select(session.DrillJournal.FindDisturbedAsync))).Any(nodes => !nodes.IsEmpty);
+        using var held = locks ? stack.Lock() : null;
         var view = session.View(print is not null);
-        request = request with { Recorded = await KeyRecords.ReadAsync(state, targets), Journal = heals && held is not null ? await session.HealAsync(stack.Deployments, view, stop) : null };
+        if (locks)
+            await session.RecoverFromDrillsAsync(stack.Deployments, isWholeStack: hasStackFile, view, stop);
+        request = request with { Recorded = await KeyRecords.ReadAsync(state, targets), Journal = session.DrillJournal };
         var report = await view.WhileAsync("verifying", () =>
             session.Services.Verification.RunAsync(targets, request, new(view.Say, view.Progress), stop));
         // Of what failed to deploy there may be nothing to verify.
@@ -108,16 +110,8 @@ internal static class VerifyCommand
         return report.Passed ? ExitCodes.Done : ExitCodes.Failed;
     }
 
-    /// <summary>Returns the stack file's verification settings, if it has any. Throws if the stack's environment forbids one of the drills.</summary>
-    private static VerificationConfig? Allowed(DeployedStack stack, ImmutableArray<DrillKind> drills, bool disturbsProduction)
-    {
-        var (session, config) = (stack.Session, stack.ReadConfiguration());
-        var refused = disturbsProduction ? [] : EnvironmentRules.Refused(config?.Environment ?? EnvironmentRules.Of(session.Stack), drills).Distinct().Select(WireName.Of).ToList();
-        return refused.Count == 0
-            ? config?.Verification
-            : throw CliException.Usage(
-                "production-rule",
-                $"--drill {string.Join(", ", refused)}: may lose writes, and '{session.Stack}' is a production stack. "
-                + "Use --drill graceful, or add --disturb-production to run it anyway");
-    }
+    /// <summary>Without a stack file the targets tell. Those of an earlier release do not, so the stack's name decides.</summary>
+    private static bool IsProduction(DeployedStack stack, StackConfig? config) => config is not null
+        ? config.Environment == StackEnvironment.Production
+        : stack.Deployments.Any(deployment => deployment.IsProduction ?? EnvironmentRules.Of(stack.Session.Stack) == StackEnvironment.Production);
 }

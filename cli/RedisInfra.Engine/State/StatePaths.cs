@@ -17,12 +17,6 @@ internal sealed partial record StatePaths(string Directory, string Stack)
     /// <summary>The key of a stack without a passphrase.</summary>
     public string Key => File("key");
 
-    /// <summary>What a drill disturbs.</summary>
-    public string Drill => File("drill");
-
-    /// <summary>One of them that couldn't be read.</summary>
-    public string DamagedDrill => File("drill.damaged");
-
     /// <summary>What handovers cost when they were last drilled.</summary>
     public string Handovers => File("handovers");
 

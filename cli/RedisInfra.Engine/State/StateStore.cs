@@ -94,7 +94,7 @@ internal sealed class StateStore : IDisposable
     public void Empty()
     {
         SetOutputs(StackOutputs.None);
-        DrillJournal.Delete(_paths);
+        DrillFile.Delete(_paths.Directory, _paths.Stack);
     }
 
     public void SetCounts(JsonObject counts)
@@ -146,7 +146,7 @@ internal sealed class StateStore : IDisposable
         PrivateFile.Delete(_paths.Snapshot);
         PrivateFile.Delete(_paths.Backup);
         PrivateFile.Delete(_paths.Key);
-        DrillJournal.Delete(_paths);
+        DrillFile.Delete(_paths.Directory, _paths.Stack);
         PrivateFile.Delete(_paths.Handovers);
         _lock.Delete();
         foreach (var directory in Directory.EnumerateDirectories(_paths.Directory).Append(_paths.Directory).ToList())

@@ -107,6 +107,17 @@ public abstract record NodePlatform : RedisPlatform
         };
     }
 
+    /// <summary>Adds the control commands and data locations, which a record does not hold, to the nodes that are also in the plan.</summary>
+    internal RunningDeployment WithControls(RunningDeployment running, RedisPlan plan) => running with
+    {
+        Nodes =
+        [
+            .. from node in running.Nodes
+               let planned = plan.Nodes.FirstOrDefault(n => n.Name == node.Name)
+               select planned is null ? node : node with { Control = ControlOf(plan, planned), Data = DataOf(plan, planned) },
+        ],
+    };
+
     private RedisSettings WithBundledModules(RedisSettings settings) => settings.BundledModules ? Bundle.AddTo(settings) : settings;
 
     private static ImmutableSortedDictionary<string, RunningUser>? UsersOf(AuthSettings auth, ImmutableSortedDictionary<string, string> passwords) =>

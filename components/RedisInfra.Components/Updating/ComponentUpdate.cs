@@ -14,7 +14,11 @@ internal static class ComponentUpdate
             return null;
         var passed = args.Checked ?? Check(args, plan);
         if (!Deployment.Instance.IsDryRun)
+        {
+            PulumiDrills.RecoverAsync(passed.Update, args.Platform, plan).GetAwaiter().GetResult();
             passed.Update.BeginAsync().GetAwaiter().GetResult();
+        }
+
         return passed;
     }
 

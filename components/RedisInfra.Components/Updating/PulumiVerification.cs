@@ -17,6 +17,11 @@ internal static class PulumiVerification
         var run = VerificationRun.Create(TimeProvider.System);
         var narrator = new Narrator(line => Log.Info(line, ephemeral: true), _ => { });
         var updates = targets.Select(target => target.Update).ToList();
+        drills = drills with { Journal = PulumiDrills.Journal };
+
+        // A new deployment gets its record now, so that the drills have a place for their journal.
+        if (!drills.Drills.IsEmpty)
+            await Task.WhenAll(updates.Where(update => update.Previous is null or { IsMissing: true }).Select(update => update.MarkAppliedAsync()));
         var reports = await Task.WhenAll(targets.Where(target => target.IsVerified).GroupBy(target => target.HasChanged, target => target.Running).Select(
             group => run.RunAsync(group, RequestFor(group.Key ? drills : new([]), updates), narrator, CancellationToken.None)));
         var report = new VerificationReport { Deployments = reports.SelectMany(r => r.Deployments).ToImmutableSortedDictionary(StringComparer.Ordinal) };

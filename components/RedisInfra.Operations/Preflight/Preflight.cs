@@ -88,7 +88,7 @@ internal sealed class Preflight
     {
         if (_request.Count is null || previous.IsMissing)
             return null;
-        var running = (previous.Access is { } access ? await access.ConnectAsync(previous.Applied) : null) ?? previous.Remembered;
+        var running = await previous.ConnectAsync();
         return running is null ? null : await _request.Count(running);
     }
 

@@ -17,4 +17,7 @@ internal sealed record PreviousDeployment(DeploymentRecord Record, PlatformAcces
     public bool IsMissing { get; init; }
 
     public DeploymentSpec Applied => Record.Applied;
+
+    /// <summary>Returns what the operator needs to query the nodes, from the platform's files or else from the engine. Null if neither has it.</summary>
+    public async Task<RunningDeployment?> ConnectAsync() => (Access is { } access ? await access.ConnectAsync(Applied) : null) ?? Remembered;
 }

@@ -18,6 +18,9 @@ public sealed record RunningDeployment
     /// <summary>The stack's name. Set only in the stack output <c>targets</c>, so that a copy of that output identifies its stack.</summary>
     public string? Stack { get; init; }
 
+    /// <summary>Whether the deployment is in production, where a drill that may lose writes needs consent. Null if that is unknown.</summary>
+    public bool? IsProduction { get; init; }
+
     /// <summary>The topology's kind: standalone, replication, sentinel, cluster.</summary>
     public required string Topology { get; init; }
 

@@ -51,7 +51,17 @@ public sealed class DrillCommandTests : IDisposable
 
         Assert.Equal(0, await _rig.RunAsync("verify", "--targets", "targets.json", "--drill", "crash"));
         Assert.Null(_rig.Request!.Budgets); // as the targets say
-        Assert.Null(_rig.Request.Journal);
+    }
+
+    [Fact]
+    public async Task Targets_that_do_not_name_their_environment_are_production_by_the_name_of_the_stack()
+    {
+        _rig.Write("targets.json", """{ "cache": "as the rig says" }""");
+
+        Assert.Equal(2, await _rig.RunAsync("verify", "--targets", "targets.json", "--stack", "prod", "--drill", "crash"));
+        MessageAssert.Contains("--disturb-production ... [production-rule]", _rig.Error);
+        Assert.Empty(_rig.Drilled);
+        Assert.Equal(0, await _rig.RunAsync("verify", "--targets", "targets.json", "--stack", "prod", "--drill", "crash", "--disturb-production"));
     }
 
     [Fact]
@@ -84,7 +94,7 @@ public sealed class DrillCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task While_a_drill_disturbs_nodes_a_file_names_them()
+    public async Task Without_a_record_a_file_names_the_disturbed_nodes()
     {
         var seen = "";
         await _rig.RunAsync("up", "--skip-drills");

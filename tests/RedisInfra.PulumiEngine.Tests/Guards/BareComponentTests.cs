@@ -67,6 +67,17 @@ public sealed class BareComponentTests
         Assert.Equal(2, Starts());
     }
 
+    [PulumiFact(Effort.Thorough)]
+    public async Task Advice_is_printed_only_on_request()
+    {
+        const string Advice = "cache.platform.verificationImage: ";
+        await using var stack = await PulumiStack.Init(Config("platform: kubernetes", "drill: true"), program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        Assert.DoesNotContain(Advice, (await stack.Succeeds("preview")).Output, StringComparison.Ordinal);
+
+        stack.WriteStack(Config("platform: kubernetes", "drill: true", "advise: true"));
+        Assert.Contains(Advice, (await stack.Succeeds("preview")).Output, StringComparison.Ordinal);
+    }
+
     private static string Config(params string[] settings) => string.Join("\n  redisinfra:", ["config:", "scenario: redis", .. settings]);
 
     private static async Task<string> Refused(PulumiStack stack, string code, params string[] settings)

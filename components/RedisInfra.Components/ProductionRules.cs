@@ -1,0 +1,59 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Components;
+
+/// <summary>What a production deployment must have, whether it comes from a stack file or from C#. Error paths are relative to the deployment.</summary>
+internal static class ProductionRules
+{
+    public static IEnumerable<SettingError> Validate(RedisTopology topology, RedisPlatform platform, RedisSettings settings)
+    {
+        if (!settings.Auth.Enabled)
+        {
+            yield return Error("auth.enabled", "false", "production requires authentication. Remove this setting or set it to true");
+        }
+
+        if (platform is NodePlatform && !settings.Tls.Enabled && string.IsNullOrWhiteSpace(settings.Tls.Because))
+        {
+            yield return Error("tls.enabled", "false",
+                "production requires TLS. Set it to true, or give the reason for running without TLS in `tls.because`");
+        }
+
+        // Azure does not allow persistence together with geo-replication.
+        if (settings.Persistence.Mode == PersistenceMode.None
+            && platform is not (ManagedRedisPlatform { Geo: not null } or CachePlatform { Geo: not null }))
+        {
+            yield return Error("persistence.mode", "none", "production requires persistence. Set it to aof, rdb or both");
+        }
+
+        if (topology.Shape(settings).ReplicasPerPrimary < 1)
+        {
+            yield return Error("topology", topology.Kind,
+                "production requires a replica of each primary. Use `kind: sentinel`, `kind: replication`, or a cluster with `replicasPerShard: 1`");
+        }
+
+        // A managed service has its own metrics.
+        if (platform is NodePlatform && !settings.Monitoring.Enabled)
+        {
+            yield return Error("monitoring.enabled", "false", "production requires monitoring. Set it to true");
+        }
+
+        if (settings.Monitoring.Ui.Enabled)
+        {
+            yield return Error("monitoring.ui.enabled", "true", "production forbids the web UI, which can edit keys. Remove this setting or set it to false");
+        }
+
+        if (platform is KubernetesPlatform { Protect: false })
+        {
+            yield return Error("platform.protect", "false",
+                "production requires protection, so that an update cannot replace a StatefulSet. Set it to true");
+        }
+
+        if (platform is KubernetesPlatform { DrillPods: true })
+        {
+            yield return Error("platform.drillPods", "true",
+                "production does not allow drills to delete pods. Remove this setting or set it to false");
+        }
+    }
+
+    private static SettingError Error(string path, string found, string message) => new(path, found, message) { Code = DrillRules.ProductionCode };
+}

@@ -1,0 +1,31 @@
+using Pulumi;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Components;
+
+/// <summary>Connects an update under the Pulumi engine with the <see cref="DrillJournal"/>.</summary>
+internal static class PulumiDrills
+{
+    public static DrillJournal Journal =>
+        new(new(Path.GetFullPath(Path.Combine(Deployment.Instance.RootDirectory ?? "", StackLock.Folder)), Deployment.Instance.StackName, message => Log.Warn(message)));
+
+    /// <summary>Brings back the nodes that an interrupted drill left disturbed, so that the update does not restart their peers meanwhile.</summary>
+    public static async Task RecoverAsync(DeploymentUpdate update, RedisPlatform platform, RedisPlan plan)
+    {
+        var journal = Journal;
+        if (update is not { StartsEmpty: false, Previous: { IsMissing: false } previous } || journal.DisturbedNodes(update.Name, previous.Record) is not { IsEmpty: false } disturbed)
+            return;
+
+        // A component in a user's program has no previous outputs, and neither has a stack whose first update was killed.
+        var running = previous.Remembered ?? (platform is NodePlatform nodes && await previous.ConnectAsync() is { } found ? nodes.WithControls(found, plan) : null);
+        try
+        {
+            if (running is not null)
+                Log.Info(await journal.RecoverAsync(running, disturbed, VerificationRun.Create(TimeProvider.System), CancellationToken.None));
+        }
+        catch (CliException e)
+        {
+            Log.Warn($"{update.Name}: {e.Message}"); // this update may be the one that repairs a full disk
+        }
+    }
+}

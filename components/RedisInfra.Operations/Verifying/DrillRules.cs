@@ -1,0 +1,29 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Keeps drills that may lose writes away from production.</summary>
+internal static class DrillRules
+{
+    public const string ProductionCode = "production-rule";
+
+    public static IEnumerable<DrillKind> RefusedInProduction(IEnumerable<DrillKind> drills) => drills.Where(drill => drill is not (DrillKind.Graceful or DrillKind.Restore));
+
+    /// <summary>Validates the drills that run after every change of a production deployment. There is no consent for those.</summary>
+    public static IEnumerable<SettingError> ValidateForProduction(string path, IEnumerable<DrillKind> drills) =>
+        from drill in RefusedInProduction(drills)
+        select new SettingError(path, WireName.Of(drill), "this drill may lose writes, so production does not allow it. List only graceful and restore") { Code = ProductionCode };
+
+    /// <summary>Checks the drills of a single run on a production stack, for which the user has not given consent.</summary>
+    /// <exception cref="CliException">A drill may lose writes.</exception>
+    public static void RefuseWithoutConsent(string stack, IEnumerable<DrillKind> drills)
+    {
+        if (RefusedInProduction(drills).Distinct().Select(WireName.Of).ToList() is { Count: > 0 } refused)
+        {
+            throw CliException.Usage(
+                ProductionCode,
+                $"--drill {string.Join(", ", refused)}: may lose writes, and '{stack}' is a production stack. "
+                + "Use --drill graceful, or add --disturb-production to run it anyway");
+        }
+    }
+}
