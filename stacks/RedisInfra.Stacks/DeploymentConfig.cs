@@ -29,6 +29,11 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
         return [.. Written.Where(setting => setting.Value.IsHidden(encrypted)).Select(setting => setting.Key)];
     }
 
+    /// <summary>Returns the stack file's values by path, for comparing them with those of the last update.</summary>
+    /// <param name="encrypted">The paths of the encrypted settings.</param>
+    internal Dictionary<string, SettingValue> SettingValues(IEnumerable<string> encrypted) =>
+        Written.ToDictionary(setting => setting.Key, setting => SettingValue.Of(setting.Value.Value, setting.Value.IsHidden(encrypted)), StringComparer.Ordinal);
+
     /// <summary>Converts this configuration to the component's arguments.</summary>
     public RedisArgs ToArgs() => new()
     {

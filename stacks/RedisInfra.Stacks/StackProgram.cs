@@ -34,7 +34,6 @@ public static class StackProgram
         var updates = StackPreflight.RunUnderPulumi(config, previous.GetAwaiter().GetResult(), () => Refuse(config.CheckHosts));
         s_checked.AddOrUpdate(Deployment.Instance, updates);
         var stack = define();
-        _ = Output.Create(ChangeLog.WriteAsync(config, previous)); // the SDK waits for the task of every output
         PostDeployment.AddOutputs(config, stack, previous, updates);
         LongOutputs.Collapse(stack.Outputs);
         return stack.Outputs;

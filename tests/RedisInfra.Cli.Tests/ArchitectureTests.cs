@@ -31,7 +31,7 @@ public sealed class ArchitectureTests
         { typeof(WorkloadRun).Assembly, ["Topology", "Verification"] },
         { typeof(StackProgram).Assembly, ["Components", "Operations", "Topology", "Verification"] },
         { typeof(VerificationRun).Assembly, ["Backups", "Topology", "Verification", "Workloads"] },
-        { typeof(StackEngine).Assembly, ["Operations", "Topology", "Verification"] },
+        { typeof(StackEngine).Assembly, ["Operations", "Topology"] },
     };
 
     [Theory]

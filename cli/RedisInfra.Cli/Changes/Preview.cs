@@ -6,4 +6,4 @@ using RedisInfra.Topology;
 namespace RedisInfra.Cli.Changes;
 
 /// <summary>What a run would do, and what that means.</summary>
-internal sealed record Preview(StackFile File, Plan Plan, ImmutableArray<DeploymentChange> Deployments, ImmutableArray<SettingAdvice> Advice);
+internal sealed record Preview(StackFile File, Plan Plan, ImmutableArray<ChangeImpact> Deployments, ImmutableArray<SettingAdvice> Advice);

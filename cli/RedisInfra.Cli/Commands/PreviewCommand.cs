@@ -50,7 +50,7 @@ internal static class PreviewCommand
         var verdict = await preflight.RunAsync(plan.Changes.Any());
         foreach (var confirmation in verdict.Unconfirmed)
             session.Warn(confirmation.ToString());
-        var preview = new Preview(file, plan, await session.ForeseeAsync(plan, file, config, state), verdict.Advice);
+        var preview = new Preview(file, plan, await session.AnalyzeAsync(plan, file, config, state), verdict.Advice);
         if (json)
         {
             var text = RunJson.Of(session.Stack, plan);

@@ -155,15 +155,15 @@ internal sealed class Session
             throw new SettingsException(errors);
     }
 
-    /// <summary>What a plan makes of the deployments.</summary>
-    public async Task<ImmutableArray<DeploymentChange>> ForeseeAsync(Plan plan, StackFile file, StackConfig config, StackState state)
+    /// <summary>Returns the impact of a plan on each deployment that it changes.</summary>
+    public async Task<ImmutableArray<ChangeImpact>> AnalyzeAsync(Plan plan, StackFile file, StackConfig config, StackState state)
     {
         if (!plan.Changes.Any())
             return [];
         var running = Targets(state);
         var costs = HandoverCosts.Read(Paths);
-        return [.. from change in new Foresight(plan, state, file, await Task.WhenAll(running.Select(Services.Status))).Of(config, running)
-                   select change with { HandoverMs = change.Handovers > 0 && costs.TryGetValue(change.Deployment, out var cost) ? cost : null }];
+        return [.. from change in new PlanImpact(plan, state, file, await Task.WhenAll(running.Select(Services.Status))).Of(config, running)
+                   select change with { SwitchoverMs = change.Switchovers > 0 && costs.TryGetValue(change.Deployment, out var cost) ? cost : null }];
     }
 
     public ImmutableArray<RunningDeployment> Targets(StackState state) =>

@@ -69,7 +69,7 @@ internal static class UpCommand
         var plan = await view.WhileAsync("planning", () => engine.PlanAsync(session.Run, store.State));
         options.Agreed?.Check(session.Stack, plan, file);
         var verdict = await preflight.RunAsync(plan.Changes.Any());
-        var changes = await session.ForeseeAsync(plan, file, config, store.State);
+        var changes = await session.AnalyzeAsync(plan, file, config, store.State);
         if (!options.Json)
         {
             PlanText.Write(session.Console, plan);

@@ -23,12 +23,12 @@ internal static class MarkdownPlan
         return text.ToString();
     }
 
-    private static void Deployment(StringBuilder text, DeploymentChange change)
+    private static void Deployment(StringBuilder text, ChangeImpact change)
     {
         text.AppendLine().AppendLine($"### {MarkdownText.Escaped(change.Deployment)}").AppendLine();
         MarkdownText.Row(text, ["What", "Change"]);
         MarkdownText.Row(text, ["---", "---"]);
-        foreach (var (name, fact) in ChangeText.Facts(change))
+        foreach (var (name, fact) in ChangeImpactText.Facts(change))
             MarkdownText.Row(text, [MarkdownText.Escaped(name), MarkdownText.Escaped(fact)]);
     }
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Changes;
 using RedisInfra.Engine.Core;
 using RedisInfra.Topology;
 
@@ -36,13 +35,13 @@ internal static class RunJson
     };
 
     /// <summary>What a plan means for deployments.</summary>
-    public static JsonArray Of(IEnumerable<DeploymentChange> changes) => new([.. changes.Select(change => new JsonObject
+    public static JsonArray Of(IEnumerable<ChangeImpact> changes) => new([.. changes.Select(change => new JsonObject
     {
         ["name"] = change.Deployment,
         ["settings"] = new JsonArray([.. change.Settings.Select(s => new JsonObject { ["path"] = s.Path, ["from"] = s.From, ["to"] = s.To })]),
-        ["nodes"] = new JsonArray([.. change.Nodes.Select(n => new JsonObject { ["name"] = n.Node, ["fate"] = WireName.Of(n.Fate) })]),
-        ["handovers"] = change.Handovers,
-        ["handoverMs"] = change.HandoverMs,
+        ["nodes"] = new JsonArray([.. change.Nodes.Select(n => new JsonObject { ["name"] = n.Node, ["fate"] = WireName.Of(n.Action) })]),
+        ["handovers"] = change.Switchovers,
+        ["handoverMs"] = change.SwitchoverMs,
         ["interrupts"] = change.Interrupts,
         ["data"] = WireName.Of(change.Data),
     })]);

@@ -45,7 +45,8 @@ internal static class ComponentUpdate
 
     private static CheckedUpdate Check(RedisArgs args, RedisPlan plan)
     {
-        var request = PulumiPreflight.Request([args.Platform.Describe(args.Topology, args.Settings, plan)]) with
+        var arguments = ArgumentSettings.Of(args.Topology, args.Platform.Kind, args.Platform, args.Settings);
+        var request = PulumiPreflight.Request([args.Platform.Describe(args.Topology, args.Settings, plan) with { Arguments = ArgumentSettings.ToRecord(arguments) }]) with
         {
             Confirmed = args.Confirm is null ? [] : new Dictionary<string, string>(StringComparer.Ordinal) { [plan.Deployment] = args.Confirm },
             OtherLocations = _ => OtherLocations(args.Platform, plan),
@@ -56,7 +57,10 @@ internal static class ComponentUpdate
         // The other host checks do not apply, because the program's own resources may still prepare the host.
         var ports = args.Platform is LocalPlatform ? args.Platform.CheckHost(plan).Where(error => error.Code == "port-of-other-node") : [];
         PulumiPreflight.Enforce(result with { Errors = [.. result.Errors, .. ports.Select(error => error.Under(plan.Deployment))] }, Instructions);
-        return new(result.Updates.Single(), Instructions);
+        var update = result.Updates.Single();
+        if (update.Previous is { } previous)
+            new ChangeImpactLog(request).WriteUpdateAsync(update, SettingChange.Between(ArgumentSettings.FromRecord(previous.Applied.Arguments), arguments)).GetAwaiter().GetResult();
+        return new(update, Instructions);
     }
 
     private static string Instructions(IEnumerable<Confirmation> confirmations) =>

@@ -50,6 +50,7 @@ internal abstract class PlatformAccess
                     Name = node.Name, Kind = node.Kind, Role = node.Role, Host = node.Host, Port = node.Port, Shard = node.Shard, Configuration = configuration,
                 }),
             ],
+            SentinelMaster = spec.SentinelMaster,
             OperatorPassword = password,
             Tls = spec.Tls,
             Certificates = certificates,

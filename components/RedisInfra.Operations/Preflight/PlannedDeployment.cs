@@ -18,6 +18,12 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
     /// <summary>The platform's settings that restart nodes when they change, such as the image.</summary>
     public string PlatformSettings { get; init; } = "";
 
+    /// <summary>Returns a node's revision on this platform. Null if the platform stores no record.</summary>
+    public Func<NodePlan, NodeRevision>? RevisionOf { get; init; }
+
+    /// <inheritdoc cref="DeploymentSpec.Arguments"/>
+    public ImmutableSortedDictionary<string, string>? Arguments { get; init; }
+
     public DeploymentSpec ToSpec()
     {
         var rotations = Plan.Nodes.IsEmpty ? ImmutableSortedDictionary<string, int>.Empty : RotationCounters.Of(Settings);
@@ -27,11 +33,14 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
             Platform = Platform,
             Topology = Plan.Topology,
             Shape = Plan.Shape,
-            Nodes = [.. Plan.Nodes.Select(NodeSpec.Of)],
+            Nodes = [.. Plan.Nodes.Select(node => NodeSpec.Of(node) with { Revision = RevisionOf?.Invoke(node) })],
+            SentinelMaster = Plan.SentinelMaster,
             Auth = Settings.Auth.Enabled,
             Tls = Settings.Tls.Enabled,
             Persistent = Settings.Persistence.Mode != PersistenceMode.None,
             Rotations = rotations,
+            Directives = DeploymentSpec.DirectivesOf(Plan.DataNodes.Select(node => RunningNode.Of(node, control: null)).FirstOrDefault()),
+            Arguments = Arguments,
             Fingerprint = Digest.Of($"{Plan.Fingerprint} {PlatformSettings} {string.Join(' ', rotations)}"),
         };
     }

@@ -27,6 +27,9 @@ internal sealed record DeploymentSpec
     /// <summary>Empty for a managed service.</summary>
     public required ImmutableArray<NodeSpec> Nodes { get; init; }
 
+    /// <summary>The name by which sentinels know the primary; null without sentinels.</summary>
+    public string? SentinelMaster { get; init; }
+
     public bool Auth { get; init; }
 
     public bool Tls { get; init; }
@@ -40,6 +43,12 @@ internal sealed record DeploymentSpec
     /// <summary>Changes with every setting that reconfigures or restarts a node. Empty if the settings were not read from a record.</summary>
     public string Fingerprint { get; init; } = "";
 
+    /// <summary>The data nodes' directives, from <see cref="DirectivesOf"/>.</summary>
+    public ImmutableSortedDictionary<string, string> Directives { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>The <see cref="ArgumentSettings"/> of a component in a user's program. Null for a stack file, whose settings are a stack output.</summary>
+    public ImmutableSortedDictionary<string, string>? Arguments { get; init; }
+
     [JsonIgnore]
     public IEnumerable<NodeSpec> DataNodes => Nodes.Where(node => node.Kind == NodeKind.Data);
 
@@ -52,13 +61,20 @@ internal sealed record DeploymentSpec
         Topology = running.Topology,
         Shape = running.Shape,
         Nodes = running.Service is null ? [.. running.Nodes.Select(NodeSpec.Of)] : [],
+        SentinelMaster = running.SentinelMaster,
         Auth = (running.OperatorPassword ?? running.Password) is not null,
         Tls = running.Tls,
         Persistent = running.Service is null
             ? running.DataNodes.Any(node => node.Configuration.GetValueOrDefault("appendonly") is "yes" || node.Configuration.GetValueOrDefault("save") is { Length: > 0 })
             : settings is not null && !string.Equals(settings.GetValueOrDefault("persistence.mode"), WireName.Of(PersistenceMode.None), StringComparison.OrdinalIgnoreCase),
+        Directives = DirectivesOf(running.DataNodes.FirstOrDefault()),
         Rotations = settings is null || running.Service is not null ? ImmutableSortedDictionary<string, int>.Empty : RotationCounters.Of(running, settings),
     };
+
+    /// <summary>Returns what predicts a restart: the name of each directive, with a hash of its value if changing it needs a restart.</summary>
+    public static ImmutableSortedDictionary<string, string> DirectivesOf(RunningNode? node) => (node?.Configuration ?? ImmutableSortedDictionary<string, string>.Empty)
+        .ToImmutableSortedDictionary(
+            directive => directive.Key, directive => LiveSettings.AppliesAtStart(directive.Key) ? Digest.Of(directive.Value) : "", StringComparer.Ordinal);
 
     /// <summary>Returns whether any node that holds data remains in the next settings. A managed service remains if its platform does.</summary>
     public bool SharesDataWith(DeploymentSpec next) =>

@@ -5,6 +5,9 @@ namespace RedisInfra.Operations;
 /// <summary>A node's identity and address.</summary>
 internal sealed record NodeSpec(string Name, NodeKind Kind, NodeRole Role, string Host, int Port, int? Shard = null)
 {
+    /// <summary>Null if the node was not described by a record, or if its platform stores none.</summary>
+    public NodeRevision? Revision { get; init; }
+
     public static NodeSpec Of(NodePlan node) => new(node.Name, node.Kind, node.Role, node.Address.Host, node.Address.Port, node.Shard);
 
     public static NodeSpec Of(RunningNode node) => new(node.Name, node.Kind, node.Role, node.Host, node.Port, node.Shard);

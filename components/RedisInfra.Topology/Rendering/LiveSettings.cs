@@ -8,11 +8,16 @@ public static class LiveSettings
     {
         if (now.Address != planned.Address || now.Kind == NodeKind.Sentinel)
             return now.Address != planned.Address;
-        var next = RunningNode.Of(planned, control: null).Configuration;
-        return now.Configuration.Keys.Any(name => !next.ContainsKey(name))
-            || DirectiveCatalog.All.Values.Any(d => d.TakesRestart
-                && !string.Equals(now.Configuration.GetValueOrDefault(d.Name), next.GetValueOrDefault(d.Name), StringComparison.Ordinal));
+        return RequireRestart(now.Configuration, RunningNode.Of(planned, control: null).Configuration);
     }
+
+    /// <summary>Returns whether a data node must restart to get from one set of directives to another, each by name.</summary>
+    public static bool RequireRestart(IReadOnlyDictionary<string, string> now, IReadOnlyDictionary<string, string> next) =>
+        now.Keys.Any(name => !next.ContainsKey(name))
+        || next.Any(directive => AppliesAtStart(directive.Key) && !string.Equals(now.GetValueOrDefault(directive.Key), directive.Value, StringComparison.Ordinal));
+
+    /// <summary>Returns whether a data node must restart to apply a new value of this directive.</summary>
+    public static bool AppliesAtStart(string directive) => DirectiveCatalog.All.GetValueOrDefault(directive)?.TakesRestart == true;
 
     /// <summary>
     /// Returns whether a directive can be changed at run time: with <c>CONFIG SET</c> on a data node, or as a sentinel's setting for its primary.

@@ -19,6 +19,12 @@ internal sealed record PreviousUpdate
     /// <summary>False if the outputs could not be read.</summary>
     public bool IsKnown { get; init; } = true;
 
+    /// <summary>Returns a deployment's settings, or null if they are unknown. All count as secrets if the update did not note which ones are.</summary>
+    public Dictionary<string, SettingValue>? SettingValuesOf(string deployment) => Settings.GetValueOrDefault(deployment)?.ToDictionary(
+        setting => setting.Key,
+        setting => SettingValue.Of(setting.Value, Records.GetValueOrDefault(deployment)?.SecretSettings.Contains(setting.Key, StringComparer.Ordinal) ?? true),
+        StringComparer.Ordinal);
+
     /// <summary>Reads the outputs with the engine's built-in function. A StackReference to this stack would show a change in every refresh.</summary>
     public static async Task<PreviousUpdate> ReadAsync()
     {

@@ -18,7 +18,7 @@ internal static class StackPreflight
         '\n',
         [$"add these lines under `config:` in Pulumi.{stack}.yaml:", $"  redisinfra:{StackConfig.ConfirmKey}:", .. confirmations.Select(c => $"    {c.Deployment}: {c.Token}")]);
 
-    /// <summary>Checks all deployments under the Pulumi engine, and reports all errors together.</summary>
+    /// <summary>Checks all deployments under the Pulumi engine, reports all errors together, and prints the impact of the update.</summary>
     /// <param name="checkHosts">Runs only if there are no errors, because a moved deployment finds its ports in use.</param>
     /// <returns>The result for each component, by deployment name.</returns>
     /// <exception cref="Pulumi.RunException">A guard refuses the update.</exception>
@@ -35,6 +35,20 @@ internal static class StackPreflight
             checkHosts();
         string InThisStack(IEnumerable<Confirmation> confirmations) => Instructions(request.Owner.Stack, confirmations);
         PulumiPreflight.Enforce(result, InThisStack);
+        WriteImpactAsync(new(request), config, previous, result.Updates).GetAwaiter().GetResult();
         return result.Updates.ToImmutableDictionary(update => update.Name, update => new CheckedUpdate(update, InThisStack), StringComparer.Ordinal);
+    }
+
+    private static async Task WriteImpactAsync(ChangeImpactLog log, StackConfig config, PreviousUpdate previous, ImmutableArray<DeploymentUpdate> updates)
+    {
+        // In a new stack everything is new, as Pulumi's own diff shows.
+        foreach (var update in updates.Where(update => update.Previous is not null || !previous.Deployments.IsEmpty))
+        {
+            var settings = config.Deployments.Single(deployment => deployment.Name == update.Name).SettingValues(EncryptedSettings.Read());
+            await log.WriteUpdateAsync(update, SettingChange.Between(previous.SettingValuesOf(update.Name), settings));
+        }
+
+        foreach (var removed in previous.Deployments.Where(running => updates.All(update => update.Name != running.Name)))
+            await log.WriteRemovalAsync(removed);
     }
 }

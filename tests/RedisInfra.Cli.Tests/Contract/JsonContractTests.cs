@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Backups;
-using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Proving;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.Tests.Commands;
@@ -51,7 +50,7 @@ public sealed class JsonContractTests
     [Fact]
     public void The_fields_of_planned_changes_stay() => ContractSnapshot.Holds("json-changes",
     [
-        .. FilledSample.AllOf<DeploymentChange>().SelectMany(change => FieldsAndEnums("deployments", RunJson.Of([change]).ToJsonString())),
+        .. FilledSample.AllOf<ChangeImpact>().SelectMany(change => FieldsAndEnums("deployments", RunJson.Of([change]).ToJsonString())),
         .. FilledSample.AllOf<Operation>().SelectMany(operation =>
             FieldsAndEnums("plan", RunJson.Of(FilledSample.Text, new Plan([operation], ImmutableDictionary<ResourceKey, int>.Empty)).ToJsonString())),
     ]);

@@ -10,12 +10,12 @@ namespace RedisInfra.Cli.Tests.Rendering;
 
 public sealed class ChangeTextTests
 {
-    private static readonly DeploymentChange s_change = new("cache")
+    private static readonly ChangeImpact s_change = new("cache")
     {
         Settings = [new("memory.limit", null, "1Gi"), new("topology.replicas", "2", "1")],
-        Nodes = [new("cache-1", NodeFate.Restarts, HoldsData: true), new("cache-0", NodeFate.Restarts, HoldsData: true), new("cache-2", NodeFate.Leaves, HoldsData: true)],
-        Handovers = 1,
-        Data = DataFate.OnOthers,
+        Nodes = [new("cache-1", NodeAction.Restarts, HoldsData: true), new("cache-0", NodeAction.Restarts, HoldsData: true), new("cache-2", NodeAction.Leaves, HoldsData: true)],
+        Switchovers = 1,
+        Data = DataOutcome.OnOthers,
     };
 
     private static readonly StackFile s_file = new() { Values = ImmutableSortedDictionary<string, string>.Empty, SecretKeys = [], SecretPaths = [] };
@@ -23,7 +23,7 @@ public sealed class ChangeTextTests
     [Fact]
     public void A_change_is_told_in_the_words_of_the_stack_file()
     {
-        var facts = ChangeText.Facts(s_change).ToList();
+        var facts = ChangeImpactText.Facts(s_change).ToList();
         Assert.Equal([("memory.limit", "default → 1Gi"), ("topology.replicas", "2 → 1")], facts[..2]);
         Assert.Equal(["nodes", "clients", "data"], facts[2..].Select(f => f.Name));
         MessageAssert.Verify("cache-1, cache-0 ... cache-2", facts[2].Fact);
@@ -33,7 +33,7 @@ public sealed class ChangeTextTests
 
     [Fact]
     public void What_a_handover_cost_before_is_told() => MessageAssert.Verify(
-        "1 ... 0.5 s", ChangeText.Facts(s_change with { HandoverMs = 514 }).Single(f => f.Name is "clients").Fact);
+        "1 ... 0.5 s", ChangeImpactText.Facts(s_change with { SwitchoverMs = 514 }).Single(f => f.Name is "clients").Fact);
 
     [Fact]
     public void Markdown_has_a_table_a_deployment_what_it_costs_and_the_resources()

@@ -17,6 +17,17 @@ public sealed class BareComponentTests
         await stack.Up();
         await stack.Checkout.Ask(Node, "cache", "-n", "5", "SET", "in", "five");
 
+        stack.WriteStack(Config("databases: 32"));
+        var preview = (await stack.Succeeds("preview")).Output;
+        Assert.Contains("cache: redis.databases: default → 32", preview, StringComparison.Ordinal);
+        Assert.Contains("cache: nodes: cache-node-0 restarts", preview, StringComparison.Ordinal);
+        Assert.Contains("cache: clients: wait ", preview, StringComparison.Ordinal);
+
+        stack.WriteStack(Config());
+        await KilledDrill.LeaveDown(stack.Checkout, Node);
+        MessageAssert.Contains($"cache ... {Node} ... [drill-healed]", (await stack.Up()).Output);
+        Assert.Contains(KilledDrill.NoneDisturbed, await File.ReadAllTextAsync(stack.Checkout.Home("cache", "record.json")), StringComparison.Ordinal);
+
         // As for a deployment from before records existed.
         File.Delete(stack.Checkout.Home("cache", "record.json"));
         await Refused(stack, "databases-in-use", "databases: 2");

@@ -33,6 +33,11 @@ public sealed class DockerGuardTests
                 new("fewer shards together with TLS", Stack(port, "tls: { enabled: true }", shards: 3), "shard-removal-with-transport-change"),
                 new("colliding published ports", Stack(port - Layout.PlacesOfShard), "port-of-other-node"),
                 new("another platform", Checkout.Cache("{ kind: standalone }", "", port + 50), "confirmation-required"));
+            await stack.AssertImpacts(new Impact(
+                Stack(port, "redis: { maxclients: 500 }"),
+                "redis.maxclients: default → 500",
+                "nodes: cache-shard-3-0, cache-shard-2-0, cache-shard-1-0, cache-shard-0-0 restart one at a time",
+                "clients: wait while nodes restart, because no replica can take over"));
             Assert.Equal([record], Records());
 
             await stack.Destroy(deployed);

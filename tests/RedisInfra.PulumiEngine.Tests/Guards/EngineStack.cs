@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>A stack that either engine deploys, so that one test can run under both.</summary>
@@ -5,6 +7,8 @@ internal sealed class EngineStack(Checkout checkout, PulumiStack? pulumi) : IAsy
 {
     public const string Pulumi = "pulumi";
     public const string Embedded = "embedded";
+
+    private static readonly TimeSpan s_regexTimeout = TimeSpan.FromSeconds(10);
 
     public Checkout Checkout => checkout;
 
@@ -38,6 +42,38 @@ internal sealed class EngineStack(Checkout checkout, PulumiStack? pulumi) : IAsy
         }
 
         Assert.True(wrong.Count == 0, string.Join("\n\n", wrong));
+    }
+
+    /// <summary>Checks what each preview says about the deployment <c>cache</c>, and reports all that differ.</summary>
+    public async Task AssertImpacts(params Impact[] impacts)
+    {
+        var wrong = new List<string>();
+        foreach (var impact in impacts)
+        {
+            var run = await Preview(impact.File);
+            var facts = Regex.Matches(
+                Regex.Replace(run.Output, @"\n {6,}(?!cache:)", " ", RegexOptions.None, s_regexTimeout), // the CLI wraps a long fact
+                @"^\s*(cache: )?(?<name>nodes|clients|data|\S+(?=.* → ))(:| ) +(?<fact>.+?)( \[nodes-removed\])?\s*$",
+                RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+                s_regexTimeout).Select(match => $"{match.Groups["name"]}: {match.Groups["fact"]}");
+            if (run.ExitCode != 0 || !facts.SequenceEqual(impact.Facts, StringComparer.Ordinal))
+                wrong.Add($"expected\n{string.Join('\n', impact.Facts)}\nbut found\n{string.Join('\n', facts)}\nin {run}");
+        }
+
+        Assert.True(wrong.Count == 0, string.Join("\n\n", wrong));
+    }
+
+    /// <summary>Runs <c>redisinfra verify</c>, which finds the stack of either engine by its name.</summary>
+    public Task<Finished> Verify(params string[] options) => (pulumi?.WithPulumiOnPath() ?? checkout).Run(["verify", .. options]);
+
+    /// <summary>Returns the options that make a command use the saved <c>targets</c> output. None for the embedded engine, which does not export it.</summary>
+    public async Task<string[]> TargetsOptions()
+    {
+        if (pulumi is null)
+            return [];
+        var file = Path.Combine(checkout.Root, "targets.json");
+        await File.WriteAllTextAsync(file, (await pulumi.Outputs())["targets"]!.ToJsonString());
+        return ["--targets", file];
     }
 
     public ValueTask DisposeAsync() => checkout.DisposeAsync();

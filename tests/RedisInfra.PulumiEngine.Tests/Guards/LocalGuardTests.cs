@@ -34,6 +34,9 @@ public sealed class LocalGuardTests
             new("a skipped CA generation", Stack(caRotation: 2), "rotation-skipped"),
             new("another directory", s_deployed.Replace("kind: local", "kind: local, directory: elsewhere", StringComparison.Ordinal), "directory-change"),
             new("the port of another node", Stack(port: 12101), "port-of-other-node"));
+        await stack.AssertImpacts(
+            new(Stack("memory: { limit: 512Mi }"), "memory.limit: default → 512Mi", "nodes: cache-node-1, cache-node-0 are updated without a restart", "clients: are not affected"),
+            new(Stack("redis: { databases: 32 }"), "redis.databases: default → 32", "nodes: cache-node-1, cache-node-0 restart one at a time", "clients: see 2 switchovers"));
         Assert.Equal(record, await File.ReadAllTextAsync(recordFile));
 
         await File.WriteAllTextAsync(recordFile, record[..^20]);
@@ -82,6 +85,33 @@ public sealed class LocalGuardTests
 
         await stack.Destroy(renamed);
         Assert.False(Directory.Exists(stack.Checkout.Home("other", "")));
+    }
+
+    [PulumiTheory(Effort.Ci, "prometheus-redis-exporter")]
+    [InlineData(EngineStack.Pulumi)]
+    [InlineData(EngineStack.Embedded)]
+    public async Task Both_engines_guard_drills_in_production_and_recover_from_a_killed_one(string engine)
+    {
+        var production = $"{Stack("monitoring: { enabled: true }")}\n  redisinfra:environment: production";
+        await using var stack = await EngineStack.Init(engine, production);
+        await stack.Deploy(production);
+        var (targets, recordFile) = (await stack.TargetsOptions(), stack.Checkout.Home("cache", "record.json"));
+
+        foreach (var options in new string[][] { [], targets })
+        {
+            var refused = await stack.Verify(["--drill", "crash", .. options]);
+            Assert.True(refused.ExitCode == 2 && refused.ToString().Contains("[production-rule]", StringComparison.Ordinal), refused.ToString());
+        }
+
+        await stack.AssertVerdicts(new Guard("a crash drill after each change", $"{production}\n  redisinfra:verification: {{ drills: [crash] }}", "production-rule"));
+        foreach (var run in new Func<Task<Finished>>[] { () => stack.Up(production), () => stack.Verify(targets) })
+        {
+            await KilledDrill.LeaveDown(stack.Checkout, "cache-node-1");
+            var recovered = await run();
+            Assert.True(recovered.ExitCode == 0, recovered.ToString());
+            MessageAssert.Contains("cache ... cache-node-1 ... [drill-healed]", recovered.Output);
+            Assert.Contains(KilledDrill.NoneDisturbed, await File.ReadAllTextAsync(recordFile), StringComparison.Ordinal);
+        }
     }
 
     private static string Stack(string setting = "", string topology = Pair, int port = 12100, int caRotation = 0) =>

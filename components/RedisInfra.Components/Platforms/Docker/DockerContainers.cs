@@ -12,6 +12,15 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
 
     private readonly DockerNames _names = platform.NamesOf(plan.Deployment);
 
+    /// <summary>Hashes what <see cref="Node"/> puts into a container. The provider changes only the memory limit in place.</summary>
+    public static NodeRevision RevisionOf(NodePlan node, RedisPlan plan, RedisSettings settings, DockerPlatform platform)
+    {
+        var certificate = node.Kind == NodeKind.Sentinel && settings.Tls.Enabled ? $"{settings.Tls.Issuer} {settings.Tls.Rotation} {settings.Tls.Files}" : "";
+        return new(
+            Digest.Of(settings.Memory.Limit.ToString()),
+            Digest.Of($"{FingerprintOf(node, plan, settings)} {platform.Image} {platform.Containers} {DockerPlatform.GraceSeconds(plan, node)} {certificate}"));
+    }
+
     public Container Node(
         NodePlan node, RemoteImage image, Network network, Volume data, Volume configuration, Resource after)
     {
@@ -26,7 +35,7 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
             $"DATA_DIR={DataDirectory}",
             $"DEPLOYMENT_HOME={DockerNames.FormHome}",
         ];
-        args.Labels = new DockerLabels(_names, platform).OfContainer(WireName.Of(node.Role), FingerprintOf(node));
+        args.Labels = new DockerLabels(_names, platform).OfContainer(WireName.Of(node.Role), FingerprintOf(node, plan, request.Args.Settings));
         if (node.Kind == NodeKind.Sentinel && request.Args.Settings.Tls.Enabled)
         {
             // It can't be told that its certificate was renewed.
@@ -57,13 +66,13 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
         return new Container(node.Name, args, options);
     }
 
-    // What else changes its scripts read by themselves, or are told: new passwords, too.
-    private string FingerprintOf(NodePlan node) => Digest.Of($"{WithDefaultReplicaBuffer(node.Configuration)}{(request.Args.Settings.Auth.Enabled ? "" : "without passwords")}");
+    // The scripts apply every other change, including new passwords, to the running container.
+    private static string FingerprintOf(NodePlan node, RedisPlan plan, RedisSettings settings) =>
+        Digest.Of($"{WithDefaultReplicaBuffer(node.Configuration, plan, settings)}{(settings.Auth.Enabled ? "" : "without passwords")}");
 
     // The form Command applies this limit to running nodes. Replacing them would not work while a replica cannot finish its sync.
-    private string WithDefaultReplicaBuffer(string configuration)
+    private static string WithDefaultReplicaBuffer(string configuration, RedisPlan plan, RedisSettings settings)
     {
-        var settings = request.Args.Settings;
         string Limits(MemorySize? buffer) =>
             OutputBuffers.ReplicaLimits(MemoryBudget.For(settings with { Memory = settings.Memory with { ReplicaBuffer = buffer } }, plan.Shape).ReplicaBuffer);
         return configuration.Replace($" slave {Limits(settings.Memory.ReplicaBuffer)}", $" slave {Limits(buffer: null)}", StringComparison.Ordinal);

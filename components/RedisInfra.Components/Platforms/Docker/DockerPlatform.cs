@@ -137,7 +137,13 @@ public sealed record DockerPlatform : NodePlatform
     internal override DeploymentEngine? OwnerOf(RedisPlan plan) => new DockerHost(Host).OwnerOf(NamesOf(plan.Deployment));
 
     internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        base.Describe(topology, settings, plan) with { Access = AccessTo(plan), PublishesPorts = HostPorts, PlatformSettings = $"{Image} {Containers}" };
+        base.Describe(topology, settings, plan) with
+        {
+            Access = AccessTo(plan),
+            PublishesPorts = HostPorts,
+            PlatformSettings = $"{Image} {Containers}",
+            RevisionOf = node => DockerContainers.RevisionOf(node, plan, settings, this),
+        };
 
     internal DockerAccess AccessTo(RedisPlan plan) => new(Docker("").TrimEnd(), StackName, plan.Deployment);
 

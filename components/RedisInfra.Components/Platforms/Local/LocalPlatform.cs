@@ -74,7 +74,7 @@ public sealed record LocalPlatform : NodePlatform
     internal override DeploymentEngine? OwnerOf(RedisPlan plan) => LocalCommands.OwnerOf(LayoutOf(plan).Nodes);
 
     internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        base.Describe(topology, settings, plan) with { Access = AccessTo(plan), PlatformSettings = Server ?? "" };
+        base.Describe(topology, settings, plan) with { Access = AccessTo(plan), PlatformSettings = Server ?? "", RevisionOf = node => RevisionOf(node, settings) };
 
     internal LocalAccess AccessTo(RedisPlan plan) => new(LayoutOf(plan).Nodes);
 
@@ -108,6 +108,13 @@ public sealed record LocalPlatform : NodePlatform
         $"{ServerFact?.TrimEnd()} sh {LayoutOf(plan).PathOf(NodeScripts.Rehearsal)}{RehearsalOptions(settings)}".TrimStart();
 
     private string? ServerFact => Server is null ? null : $"SERVER_PROGRAM='{Server}'\n";
+
+    private NodeRevision RevisionOf(NodePlan node, RedisSettings settings)
+    {
+        var auth = settings.Auth;
+        var users = auth.Enabled ? AclUsers.OwnRules(node.Kind, settings.Monitoring.Enabled, auth) + AclUsers.ApplicationsRules(node.Kind, auth) : "";
+        return new(Digest.Of(node.Configuration + node.Facts + ServerFact + users));
+    }
 
     private LocalPrometheus PrometheusNamed(string name) => new(Path.Combine(OfStack, name));
 

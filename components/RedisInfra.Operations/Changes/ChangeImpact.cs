@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Operations;
+
+/// <summary>What an update does to one deployment's settings, nodes, clients and data.</summary>
+internal sealed record ChangeImpact(string Deployment)
+{
+    public ImmutableArray<SettingChange> Settings { get; init; } = [];
+
+    /// <summary>In the order of the update.</summary>
+    public ImmutableArray<NodeChange> Nodes { get; init; } = [];
+
+    /// <summary>How often a replica takes over from a primary that is about to stop.</summary>
+    public int Switchovers { get; init; }
+
+    /// <summary>How long writes paused in the last switchover drill, in milliseconds. Null if none was measured.</summary>
+    public double? SwitchoverMs { get; init; }
+
+    /// <summary>Whether clients must wait for nodes to restart, because no replica can take over.</summary>
+    public bool Interrupts { get; init; }
+
+    public DataOutcome Data { get; init; }
+
+    public bool IsEmpty => Settings.IsEmpty && Nodes.IsEmpty && Data == DataOutcome.Untouched;
+
+    public IEnumerable<string> NodesThat(NodeAction action) => Nodes.Where(node => node.Action == action).Select(node => node.Node);
+}

@@ -1,0 +1,101 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Works out what an update of one deployment means for its nodes, clients and data, under either engine.</summary>
+/// <param name="previous">Null for a new deployment.</param>
+/// <param name="next">Null for a deployment that is removed.</param>
+internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentSpec? next, ImmutableArray<SettingChange> settings)
+{
+    private readonly bool _restartsAllAtOnce = previous is not null && next is not null
+        && (previous.Platform != next.Platform || ChangeAdvice.FindSettingRequiringFullRestart(previous, next) is not null);
+
+    /// <summary>The nodes' current roles. Empty if the nodes cannot be queried, and then the planned roles are assumed.</summary>
+    public ImmutableArray<NodeStatus> Status { get; init; } = [];
+
+    /// <summary>Whether the data nodes that this update removes take their data with them.</summary>
+    public bool DeletesData { get; init; }
+
+    /// <param name="operations">In the order of the update. Those on other deployments' nodes are ignored.</param>
+    public ChangeImpact Analyze(IEnumerable<NodeOperation> operations)
+    {
+        ImmutableArray<NodeChange> nodes = [.. operations.Select(ChangeOf).OfType<NodeChange>()];
+        var shards = previous is null || next is null || _restartsAllAtOnce ? [] : Simulate(previous, next, nodes);
+        return new((next ?? previous)!.Name)
+        {
+            Settings = settings,
+            Nodes = nodes,
+            Switchovers = shards.Sum(shard => shard.Switchovers),
+            Interrupts = next is null || shards.Any(shard => shard.Interrupts) || (_restartsAllAtOnce && nodes.Any(Stops)),
+            Data = DataAfter(nodes),
+        };
+    }
+
+    private static bool Stops(NodeChange node) => node.Action is NodeAction.Restarts or NodeAction.Leaves;
+
+    private static bool ChangesModules(SettingChange change) => change is { Path: "modules" } or ({ Path: "bundledModules" } and ({ From: "true" } or { To: "true" }));
+
+    private NodeChange? ChangeOf(NodeOperation operation)
+    {
+        var before = previous?.Nodes.FirstOrDefault(node => node.Name == operation.Node);
+        var after = next?.Nodes.FirstOrDefault(node => node.Name == operation.Node);
+        if ((before ?? after) is not { } node)
+            return null;
+        NodeAction? action = operation.Kind switch
+        {
+            NodeOperationKind.Create => NodeAction.Starts,
+            NodeOperationKind.Delete => NodeAction.Leaves,
+            _ when Status.Any(status => status.Name == node.Name && status.Role is null) => NodeAction.Returns,
+            NodeOperationKind.Replace => NodeAction.Restarts,
+            NodeOperationKind.Update when before is not null && after is not null => RequiresRestart(before, after) ? NodeAction.Restarts : NodeAction.Adapts,
+            _ => null,
+        };
+        return action is null ? null : new(node.Name, action.Value, node.Kind == NodeKind.Data);
+    }
+
+    private bool RequiresRestart(NodeSpec before, NodeSpec after) =>
+        _restartsAllAtOnce
+        || (before.Host, before.Port) != (after.Host, after.Port)
+        || settings.Any(setting => setting.Path == "platform.server")
+        || (before.Kind == NodeKind.Data && (settings.Any(ChangesModules) || LiveSettings.RequireRestart(previous!.Directives, next!.Directives)));
+
+    private DataOutcome DataAfter(ImmutableArray<NodeChange> nodes)
+    {
+        if (previous is null)
+            return DataOutcome.Untouched;
+        var leaving = nodes.Where(node => node is { HoldsData: true, Action: NodeAction.Leaves }).DistinctBy(node => node.Node, StringComparer.Ordinal).Count();
+
+        // A managed service has no nodes, and guards its own replacement.
+        var allLeave = previous.Nodes.IsEmpty ? previous.Platform != next?.Platform : leaving == previous.DataNodes.Count();
+        if (allLeave)
+            return DeletesData ? DataOutcome.Deleted : DataOutcome.Kept;
+        return leaving > 0 ? DataOutcome.OnOthers : DataOutcome.Untouched;
+    }
+
+    private List<SwitchoverSimulator> Simulate(DeploymentSpec before, DeploymentSpec after, ImmutableArray<NodeChange> nodes)
+    {
+        var shards = new List<SwitchoverSimulator>();
+        var planned = after.DataNodes.ToLookup(node => node.Shard ?? 0, node => node.Name);
+
+        // A removed shard has no slots left when its nodes stop.
+        foreach (var shard in before.DataNodes.GroupBy(node => node.Shard ?? 0, node => node.Name).Where(shard => planned.Contains(shard.Key)))
+        {
+            var order = planned[shard.Key].Union(shard, StringComparer.Ordinal).ToList();
+            var simulator = new SwitchoverSimulator(before.Shape.Failover, order, PrimaryOf([.. shard]));
+            foreach (var node in nodes.Where(node => Stops(node) && order.Contains(node.Node)))
+                simulator.Stop(node.Node, returns: node.Action == NodeAction.Restarts);
+            simulator.Finish();
+            shards.Add(simulator);
+        }
+
+        return shards;
+    }
+
+    private string? PrimaryOf(List<string> shard)
+    {
+        var known = Status.Where(status => shard.Contains(status.Name)).ToList();
+        return known.Count == 0 ? shard[0] : known.FirstOrDefault(status => status.Role == NodeRole.Primary)?.Name;
+    }
+}

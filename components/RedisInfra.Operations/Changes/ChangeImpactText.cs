@@ -1,0 +1,54 @@
+using System.Globalization;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Describes a <see cref="ChangeImpact"/> in the same words for both engines.</summary>
+internal static class ChangeImpactText
+{
+    public const string ClientsFact = "clients";
+    public const string DataFact = "data";
+
+    /// <summary>Returns each changed setting, and what happens to the nodes, the clients and the data.</summary>
+    public static IEnumerable<(string Name, string Fact)> Facts(ChangeImpact impact)
+    {
+        foreach (var (path, from, to) in impact.Settings)
+            yield return (path, $"{from ?? "default"} → {to ?? "default"}");
+        if (!impact.Nodes.IsEmpty)
+            yield return ("nodes", string.Join("; ", Nodes(impact)));
+        if (impact.Nodes.Any(node => node.Action != NodeAction.Starts))
+            yield return (ClientsFact, Clients(impact));
+        if (impact.Data != DataOutcome.Untouched)
+            yield return (DataFact, Of(impact.Data));
+    }
+
+    private static IEnumerable<string> Nodes(ChangeImpact impact) =>
+        from action in Enum.GetValues<NodeAction>()
+        let nodes = impact.NodesThat(action).ToList()
+        where nodes.Count > 0
+        select $"{string.Join(", ", nodes)} {Of(action, nodes.Count == 1)}";
+
+    private static string Of(NodeAction action, bool one) => action switch
+    {
+        NodeAction.Starts => one ? "is new" : "are new",
+        NodeAction.Adapts => one ? "is updated without a restart" : "are updated without a restart",
+        NodeAction.Returns => one ? "does not answer, and is started if it is down" : "do not answer, and are started if they are down",
+        NodeAction.Restarts => one ? "restarts" : "restart one at a time",
+        _ => one ? "is removed" : "are removed",
+    };
+
+    private static string Of(DataOutcome data) => data switch
+    {
+        DataOutcome.OnOthers => "is kept on the remaining nodes",
+        DataOutcome.Kept => "is kept in storage, but no node serves it",
+        _ => "is deleted",
+    };
+
+    private static string Clients(ChangeImpact impact) => impact switch
+    {
+        { Data: DataOutcome.Kept or DataOutcome.Deleted } => impact.NodesThat(NodeAction.Starts).Any() ? "connect to new, empty nodes" : "can no longer connect",
+        { Interrupts: true } => "wait while nodes restart, because no replica can take over",
+        { Switchovers: 0 } => "are not affected",
+        _ => string.Create(CultureInfo.InvariantCulture, $"see {impact.Switchovers} switchover{(impact.Switchovers == 1 ? "" : "s")}")
+            + (impact.SwitchoverMs is { } pause ? string.Create(CultureInfo.InvariantCulture, $"; writes paused for {pause / 1000:0.0} s in the last switchover drill") : ""),
+    };
+}

@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations.Tests;
+
+public sealed class ArgumentSettingsTests
+{
+    private static readonly RedisSettings s_defaults = new();
+
+    [Fact]
+    public void Changed_arguments_have_the_paths_and_values_of_a_stack_file()
+    {
+        var next = s_defaults with
+        {
+            Memory = new() { Limit = MemorySize.Mebibytes(512) },
+            Persistence = new() { Mode = PersistenceMode.None },
+            Directives = s_defaults.Directives.Add("maxclients", 500),
+        };
+
+        Assert.Equal<SettingChange>(
+            [new("memory.limit", null, "512Mi"), new("persistence.mode", null, "none"), new("redis.maxclients", null, "500"), new("topology.replicas", "4", "3")],
+            Between(Of(s_defaults, replicas: 4), Of(next, replicas: 3)));
+    }
+
+    [Fact]
+    public void Text_is_compared_but_never_recorded()
+    {
+        static RedisSettings With(string text) => s_defaults with { Modules = [$"/module.so {text}"], Directives = s_defaults.Directives.Add("syslog-ident", text) };
+        var (before, after) = (Of(With("hidden-1"), image: "hidden-1"), Of(With("hidden-2"), image: "redis:8"));
+
+        Assert.DoesNotContain("hidden", string.Concat(ArgumentSettings.ToRecord(before)), StringComparison.Ordinal);
+        Assert.Empty(Between(before, before));
+        Assert.Equal([("modules", "[secret]"), ("platform.image", "redis:8"), ("redis.syslog-ident", "[secret]")], Between(before, after).Select(change => (change.Path, change.To)));
+    }
+
+    private static ImmutableSortedDictionary<string, SettingValue> Of(RedisSettings settings, int replicas = 1, string? image = null) =>
+        ArgumentSettings.Of(new ReplicationTopology { Replicas = replicas }, "test", new TestPlatform { Image = image }, settings);
+
+    private static List<SettingChange> Between(ImmutableSortedDictionary<string, SettingValue> before, ImmutableSortedDictionary<string, SettingValue> after) =>
+        [.. SettingChange.Between(ArgumentSettings.FromRecord(ArgumentSettings.ToRecord(before)), after)];
+
+    private sealed record TestPlatform
+    {
+        public string? Image { get; init; }
+    }
+}

@@ -1,0 +1,38 @@
+using System.Runtime.Versioning;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>Both engines describe a change in the same way. The guard tests compare further changes on their own deployments.</summary>
+[Isolated]
+[UnsupportedOSPlatform("windows")]
+public sealed class ChangeImpactTests
+{
+    [PulumiTheory(Effort.Thorough)]
+    [InlineData(EngineStack.Pulumi)]
+    [InlineData(EngineStack.Embedded)]
+    public async Task Both_engines_predict_the_same_for_sentinels(string engine)
+    {
+        const string Data = "cache-node-2, cache-node-1, cache-node-0";
+        const string All = $"{Data}, cache-sentinel-0, cache-sentinel-1, cache-sentinel-2";
+        await using var stack = await EngineStack.Init(engine, Stack());
+        await stack.Deploy(Stack());
+
+        await stack.AssertImpacts(
+            new(Stack()),
+            new(Stack("redis: { databases: 32 }"), "redis.databases: default → 32", $"nodes: {Data} restart one at a time", "clients: see 1 switchover"),
+            new(Stack("auth: { rotation: 1 }"), "auth.rotation: default → 1", $"nodes: {All} are updated without a restart", "clients: are not affected"),
+            new(Stack("tls: { enabled: true }"), "tls.enabled: default → true", $"nodes: {All} restart one at a time", "clients: wait while nodes restart, because no replica can take over"),
+            new(Stack(replicas: 3), "topology.replicas: 2 → 3", $"nodes: cache-node-3 is new; {All} are updated without a restart", "clients: are not affected"),
+            new(Stack(replicas: 1), "topology.replicas: 2 → 1", $"nodes: {All["cache-node-2, ".Length..]} are updated without a restart; cache-node-2 is removed",
+                "clients: are not affected", "data: is kept on the remaining nodes"));
+
+        await LocalCache.Kill(stack.Checkout, "cache-node-2");
+        await stack.AssertImpacts(new Impact(
+            Stack("redis: { databases: 32 }"),
+            "redis.databases: default → 32",
+            "nodes: cache-node-2 does not answer, and is started if it is down; cache-node-1, cache-node-0 restart one at a time",
+            "clients: see 1 switchover"));
+    }
+
+    private static string Stack(string setting = "", int replicas = 2) => Checkout.Cache($"{{ kind: sentinel, replicas: {replicas} }}", setting);
+}
