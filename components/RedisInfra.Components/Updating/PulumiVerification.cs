@@ -23,7 +23,7 @@ internal static class PulumiVerification
         if (!drills.Drills.IsEmpty)
             await Task.WhenAll(updates.Where(update => update.Previous is null or { IsMissing: true }).Select(update => update.MarkAppliedAsync()));
         var reports = await Task.WhenAll(targets.Where(target => target.IsVerified).GroupBy(target => target.HasChanged, target => target.Running).Select(
-            group => run.RunAsync(group, RequestFor(group.Key ? drills : new([]), updates), narrator, CancellationToken.None)));
+            group => run.RunAsync(group, (group.Key ? drills : new([])).Comparing(updates), narrator, CancellationToken.None)));
         var report = new VerificationReport { Deployments = reports.SelectMany(r => r.Deployments).ToImmutableSortedDictionary(StringComparer.Ordinal) };
 
         // Pulumi deletes removed nodes only if the whole program succeeds.
@@ -37,9 +37,6 @@ internal static class PulumiVerification
 
         return report.Passed ? report : throw new RunException(Describe(report, updates.KeyLossesIn(report), instructions));
     }
-
-    private static VerificationRequest RequestFor(VerificationRequest request, List<DeploymentUpdate> updates) =>
-        Environment.GetEnvironmentVariable(KeyLoss.AcceptVariable) is "true" ? request.Comparing(updates).AcceptingLoss() : request.Comparing(updates);
 
     private static string Describe(VerificationReport report, ImmutableArray<Confirmation> losses, Func<IEnumerable<Confirmation>, string> instructions) => string.Join(
         '\n',

@@ -12,9 +12,6 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
 {
     public const string Name = "keys";
 
-    /// <summary>The environment variable that, set to <c>true</c>, makes <c>pulumi up</c> accept a loss, as <c>--accept-loss</c> does for the CLI.</summary>
-    public const string AcceptVariable = "REDISINFRA_ACCEPT_LOSS";
-
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
 
     /// <param name="before">The count before a change; null if nothing changed.</param>
