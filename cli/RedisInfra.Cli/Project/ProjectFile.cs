@@ -10,7 +10,7 @@ internal sealed record ProjectFile(string Directory, string Name, JsonObject Yam
     /// <summary>All that this command needs of a project; the Pulumi CLI wants a program beside it.</summary>
     public const string FirstText = "name: redisinfra\nruntime: dotnet\n";
 
-    public string StateDirectory => Path.Combine(Directory, StackLock.Folder);
+    public string StateDirectory => Path.Combine(Directory, StateFolder.Name);
 
     public string StackFile(string stack) => Path.Combine(
         Directory, YamlFile.Text(Yaml, "stackConfigDir", Path.Combine(Directory, FileName)) ?? "", $"Pulumi.{stack}.yaml");

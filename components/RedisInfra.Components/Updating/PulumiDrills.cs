@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 internal static class PulumiDrills
 {
     public static DrillJournal Journal =>
-        new(new(Path.GetFullPath(Path.Combine(Deployment.Instance.RootDirectory ?? "", StackLock.Folder)), Deployment.Instance.StackName, message => Log.Warn(message)));
+        new(new(Path.GetFullPath(Path.Combine(Deployment.Instance.RootDirectory ?? "", StateFolder.Name)), Deployment.Instance.StackName, message => Log.Warn(message)));
 
     /// <summary>Brings back the nodes that an interrupted drill left disturbed, so that the update does not restart their peers meanwhile.</summary>
     public static async Task RecoverAsync(DeploymentUpdate update, RedisPlatform platform, RedisPlan plan)

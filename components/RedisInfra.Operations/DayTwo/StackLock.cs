@@ -8,9 +8,6 @@ namespace RedisInfra.Operations;
 [UnsupportedOSPlatform("windows")]
 internal sealed class StackLock : IDisposable
 {
-    /// <summary>The folder of a project that holds its locks and the embedded engine's state.</summary>
-    public const string Folder = ".redisinfra";
-
     /// <summary>The environment variable in which a run passes its process id to the Pulumi CLI, whose program then works under that run's lock.</summary>
     public const string HolderVariable = "REDISINFRA_LOCK_HOLDER";
 

@@ -14,7 +14,7 @@ internal static class UpdateLock
         var deployment = Deployment.Instance;
         if (HostInspection.IsEnabled && !deployment.IsDryRun && !OperatingSystem.IsWindows())
         {
-            Hold(Path.Combine(deployment.RootDirectory, StackLock.Folder), deployment.StackName);
+            Hold(Path.Combine(deployment.RootDirectory, StateFolder.Name), deployment.StackName);
         }
     }
 
