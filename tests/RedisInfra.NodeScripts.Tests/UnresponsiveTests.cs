@@ -13,12 +13,12 @@ public sealed class UnresponsiveTests
     private static Dictionary<string, string> Impatient => new(StringComparer.Ordinal) { ["ANSWER_SECONDS"] = "0", ["KEEPS_DATA"] = "yes" };
 
     [RedisTheory]
-    [InlineData("none", "none", "full", "max number of clients ... [max-clients]")]
-    [InlineData("none", "rdb", "busy", "BUSY ... [server-busy]")]
+    [InlineData("none", "none", "full", "max number of clients ... [maxclients]")]
+    [InlineData("none", "rdb", "busy", "BUSY ... [busy]")]
     [ThoroughData("manual", "none", "paused", "[no-answer]")]
     [ThoroughData("none", "aof", "paused", "[no-answer]")]
-    [ThoroughData("sentinel", "aof", "full", "max number of clients ... [max-clients]")]
-    [ThoroughData("cluster", "none", "full", "max number of clients ... [max-clients]")]
+    [ThoroughData("sentinel", "aof", "full", "max number of clients ... [maxclients]")]
+    [ThoroughData("cluster", "none", "full", "max number of clients ... [maxclients]")]
     public async Task A_primary_that_accepts_no_commands_is_left_running_and_quoted(string failover, string persistence, string fault, string facts)
     {
         using var lab = await Lab.Small(failover).Keep(persistence).Up();
@@ -37,6 +37,19 @@ public sealed class UnresponsiveTests
         recover();
         await Eventually.Equal(process, () => lab.First.Info("process_id"));
         Assert.Equal(Keys, lab.Count());
+    }
+
+    [RedisFact]
+    public async Task A_paused_server_is_told_from_a_running_and_from_a_dead_one()
+    {
+        using var lab = await Lab.Standalone().Up();
+        Task<string> AskAsync() => Functions.Run("sh", "condition", $"CLI=$(installed cli) PATIENCE=3; if is_paused {lab.First.Address}; then echo yes; else echo no; fi");
+
+        Assert.Equal("no", await AskAsync());
+        lab.First.Freeze();
+        Assert.Equal("yes", await AskAsync());
+        lab.First.Kill();
+        Assert.Equal("no", await AskAsync());
     }
 
     [RedisFact]

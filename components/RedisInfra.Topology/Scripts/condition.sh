@@ -29,12 +29,16 @@ serves() { diagnose "$HOST:$PORT" && [ "$CONDITION" = serving ]; }
 # overloaded HOST:PORT: whether the server is certainly alive, but cannot say what data it has.
 overloaded() { diagnose "$1" && case $CONDITION in busy | full) ;; *) return 1 ;; esac }
 
+# is_paused HOST:PORT: whether the server's host accepts a connection, but the server answers nothing. A lost host accepts none. With -r 0, redis-cli
+# only connects.
+is_paused() { [ -z "$(plainly "$1")" ] && timeout "$PATIENCE" "$CLI" -h "${1%:*}" -p "${1##*:}" -r 0 PING >/dev/null 2>&1; }
+
 # report_condition: quotes the server that was diagnosed last, and names the remedy.
 report_condition() {
   case $CONDITION in
-    loading) remedy='Wait until it has loaded its data [server-loading]' ;;
-    busy) remedy='Wait for the script to finish, or end it with SCRIPT KILL or FUNCTION KILL [server-busy]' ;;
-    full) remedy='It has reached redis.maxclients. Raise that setting or, if that does not help, close some client connections [max-clients]' ;;
+    loading) remedy='Wait until it has loaded its data [loading]' ;;
+    busy) remedy='Wait for the script to finish, or end it with SCRIPT KILL or FUNCTION KILL [busy]' ;;
+    full) remedy='It has reached redis.maxclients. Raise that setting or, if that does not help, close some client connections [maxclients]' ;;
     denied) remedy='Restore the password or certificate that it was started with [access-denied]' ;;
     *) remedy='Wait for its slow command to finish, or resume it if it is paused. Killing it loses whatever it has not saved [no-answer]' ;;
   esac

@@ -22,7 +22,7 @@ lead_without_failover() {
   leader=$(unplanned_leader)
   if [ -n "$leader" ] && knows_us "$leader"; then
     return 0
-  elif [ -n "$leader" ] && is_there "$leader"; then
+  elif [ -n "$leader" ] && { is_there "$leader" || is_paused "$leader"; }; then
     replace_unheard_leader
   else
     lead "$(heir_among $NODES)" || :
@@ -36,6 +36,11 @@ UNHEARD_SECONDS=20
 replace_unheard_leader() {
   leader=$(unplanned_leader)
   [ -n "$leader" ] && waited "$UNHEARD_SECONDS" && ! overloaded "$leader" || return 0
+  if is_paused "$leader"; then
+    [ -n "${PAUSE_REPORTED-}" ] || say "the primary $leader is being removed and does not answer, but may have writes that no replica has. Resume it, or kill it to give them up [no-answer]"
+    PAUSE_REPORTED=yes
+    return 0
+  fi
   for node in $NODES; do ! linked "$(said "$node")" || return 0; done
   heir=$(heir_among $NODES)
   say "promoting $heir: the primary $leader is being removed, has no connected replica and cannot be asked to switch over"

@@ -57,7 +57,8 @@ tell_unmet() {
 # Reports what the servers say about the failure. On local and Docker, the platform adds what their logs say (diagnose.sh).
 report_causes() {
   for node in $NODES $SENTINELS; do
-    answer=$(cli -h "${node%:*}" -p "${node##*:}" PING 2>&1 | sed 1q)
+    diagnose "$node"
+    answer=${ANSWER%%"$NL"*}
     [ "$answer" = PONG ] || say "PING to $node: ${answer:-no reply in time} [ping-failed]"
   done
   case $UNMET in *'[link-down]'* | *'[loading]'*) ;; *) return 0 ;; esac

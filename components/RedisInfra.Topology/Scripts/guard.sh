@@ -46,7 +46,7 @@ best_that_is_left() {
   waited "$COMEBACK_SECONDS" || return 1
   [ "$EMPTY" = yes ] || return 0
   [ "$KEEPS" = none ] && all_empty "$PEERS" || return 1
-  for peer in $PEERS; do ! overloaded "$peer" || return 1; done
+  for peer in $PEERS; do ! overloaded "$peer" && ! is_paused "$peer" || return 1; done
 }
 
 # guard PID: until that process has ended.

@@ -33,9 +33,10 @@ followers() {
   answered=0 placed=$(placed | by_name | tr '\n' ' ')
   for peer in $PEERS; do
     ! within "$peer" "$placed" || continue
-    # One that loads says no more than that.
+    # A peer that is loading or overloaded is alive, and will answer later.
     until table=$(call "$peer" CLUSTER NODES); do
-      case $(info "$peer") in *loading:1*) sleep 0.2 ;; *) answered=1 && break ;; esac
+      case $(info "$peer") in *loading:1*) ;; *) must_wait_for "$peer" || { answered=1 && break; } ;; esac
+      sleep 0.2
     done
     case $table in *" myself,slave $FORMER "*) echo "$peer" ;; esac
   done
@@ -68,7 +69,7 @@ nobody_has_more() {
     call "$heir" CLUSTER FAILOVER "$how" >/dev/null || :
     wait_until_leads "$heir"
   else
-    [ -z "$MISSING" ] || waited "$(peer_timeout)"
+    [ -z "$MISSING" ] || may_ignore_missing "$(peer_timeout)"
     return
   fi
   return 1

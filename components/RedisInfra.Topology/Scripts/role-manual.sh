@@ -16,7 +16,7 @@ decide_without_failover() {
     fi
   elif [ "$EMPTY" = yes ] || [ -n "$AHEAD" ]; then
     decide_leader_that_lacks_data
-  elif [ -z "$MISSING" ] || waited "$(leader_patience)"; then
+  elif may_ignore_missing "$(leader_patience)"; then
     ROLE=primary
   else
     WAITS_FOR="$MISSING to answer"
@@ -31,7 +31,7 @@ leader_patience() {
 
 # A primary that is empty would wipe its replicas, and one with an old snapshot take them back to it: one that has the data takes over.
 decide_leader_that_lacks_data() {
-  if [ -n "$MISSING" ] && { [ "$EMPTY" = yes ] || ! waited "$(leader_patience)"; }; then
+  if [ -n "$MISSING" ] && { [ "$EMPTY" = yes ] || ! may_ignore_missing "$(leader_patience)"; }; then
     WAITS_FOR="an answer from $MISSING, which may hold data that this node lacks"
   elif [ -n "$LOADING" ]; then
     WAITS_FOR="${LOADING# } to finish loading data"

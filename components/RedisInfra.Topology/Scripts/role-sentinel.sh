@@ -65,7 +65,7 @@ decide_as_named() {
     decide_named_but_lacking
   elif [ "$failing_over" = yes ]; then
     WAITS_FOR="the current failover to finish" # leading now would make two primaries
-  elif [ -n "$REACHED" ] && [ -n "$MISSING" ] && ! waited 10; then
+  elif [ -n "$REACHED" ] && ! may_ignore_missing 10; then
     WAITS_FOR="an answer from $MISSING, which may have newer data than this node's files"
   elif [ "$answers" -ge "$majority" ]; then
     ROLE=primary
@@ -99,7 +99,7 @@ nominate() {
 NO_GOOD_REPLICA_SECONDS=30
 
 promote_holder() {
-  waited "$NO_GOOD_REPLICA_SECONDS" && { [ -z "$MISSING" ] || [ "$EMPTY" = no ]; } || return 1
+  waited "$NO_GOOD_REPLICA_SECONDS" && { [ -z "$MISSING" ] || [ "$EMPTY" = no ]; } && may_ignore_missing 0 || return 1
   holder=$(furthest $AHEAD)
   say "promoting $holder directly because it has data that this node lacks and the sentinels did not promote it"
   lead "$holder" && ROLE=$holder

@@ -50,8 +50,27 @@ has_more() {
   esac
 }
 
+# may_ignore_missing SECONDS: whether the peers that gave no INFO may be taken for dead, after that long a wait.
+may_ignore_missing() {
+  [ -n "$MISSING" ] || return 0
+  waited "$1" || return 1
+  for absentee in $MISSING; do
+    ! must_wait_for "$absentee" || return 1
+    case $CONDITION in serving | loading) return 1 ;; esac # it has just recovered
+  done
+}
+
+# must_wait_for HOST:PORT: whether that peer is overloaded. Starting without it could wipe its data or roll it back. Logs the reason once per peer.
+must_wait_for() {
+  overloaded "$1" || return 1
+  ! within "$1" "${AWAITED-}" || return 0
+  AWAITED="${AWAITED-} $1"
+  say "waiting for $1, which may have data that this node lacks. End its script, or close some of its connections." \
+    "Its answer: ${ANSWER%%"$NL"*} [peer-overloaded]"
+}
+
 # may_be_outdone HOST:PORT: whether it is too early to choose that replica: it has started anew, and others that may have more are about to.
-may_be_outdone() { { [ -n "$LOADING" ] || { [ -n "$MISSING" ] && ! waited 10; }; } && never_linked "$(info "$1" || :)"; }
+may_be_outdone() { { [ -n "$LOADING" ] || ! may_ignore_missing 10; } && never_linked "$(info "$1" || :)"; }
 
 # dropped_leader: whom this node followed, where the plan has dropped that one and it leads yet: it has what came since, and forming has it hand over.
 dropped_leader() {

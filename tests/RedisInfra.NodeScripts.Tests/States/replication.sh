@@ -26,6 +26,20 @@ state_has_more() {
   EMPTY=yes; holds has_more a:1 "$anew"; fails has_more a:1 role:slave
 }
 
+state_must_wait_for() {
+  fails must_wait_for a:1
+  for word in 'BUSY Redis is busy' 'ERR max number of clients reached'; do tells a:1 "$word"; holds must_wait_for a:1; done
+  AWAITED=a:1; holds must_wait_for a:1
+}
+
+state_may_ignore_missing() {
+  MISSING=''; holds may_ignore_missing 10
+  MISSING=$PEERS; fails may_ignore_missing 10
+  CLOCK=10; holds may_ignore_missing 10
+  for word in 'BUSY Redis is busy' 'ERR max number of clients reached' PONG; do tells b:1 "$word"; fails may_ignore_missing 10; done
+  tells b:1 'Could not connect'; holds may_ignore_missing 10
+}
+
 state_may_be_outdone() {
   LOADING='' MISSING=b:1
   reports a:1 "$DOWN:1"; fails may_be_outdone a:1
@@ -61,6 +75,7 @@ state_best_that_is_left() {
   CLOCK=$COMEBACK_SECONDS; holds best_that_is_left
   EMPTY=yes; fails best_that_is_left
   KEEPS=none; holds best_that_is_left
+  tells b:1 ''; fails best_that_is_left
   reports b:1 "$KEYS"; fails best_that_is_left
   call() { false; }; cli() { echo 'BUSY Redis is busy'; }; fails best_that_is_left
 }

@@ -48,6 +48,13 @@ state_overloaded() {
   for word in PONG NOAUTH ''; do tells a:1 "$word"; fails overloaded a:1; done
 }
 
+state_is_paused() {
+  fails is_paused a:1
+  tells a:1 NOAUTH; fails is_paused a:1
+  tells a:1 ''; holds is_paused a:1
+  CLI=false; fails is_paused a:1 # a lost host
+}
+
 state_primary_has_data() {
   reports a:1 role:slave "$KEYS"; fails primary_has_data
   reports a:1 role:master "$KEYS"; fails primary_has_data # without failover it did not replace this node

@@ -8,7 +8,7 @@ mkdir "$DATA_DIR" "$WORK" "$SECRETS_DIR" "$NODE_HOME/conf" "$NODE_HOME/run"
 cd "$DATA_DIR" || exit
 for script in "$SCRIPTS"/*.sh; do
   # shellcheck source=/dev/null
-  case ${script##*/} in node.sh | rehearse.sh) ;; *) . "$script" ;; esac
+  case ${script##*/} in diagnose.sh | node.sh | rehearse.sh) ;; *) . "$script" ;; esac
 done
 
 HOST=${ME%:*} OWN=$HOST PEERS='a:1 b:1' ORDER="$ME $PEERS" NODES=$PEERS SENTINELS='s:1 t:1 u:1' MASTER_NAME=m
