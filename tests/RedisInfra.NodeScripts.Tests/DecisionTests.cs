@@ -41,16 +41,36 @@ public sealed class DecisionTests
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Nobody_is_promoted_beside_a_dropped_leader_that_can_hand_over(string shell) => Assert.Equal(
-        "asked:\nunheard:\nwaits\ngone:\na:1 leads",
+        "asked:\nunheard:\nwaits\npaused:\ngone:\na:1 leads\nlog dropped:1 [no-answer]",
         await Functions.Run(shell, "replicate form-lead", """
             NODES='a:1 b:1'
             said() { printf 'role:slave\nmaster_host:dropped\nmaster_port:1\n'; }
             call() { [ "$state" != asked ] || echo default; }
-            is_there() { [ "$state" != gone ]; }
-            waited() { echo waits; false; }
+            is_there() { [ "$state" = unheard ]; }
+            is_paused() { [ "$state" = paused ]; }
+            overloaded() { false; }
+            waited() { [ "$state" = paused ] || { echo waits; false; }; }
             heir_among() { echo "$1"; }
             lead() { echo "$1 leads"; }
-            for state in asked unheard gone; do echo "$state:"; lead_without_failover; done
+            for state in asked unheard paused gone; do echo "$state:"; lead_without_failover; done
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task A_primary_with_old_files_outwaits_a_dead_replica_but_never_a_busy_one(string shell) => Assert.Equal(
+        "BUSY: waits waits waits\nCould not connect: primary primary primary\nlog a:1 [peer-overloaded]",
+        await Functions.Run(shell, "condition role role-manual role-sentinel role-cluster", """
+            PEERS=a:1 FIRST=$ME LAST=primary EMPTY=no REACHED='stream 5' failing_over=no answers=3 majority=2 followers=''
+            measure_patience() { :; }
+            waited() { :; }
+            kin() { echo a:1; }
+            cli() { echo "$reply_to_all"; false; }
+            for reply_to_all in BUSY 'Could not connect'; do
+              ROLE=''; decide_without_failover; manual=${ROLE:-waits}
+              ROLE=''; decide_as_named; sentinel=${ROLE:-waits}
+              if nobody_has_more; then cluster=primary; else cluster=waits; fi
+              echo "$reply_to_all: $manual $sentinel $cluster"
+            done
             """));
 
     [RedisTheory(Effort.Everyday, "busybox")]
@@ -92,7 +112,7 @@ public sealed class DecisionTests
     public async Task Forming_that_gets_nowhere_ends_and_says_what_is_missing(string shell) => Assert.Equal(
         "failed at 60\nlog [no-progress]\nlog a:1",
         await Functions.Run(shell, "form", """
-            FAILOVER=manual FORM_SECONDS=60 PATIENCE=1 clock=0
+            FAILOVER=manual FORM_SECONDS=60 PATIENCE=1 NODES='' SENTINELS='' clock=0
             now() { echo "$clock"; }
             sleep() { clock=$((clock + 20)); }
             look() { UNMET='a:1 is silent'; }
@@ -114,6 +134,18 @@ public sealed class DecisionTests
             note_place_now() { :; }
             shut_down() { echo stops; }
             stop
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
+    public async Task The_name_of_the_largest_key_is_remembered_but_never_passed_as_an_argument(string shell) => Assert.Equal(
+        "private has 50\n b:1=80",
+        await Functions.Run(shell, "rebalance", """
+            LARGEST=0 incoming=''
+            cli() { shift 8; case $* in '0 0 - b:1 9 0') echo 7 50 private b:1 9 50 ;; '7 50 - b:1 9 50') echo 0 50 - b:1 9 80 ;; *) false ;; esac; }
+            small_enough() { echo "$2 has $3"; }
+            measure_keys a:1 b:1 9 0
+            echo "$incoming"
             """));
 
     [RedisTheory(Effort.Everyday, "busybox")]

@@ -46,6 +46,7 @@ public sealed class ReshardingTests
         using var lab = await Lab.Cluster().Up();
         MoveUntil(lab.Nodes[0], lab.Nodes[2], "b", step: 2);
         Assert.Equal("OK", lab.Nodes[2].Ask("CONFIG", "SET", "maxmemory", "1"));
+        PlanSettings(lab, "maxmemory-policy noeviction");
 
         await lab.Form();
 
@@ -122,12 +123,15 @@ public sealed class ReshardingTests
         MessageAssert.Contains($"\"{{k596}}:large\\x20key\" ... {lab.First.Address} ... failover.nodeTimeout ... [key-too-large]", output);
         Assert.Contains(Library, added[0].Ask("FUNCTION", "LIST", "WITHCODE"), StringComparison.Ordinal);
 
-        Assert.Equal("OK", lab.First.Ask("CONFIG", "SET", "cluster-node-timeout", "20000"));
+        // As on Kubernetes, only the plan has the higher timeout. Its lower maxmemory must not reach the nodes that hold the data.
+        PlanSettings(lab, "cluster-node-timeout 20000\nmaxmemory 20971520");
         Assert.Equal("OK", added[0].Ask("CONFIG", "SET", "maxmemory", "20mb"));
         (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["form"]);
 
         Assert.Equal(1, exitCode);
         MessageAssert.Contains($"{added[0].Address} ... 20.0Mi ... [shards-too-small]", output);
+        Assert.DoesNotContain("[key-too-large]", output, StringComparison.Ordinal);
+        Assert.Equal("104857600", lab.First.Info("maxmemory"));
         Assert.DoesNotContain(added[0].Ask("CLUSTER", "MYID")!, SlotMap(lab.First), StringComparison.Ordinal);
     }
 
@@ -147,6 +151,8 @@ public sealed class ReshardingTests
         MessageAssert.Contains($"{lab.First.Address} ... [shards-too-small]", output);
         Assert.Equal(keys, Size(removed[0]));
     }
+
+    private static void PlanSettings(Lab lab, string directives) => File.WriteAllText(Path.Combine(lab.DeploymentHome, "conf/redis.conf"), $"{directives}\n");
 
     private static int Size(Node node) => int.Parse(node.Ask("DBSIZE")!, CultureInfo.InvariantCulture);
 

@@ -4,7 +4,7 @@
 
 repair_cluster() {
   # First, because the nodes disagree about an open slot after a failover, and a node that is forgotten takes its keys with it.
-  [ -z "$OPEN" ] || with_relaxed_strangers close_open_slots
+  [ -z "$OPEN" ] || { raise_move_limits; with_relaxed_strangers close_open_slots; }
   [ -z "$SILENT" ] || return 0 # a node that does not answer may own the slots that seem lost
   if all_alone; then
     begin_cluster

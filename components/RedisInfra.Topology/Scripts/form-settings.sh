@@ -83,6 +83,20 @@ settings_astray() {
 # A server that has just started tells single commands in another order each time, until it has sorted its tables.
 by_word() { echo "$1" | tr ' ' '\n' | sort; }
 
+# Settings are applied once the deployment is healthy, but a refused slot move may need a higher limit to get there. Lower limits wait until then.
+raise_move_limits() {
+  while read -r name value; do
+    case $name in cluster-node-timeout | maxmemory | proto-max-bulk-len) ;; *) continue ;; esac
+    for node in $NODES; do
+      current=$(pair "$(said "$node")" "$name")
+      [ "${current:-0}" -gt 0 ] || continue # no answer, or no limit
+      [ "$current" -lt "$value" ] || continue
+      say "raising $name to $value on $node before slots move"
+      call "$node" CONFIG SET "$name" "$value" >/dev/null </dev/null || :
+    done
+  done <"$WORK/data.planned"
+}
+
 put_settings_in_force() {
   for node in $NODES $SENTINELS; do [ ! -s "$WORK/$node.late" ] || answer_of "$node"; done
   unmet_settings >/dev/null

@@ -86,6 +86,7 @@ move_slots() {
   # A primary that has just joined refuses all keys for two seconds.
   case $UNMET in *'[cluster-down]'*) return 0 ;; esac
   replicas_in_sync || return 0
+  raise_move_limits
   say "rebalancing slots"
   hub=$(head_of 0) USE_EMPTY_PRIMARIES=yes
   tell_move "$hub" &

@@ -8,8 +8,8 @@ for from, to in myself:match(" connected(.*)"):gmatch(" (%d+)%-?(%d*)") do
   for slot = tonumber(from), tonumber(to) or tonumber(from) do slots[#slots + 1] = slot end
 end'
 
-# Lua that measures the next keys of a source. Its reply is the arguments of the next call: CURSOR, the size and the name of the largest key
-# that moves, and TARGET SLOTS BYTES for each move. redis-cli moves the lowest slots first. MEMORY USAGE omits the key's entries in two hash tables.
+# Lua that measures the next keys of a source. Its reply is the arguments of the next call: CURSOR, the size of the largest key that moves,
+# its name if this call found it, and TARGET SLOTS BYTES for each move. redis-cli moves the lowest slots first. MEMORY USAGE omits the key's entries in two hash tables.
 LUA_MEASURE_KEYS=$LUA_OWN_SLOTS'
 local total, taken = {}, 0
 for i = 4, #ARGV, 3 do
@@ -73,16 +73,19 @@ check_moves() {
 measure_keys() {
   source=$1
   shift
-  set -- 0 0 - "$@"
+  cursor=0 largest_size=0 largest_key=-
   while :; do
-    reply=$(cli -h "${source%:*}" -p "${source##*:}" -e EVAL_RO "$LUA_MEASURE_KEYS" 0 "$@" 2>&1) ||
+    # The key's name is not passed back, because other users can read a process's arguments.
+    reply=$(cli -h "${source%:*}" -p "${source##*:}" -e EVAL_RO "$LUA_MEASURE_KEYS" 0 "$cursor" "$largest_size" - "$@" 2>&1) ||
       { say "cannot measure the keys on $source: $reply [keys-unmeasured]" && return 1; }
     set -- $reply
-    [ "$1" != 0 ] || break
+    cursor=$1 largest_size=$2
+    [ "$3" = - ] || largest_key=$3
+    shift 3
+    [ "$cursor" != 0 ] || break
   done
-  [ "$2" -le "$LARGEST" ] || LARGEST=$2
-  small_enough "$source" "$3" "$2" || verdict=2
-  shift 3
+  [ "$largest_size" -le "$LARGEST" ] || LARGEST=$largest_size
+  small_enough "$source" "$largest_key" "$largest_size" || verdict=2
   while [ $# -gt 0 ]; do incoming="$incoming $1=$3" && shift 3; done
 }
 
