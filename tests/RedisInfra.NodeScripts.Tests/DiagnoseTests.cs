@@ -9,6 +9,9 @@ public sealed class DiagnoseTests
     private const string Connecting = "1:S * Connecting to MASTER 10.0.0.1:6379";
     private const string Synced = "1:S * PRIMARY <-> REPLICA sync: Finished with success";
     private const string WrongPassword = "1:S # Unable to AUTH to PRIMARY: -WRONGPASS invalid username-password pair";
+    private const string Overflow = "1:M # Client id=7 laddr=x flags=S resp=2 scheduled to be closed ASAP for overcoming of output buffer limits.";
+    private const string ReplicaLost = "1:M * Connection with replica 10.0.0.2:6379 lost.";
+    private const string ReplicaSynced = "1:M * Synchronization with replica 10.0.0.2:6379 succeeded";
     private const string DiskFull = "1:M # Error writing to the AOF file: No space left on device";
 
     [RedisTheory(Effort.Everyday, "busybox")]
@@ -20,7 +23,8 @@ public sealed class DiagnoseTests
     [InlineData("[disk-full]", Ready, DiskFull)]
     [InlineData("[fork-failed]", Ready, "1:M # Can't save in background: fork: Cannot allocate memory")]
     [InlineData("[out-of-memory]", Ready, "1:M # Out Of Memory allocating 1024 bytes!")]
-    [InlineData("memory.replicaBuffer ... [replica-buffer-overflow]", Ready, "1:M # Client id=7 laddr=x flags=S resp=2 scheduled to be closed ASAP for overcoming of output buffer limits.")]
+    [InlineData("memory.replicaBuffer ... [replica-buffer-overflow]", Ready, Overflow, ReplicaLost)]
+    [InlineData("[replica-buffer-overflow]", Ready, Overflow, ReplicaLost, ReplicaSynced, Overflow, ReplicaLost, ReplicaSynced)]
     [InlineData("unknown directive ... [last-log-lines]", "n: starting as primary", "*** FATAL CONFIG FILE ERROR ***", "unknown directive")]
     public async Task A_cause_is_named_under_every_shell(string expected, params string[] log)
     {
@@ -30,6 +34,8 @@ public sealed class DiagnoseTests
 
     [Theory]
     [InlineData(Ready, Connecting, WrongPassword, Synced)]
+    [InlineData(Ready, Overflow, ReplicaLost, Overflow, ReplicaLost, ReplicaSynced)]
+    [InlineData(Ready, Overflow, ReplicaLost, ReplicaSynced, Overflow, ReplicaLost, ReplicaSynced, ReplicaLost)]
     [InlineData(Ready, DiskFull, "1:M # AOF write error looks solved, Redis can write again.")]
     [InlineData("1:M # bind: Address already in use", Ready)]
     [InlineData(Ready, "1:M # Client id=7 flags=P resp=2 closed for overcoming of output buffer limits.")]

@@ -10,6 +10,9 @@ NL='
 # Each of these holds "explanation NL log line" until a later line shows that the failure is over.
 startup='' link='' disk='' fork='' memory='' buffer=''
 serving=yes replica=no last1='' last2='' last3=''
+# A primary logs a sync as successful before the replica has loaded it, and the buffer can overflow again meanwhile. After such a relapse, a success
+# counts only once that link has ended without an overflow.
+overflow=none
 
 # Valkey writes PRIMARY where Redis writes MASTER.
 while IFS= read -r line || [ -n "$line" ]; do
@@ -17,7 +20,11 @@ while IFS= read -r line || [ -n "$line" ]; do
     '' | *masterauth* | *auth-pass* | *sentinel-pass*) continue ;; # a configuration error quotes its line
     *'REPLICA sync started'* | *'Non blocking connect'* | *'replied to PING'*) continue ;;
     *'* Connecting to '* | *'* Reconnecting to '*) serving=no replica=yes && continue ;;
-    *'Ready to accept connections'* | *'Sentinel ID is'*) serving=yes startup='' disk='' fork='' buffer='' ;;
+    *'Ready to accept connections'* | *'Sentinel ID is'*) serving=yes startup='' disk='' fork='' buffer='' overflow=none ;;
+    *'Synchronization with replica'*succeeded*)
+      case $overflow in seen) buffer='' overflow=resolved ;; relapsed) overflow=retried ;; esac
+      ;;
+    *'Connection with replica'*lost*) case $overflow in resolved | retried) buffer='' overflow=none ;; esac ;;
     *'sync: Finished with success'* | *'Successful partial resynchronization'* | *' MODE enabled'* | *'Failover election won'*)
       serving=yes replica=no link='' memory=''
       ;;
@@ -43,6 +50,7 @@ while IFS= read -r line || [ -n "$line" ]; do
       disk="it cannot write to its data directory. Fix the error that the log names [disk-unwritable]$NL$line"
       ;;
     *' flags=S'*'output buffer limits'*)
+      case $overflow in none | seen) overflow=seen ;; *) overflow=relapsed ;; esac
       buffer="writes overflowed a replica's output buffer, which restarts its sync. Raise memory.replicaBuffer, or reduce writes until the replica has synchronized [replica-buffer-overflow]$NL${line%% laddr=*} ... ${line##*resp=? }"
       ;;
     *'Unable to AUTH to'* | *'reply to PSYNC'*NOAUTH* | *'reply to PSYNC'*NOPERM*)
