@@ -10,6 +10,9 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
     /// <summary>Whether to convert values whose RDB version the deployment cannot read, as between Redis 8 and Valkey 9. Default: such data is refused.</summary>
     public bool Converts { get; init; }
 
+    /// <summary>Called before anything changes, if the source has data that cannot be loaded, such as search indexes.</summary>
+    public Action<string>? Warn { get; init; }
+
     /// <param name="empties">Whether the deployment's existing keys and function libraries may be deleted first.</param>
     /// <param name="report">Called periodically with the number of keys written.</param>
     /// <exception cref="BackupException">
@@ -23,7 +26,7 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
         try
         {
             await source.VerifyAsync(stop);
-            return await new KeyLoader(deployment, source, empties, Converts, time).RunAsync(report, stop);
+            return await new KeyLoader(deployment, source, empties, Converts, time) { Warn = Warn }.RunAsync(report, stop);
         }
         catch (Exception e) when (e is IOException or RequestFailedException or AmazonClientException)
         {

@@ -43,7 +43,7 @@ internal static class InsideBackup
             var deployment = await target.ReadAsync(parsed, stop);
             var store = StoreOf(parsed);
             var backup = await new BackupCatalog(store, Console.Error.WriteLine).FindAsync(parsed.GetRequiredValue(s_stack), deployment.Name, parsed.GetValue(name), stop);
-            var tally = await new RestoreRun(store, TimeProvider.System) { Converts = parsed.GetValue(convert) }.RestoreAsync(backup, deployment, parsed.GetValue(overwrite), _ => { }, stop);
+            var tally = await new RestoreRun(store, TimeProvider.System) { Converts = parsed.GetValue(convert), Warn = Console.Error.WriteLine }.RestoreAsync(backup, deployment, parsed.GetValue(overwrite), _ => { }, stop);
             return string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys restored from {backup.Path}");
         }));
         return command;

@@ -164,6 +164,35 @@ public sealed class OverwriteTests(Shapes shapes) : IDisposable
         Assert.Equal(0, (await TakeAsync(target)).Keys);
     }
 
+    [RedisFact]
+    public async Task A_failure_right_after_the_flush_blocks_backups()
+    {
+        var target = await shapes.StandaloneAsync();
+        await using var data = await FillAsync(target);
+        var source = new FailingSource(failsNow: () => (long)data.Database.Execute("DBSIZE") < ExistingKeys);
+
+        await Assert.ThrowsAsync<InvalidOperationException>(() => new KeyLoader(target, source, overwrites: true, converts: false, TimeProvider.System).RunAsync(_ => { }, CancellationToken.None));
+
+        Assert.Equal(source.Name, await data.Database.StringGetAsync(RestoreMarker.Key));
+        await Assert.ThrowsAsync<BackupException>(() => TakeAsync(target));
+        await data.EmptyAsync();
+    }
+
+    [RedisFact]
+    public async Task Module_data_outside_keys_causes_a_warning_before_the_flush()
+    {
+        var target = await shapes.StandaloneAsync();
+        await using var data = await FillAsync(target);
+        var warnings = new List<(string Text, long Keys)>();
+        var import = new ImportRun(target, TimeProvider.System) { Warn = text => warnings.Add((text, (long)data.Database.Execute("DBSIZE"))) };
+
+        await import.FromFileAsync(_folder.Write(new RdbFile().ModuleData().Text("key").ToBytes()), empties: true, _ => { }, CancellationToken.None);
+        await import.FromFileAsync(_folder.Write(new RdbFile().Text("key").ToBytes()), empties: true, _ => { }, CancellationToken.None);
+
+        MessageAssert.Contains("[module-data-skipped]", Assert.Single(warnings).Text);
+        Assert.Equal(ExistingKeys, warnings[0].Keys);
+    }
+
     public void Dispose() => _folder.Dispose();
 
     private static string Registers(string function) => $"redis.register_function('{function}', function() return 1 end)";
@@ -198,4 +227,17 @@ public sealed class OverwriteTests(Shapes shapes) : IDisposable
 
     private Task<KeyTally> ImportAsync(RunningDeployment target, byte[] file) =>
         new ImportRun(target, TimeProvider.System).FromFileAsync(_folder.Write(file), empties: true, _ => { }, CancellationToken.None);
+
+    /// <summary>A source with one key. The loader asks for its facts again between the flush and the first key.</summary>
+    private sealed class FailingSource(Func<bool> failsNow) : IKeySource
+    {
+        public string Name => "failing";
+
+        public bool IsLive => false;
+
+        public SourceFacts Facts => failsNow() ? throw new InvalidOperationException() : new();
+
+        public IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, CancellationToken stop) =>
+            new RdbReader(new MemoryStream(new RdbFile().Text("key").ToBytes())).Read(values: true).ToAsyncEnumerable();
+    }
 }

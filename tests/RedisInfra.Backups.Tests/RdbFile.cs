@@ -27,6 +27,13 @@ internal sealed class RdbFile
         return this;
     }
 
+    /// <summary>Adds data that a module stores outside keys: its type's ID, when to load it, and a string.</summary>
+    public RdbFile ModuleData()
+    {
+        _output.Byte(247).Length(1).Length(2).Length(2).Length(5).Text("index"u8).Length(0);
+        return this;
+    }
+
     public byte[] ToBytes(bool checksum = true)
     {
         byte[] content = [.. DumpPayload.ValueOf(_output.ToPayload(RdbFormat.Oldest)), 255];

@@ -25,7 +25,7 @@ internal static class RestoreCommand
             var chosen = await new BackupCatalog(store, session.Warn).FindAsync(session.Stack, target.Name, parsed.GetValue(backup), stop);
             session.View(json: false).Say($"{chosen.Path}: {BackupText.Of(chosen)}, taken {chosen.At:u}");
             return await refill.RunAsync(parsed, stack, $"restoring {target.Name}", $"restored {target.Name}", chosen.Keys, (overwrite, report, _) =>
-                new RestoreRun(store, services.Time) { Converts = parsed.GetValue(refill.Convert) }.RestoreAsync(chosen, target, overwrite, report, stop));
+                new RestoreRun(store, services.Time) { Converts = parsed.GetValue(refill.Convert), Warn = session.Warn }.RestoreAsync(chosen, target, overwrite, report, stop));
         });
         return command;
     }

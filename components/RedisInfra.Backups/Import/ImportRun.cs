@@ -11,6 +11,9 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
     /// <summary>Whether to convert values whose RDB version the deployment cannot read, as between Redis 8 and Valkey 9. Default: such data is refused.</summary>
     public bool Converts { get; init; }
 
+    /// <summary>Called before anything changes, if the source has data that cannot be loaded, such as search indexes.</summary>
+    public Action<string>? Warn { get; init; }
+
     /// <param name="path">A file such as <c>dump.rdb</c>.</param>
     /// <param name="empties">Whether the deployment's existing keys and function libraries may be deleted first.</param>
     /// <param name="report">Called periodically with the number of keys written.</param>
@@ -22,7 +25,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
             await using var file = File.OpenRead(path);
             var source = new RdbFileSource(path, file);
             await source.VerifyAsync(stop);
-            return await new KeyLoader(deployment, source, empties, Converts, time).RunAsync(report, stop);
+            return await new KeyLoader(deployment, source, empties, Converts, time) { Warn = Warn }.RunAsync(report, stop);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or NotSupportedException)
         {
@@ -45,7 +48,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
             if (sync is not null)
                 await ListenAsync(sync, source, stop);
             using var keys = new ServerSource(source, primaries, scan, await ServerSource.ReadSlotsAsync(primaries[0]));
-            var tally = await new KeyLoader(deployment, keys, empties, Converts, time) { Sync = sync }.RunAsync(report, stop);
+            var tally = await new KeyLoader(deployment, keys, empties, Converts, time) { Sync = sync, Warn = Warn }.RunAsync(report, stop);
             await keys.RequireSameSlotsAsync();
             return tally;
         }

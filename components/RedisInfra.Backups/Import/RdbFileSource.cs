@@ -11,7 +11,7 @@ internal sealed class RdbFileSource(string path, FileStream file) : IKeySource
 
     public bool IsLive => false;
 
-    public SourceFacts Facts => new(_reader?.Server, _reader?.UsedMemory ?? 0, IsVerified: _reader?.HasChecksum == true);
+    public SourceFacts Facts => new(_reader?.Server, _reader?.UsedMemory ?? 0, IsVerified: _reader?.HasChecksum == true, HasModuleData: _reader?.HasModuleData == true);
 
     public IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, CancellationToken stop) => Read(values: true).ToAsyncEnumerable();
 

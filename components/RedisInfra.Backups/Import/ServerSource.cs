@@ -9,6 +9,7 @@ namespace RedisInfra.Backups;
 internal sealed class ServerSource(ImportSource source, IReadOnlyList<IServer> primaries, KeyScan scan, string slots) : IKeySource, IDisposable
 {
     private EntrySpool? _spool;
+    private bool _hasModuleData;
 
     public string Name => source.Address.ToString();
 
@@ -62,7 +63,8 @@ internal sealed class ServerSource(ImportSource source, IReadOnlyList<IServer> p
         await RequireSameSlotsAsync();
         var after = await Task.WhenAll(primaries.Select(p => KeyScan.InfoAsync(p)));
         return Facts = new(
-            ServerVersion.Of(before[0]), Math.Max(before.Sum(ServerMemory.OfData), after.Sum(ServerMemory.OfData)), IsCluster: slots.Length > 0, ListsLibraries: listsLibraries);
+            ServerVersion.Of(before[0]), Math.Max(before.Sum(ServerMemory.OfData), after.Sum(ServerMemory.OfData)), IsCluster: slots.Length > 0,
+            ListsLibraries: listsLibraries, HasModuleData: _hasModuleData);
     }
 
     /// <summary>Returns false if the server refuses to send a snapshot, as managed services do.</summary>
@@ -72,12 +74,14 @@ internal sealed class ServerSource(ImportSource source, IReadOnlyList<IServer> p
         try
         {
             await using var snapshot = await SnapshotStream.OpenAsync(connection, source.Credentials, stop);
-            foreach (var entry in new RdbReader(snapshot).Read(values: true))
+            var reader = new RdbReader(snapshot);
+            foreach (var entry in reader.Read(values: true))
             {
                 stop.ThrowIfCancellationRequested();
                 spool.Add(entry);
             }
 
+            _hasModuleData |= reader.HasModuleData;
             return true;
         }
         catch (RefusedException)

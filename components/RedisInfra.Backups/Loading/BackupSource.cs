@@ -6,12 +6,13 @@ namespace RedisInfra.Backups;
 internal sealed class BackupSource(IBackupStore store, BackupManifest backup) : IKeySource
 {
     private RdbReader? _reader;
+    private bool _hasModuleData;
 
     public string Name => backup.Path;
 
     public bool IsLive => false;
 
-    public SourceFacts Facts => new(_reader?.Server, backup.Memory, IsCluster: backup.Shards[0].Slots is not null);
+    public SourceFacts Facts => new(_reader?.Server, backup.Memory, IsCluster: backup.Shards[0].Slots is not null, HasModuleData: _hasModuleData);
 
     public async IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, [EnumeratorCancellation] CancellationToken stop)
     {
@@ -20,6 +21,7 @@ internal sealed class BackupSource(IBackupStore store, BackupManifest backup) : 
             await using var file = await store.ReadAsync($"{backup.Path}/{shard.Name}", stop);
             foreach (var entry in (_reader = new(file)).Read(values: true))
                 yield return entry;
+            _hasModuleData |= _reader.HasModuleData;
         }
     }
 

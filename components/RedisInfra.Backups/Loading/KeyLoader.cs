@@ -17,6 +17,8 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
     /// <summary>Copies later changes after all keys are written; null without <c>--follow</c>.</summary>
     public LiveImportSync? Sync { get; init; }
 
+    public Action<string>? Warn { get; init; }
+
     public async Task<KeyTally> RunAsync(Action<long> report, CancellationToken stop)
     {
         if (!deployment.ReachableFromHere || deployment.Service is not null)
@@ -37,6 +39,8 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
                 survey.Add(entry, writer.Now);
             formats.RequirePermission();
             var deletes = await CheckAsync(target, survey, writer, Read, stop);
+            if (source.Facts.HasModuleData)
+                Warn?.Invoke($"{deployment.Name}: the source has module data outside keys, such as search indexes, which is not loaded. Create the indexes again afterwards [module-data-skipped]");
 
             stop.ThrowIfCancellationRequested();
             if (deletes)
@@ -91,9 +95,28 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
         var before = await CountAsync(stop);
         _hasChangedKeys = true;
         await writer.FlushAsync(stop);
+        var isMarked = await TryWriteMarkerAsync(writer);
+        await writer.WaitForFreedMemoryAsync(stop);
+        if (!isMarked)
+            await writer.WriteAsync(RestoreMarker.For(source.Name), stop);
         // Clients may have written new keys already, so the key count does not show whether each primary was flushed.
         if ((await CountAsync(stop)).Shards.Any(s => s.Value.Keys > 0 && (s.Value.Process != before.Shards[s.Key].Process || s.Value.Flushed == before.Shards[s.Key].Flushed)))
             throw new BackupException($"{deployment.Name}: a primary changed while the keys were deleted; run the same command again [failover-during-restore]");
+    }
+
+    /// <summary>Blocks backups of the emptied deployment, even if the run is being cancelled. A full server refuses this until it has freed memory.</summary>
+    private async Task<bool> TryWriteMarkerAsync(KeyWriter writer)
+    {
+        using var timeout = new CancellationTokenSource(s_cleanupTimeout, time);
+        try
+        {
+            await writer.WriteAsync(RestoreMarker.For(source.Name), timeout.Token);
+            return true;
+        }
+        catch (Exception e) when (e is OperationCanceledException || RedisFailure.Is(e))
+        {
+            return false;
+        }
     }
 
     private async Task<KeyTally> LoadAsync(KeyWriter writer, FormatAdapter formats, Func<IAsyncEnumerable<RdbEntry>> read, Action<long> report, CancellationToken stop)

@@ -156,13 +156,12 @@ internal sealed class KeyWriter : IAsyncDisposable
     public Task DeleteAsync(RedisKey key, int database, CancellationToken stop) =>
         AskAsync(database, keys => keys.KeyDeleteAsync(key), stop);
 
-    /// <summary>Deletes all keys, and waits until their memory is free. A synchronous flush could block a primary long enough to cause a failover.</summary>
-    public async Task FlushAsync(CancellationToken stop)
-    {
-        await OnEachPrimaryAsync(primary => primary.ExecuteAsync("FLUSHALL", "ASYNC"), stop);
-        await OnEachPrimaryAsync(primary => Eventually.LookAsync(
-            () => KeyScan.InfoAsync(primary, "memory"), info => info["lazyfree_pending_objects"] is "0", TimeSpan.FromMinutes(10), TimeSpan.FromMilliseconds(20), _time, stop), stop);
-    }
+    /// <summary>Deletes all keys. A synchronous flush could block a primary long enough to cause a failover.</summary>
+    public Task FlushAsync(CancellationToken stop) => OnEachPrimaryAsync(primary => primary.ExecuteAsync("FLUSHALL", "ASYNC"), stop);
+
+    /// <summary>Waits until the memory of flushed keys is free.</summary>
+    public Task WaitForFreedMemoryAsync(CancellationToken stop) => OnEachPrimaryAsync(primary => Eventually.LookAsync(
+        () => KeyScan.InfoAsync(primary, "memory"), info => info["lazyfree_pending_objects"] is "0", TimeSpan.FromMinutes(10), TimeSpan.FromMilliseconds(20), _time, stop), stop);
 
     public async ValueTask DisposeAsync()
     {

@@ -6,4 +6,6 @@ namespace RedisInfra.Backups;
 /// <param name="IsCluster">Whether that server is known to be a Redis Cluster.</param>
 /// <param name="IsVerified">False for a file without a checksum, whose values may be damaged.</param>
 /// <param name="ListsLibraries">False for a server that refuses to show its function libraries.</param>
-internal sealed record SourceFacts(ServerVersion? Server = null, long Memory = 0, bool IsCluster = false, bool IsVerified = true, bool ListsLibraries = true);
+/// <param name="HasModuleData">Whether a module stored data outside keys, which cannot be loaded.</param>
+internal sealed record SourceFacts(
+    ServerVersion? Server = null, long Memory = 0, bool IsCluster = false, bool IsVerified = true, bool ListsLibraries = true, bool HasModuleData = false);

@@ -24,6 +24,9 @@ internal sealed class RdbReader(Stream stream)
     /// <summary>Whether the snapshot ended with a checksum. Known once it has been read completely.</summary>
     public bool HasChecksum { get; private set; }
 
+    /// <summary>Whether a module stored data outside keys, which is skipped. Known once the snapshot has been read completely.</summary>
+    public bool HasModuleData { get; private set; }
+
     /// <param name="values">Whether to read values, too.</param>
     /// <exception cref="InvalidDataException">It is no snapshot, or a damaged one.</exception>
     /// <exception cref="NotSupportedException">It is of a server newer than this.</exception>
@@ -121,6 +124,7 @@ internal sealed class RdbReader(Stream stream)
                 _input.Length();
                 break;
             case 247:
+                HasModuleData = true;
                 _input.Length();
                 RdbValue.SkipModule(_input);
                 break;

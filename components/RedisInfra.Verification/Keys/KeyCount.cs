@@ -11,8 +11,6 @@ public sealed record KeyCount
 
     private const string NoHistory = "0000000000000000000000000000000000000000";
 
-    private static readonly string[] s_overhead = ["used_memory_startup", "mem_replication_backlog", "mem_clients_normal", "mem_cluster_links"];
-
     public required string Node { get; init; }
 
     public bool Leads { get; init; }
@@ -100,7 +98,7 @@ public sealed record KeyCount
             Uptime = TimeSpan.FromSeconds(info.Number("uptime_in_seconds") ?? 0),
             Evicts = maxMemory > 0 && memory > maxMemory * Full && info["maxmemory_policy"] is not "noeviction",
             Memory = memory,
-            DataMemory = Math.Max(0, memory - s_overhead.Sum(name => info.Number(name) ?? 0)),
+            DataMemory = ServerMemory.OfData(info),
             MaxMemory = maxMemory,
             Process = info["run_id"],
             History = info["master_replid"],

@@ -157,6 +157,7 @@ public sealed class KeyLossTests
             maxmemory:1024
             maxmemory_policy:allkeys-lru
             rdb_last_load_keys_expired:1
+            mem_aof_buffer:50
             expired_keys:2
             evicted_keys:3
             role:master

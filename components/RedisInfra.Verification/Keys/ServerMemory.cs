@@ -1,6 +1,4 @@
-using RedisInfra.Verification;
-
-namespace RedisInfra.Backups;
+namespace RedisInfra.Verification;
 
 /// <summary>Divides a server's memory, from <c>INFO</c>, into its data and the rest.</summary>
 internal static class ServerMemory
