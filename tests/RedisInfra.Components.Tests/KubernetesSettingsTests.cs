@@ -1,3 +1,6 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using RedisInfra.Components.Kubernetes;
 using RedisInfra.Topology;
 using static RedisInfra.Components.Tests.KubernetesGraph;
 
@@ -6,7 +9,20 @@ namespace RedisInfra.Components.Tests;
 /// <summary>What becomes of a setting, or of its change, in a cluster.</summary>
 public sealed class KubernetesSettingsTests
 {
+    private static readonly JsonSerializerOptions s_plainJson = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
     public static TheoryData<string> Changes => ["labels", "annotations", "nodeSelector", "tolerations", "replicas", "password"];
+
+    [Fact]
+    public void The_scripts_fit_in_the_annotation_that_kubectl_apply_writes()
+    {
+        const int AnnotationLimit = 256 * 1024;
+        const int RoomForMetadata = 8 * 1024;
+        var json = JsonSerializer.SerializeToUtf8Bytes(KubernetesFiles.AllScripts, s_plainJson);
+        // Go writes each of these characters as a six-byte escape.
+        var size = json.Length + (5 * json.Count(b => (char)b is '<' or '>' or '&'));
+        Assert.InRange(size, 1, AnnotationLimit - RoomForMetadata);
+    }
 
     [Theory]
     [MemberData(nameof(Changes))]
