@@ -16,6 +16,8 @@ internal static class InsideVerification
         var failed = false;
         foreach (var check in await CheckAsync(verifier, deployment, stop))
             failed |= Tell(deployment, check.Name, check.Status, check.Detail);
+        if (await verifier.CountAsync(deployment, settles: false, stop) is { } census && new KeyLoss(deployment, census).Judge(before: null, recorded: null).Warning is { } warning)
+            Console.WriteLine($"{deployment.Name}: {KeyLoss.Name}: warning: {warning}");
         foreach (var kind in failed ? [] : drills)
         {
             var drill = await verifier.DrillAsync(deployment, kind, stop);

@@ -47,6 +47,22 @@ public sealed partial class ClusterIdentityTests
         Assert.Equal(Keys, lab.Count());
     }
 
+    [RedisFact(Effort.Thorough)]
+    public async Task A_shard_that_lost_every_disk_records_that_it_is_not_new()
+    {
+        using var lab = await Lab.Cluster().Up();
+        var shard = lab.FirstShard.ToList();
+        string Record() => File.ReadAllText(Path.Combine(shard[0].DataDirectory, "empty-start"));
+        Assert.DoesNotContain("again", Record(), StringComparison.Ordinal);
+
+        shard.ForEach(node => node.Kill());
+        shard.ForEach(node => node.LoseEverything());
+        shard.ForEach(node => node.Start());
+        await lab.Form();
+
+        Assert.EndsWith("-again-alone\n", Record(), StringComparison.Ordinal);
+    }
+
     [RedisFact]
     public async Task A_primary_that_lost_its_data_before_it_heard_of_its_replica_lets_that_one_lead()
     {

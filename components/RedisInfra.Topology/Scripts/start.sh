@@ -33,10 +33,10 @@ start() {
 }
 
 # Records that the node starts without data files, and whether a peer can supply the data ("peer") or not ("alone"). Verification reads the record
-# from the process title, and so detects a shard that lost all its copies.
+# from the process title, and so detects a shard that lost all its copies. "again" marks a cluster's primary that had slots before, so its shard is not new.
 record_empty_start() {
   supplier=peer
-  if [ "$ROLE" = primary ] && all_empty "$(kin)"; then supplier=alone; fi
+  if [ "$ROLE" = primary ] && all_empty "$(kin)"; then supplier=${FORMER:+again-}alone; fi
   echo "$(date -u +%Y%m%dT%H%M%SZ)-$$-$supplier" >"$DATA_DIR/empty-start"
 }
 

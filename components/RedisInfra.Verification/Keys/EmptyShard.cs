@@ -7,6 +7,13 @@ namespace RedisInfra.Verification;
 /// <param name="IsLoss">Whether that must fail verification. Otherwise it deserves a warning.</param>
 internal sealed record EmptyShard(bool IsLoss, string Description)
 {
+    /// <summary>Describes the cluster shards that came back empty at any time. Without an earlier census, it is unknown whether that loss was accepted.</summary>
+    public static IEnumerable<string> Ever(KeyCensus now, RunningDeployment deployment) =>
+        from node in deployment.DataNodes
+        let start = now.EmptyStarts?.GetValueOrDefault(node.Name)
+        where now.Persistent && start is not null && EmptyStartReader.WasAloneWithSlots(start)
+        select $"the shard of {node.Name} came back empty at {start.Split('-')[0]}, so any keys that it held then are lost. Restore a backup if you need them [shard-empty]";
+
     /// <summary>Finds these shards by the nodes' own records of empty starts. Nodes that the earlier census lacks are new, and may start empty.</summary>
     public static IEnumerable<EmptyShard> Since(KeyCensus earlier, KeyCensus now, RunningDeployment deployment)
     {

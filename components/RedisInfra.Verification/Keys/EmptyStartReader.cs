@@ -11,6 +11,9 @@ internal static class EmptyStartReader
     /// <summary>Whether no peer had keys to supply at that start.</summary>
     public static bool WasAlone(string start) => start.EndsWith("-alone", StringComparison.Ordinal);
 
+    /// <summary>Whether the node was alone and had owned slots before, which rules out a new shard and a first deployment.</summary>
+    public static bool WasAloneWithSlots(string start) => start.EndsWith("-again-alone", StringComparison.Ordinal);
+
     /// <inheritdoc cref="KeyCensus.EmptyStarts"/>
     public static async Task<ImmutableSortedDictionary<string, string>> ReadAsync(IRedisNodes nodes, IEnumerable<RunningNode> dataNodes)
     {

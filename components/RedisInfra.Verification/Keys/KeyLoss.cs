@@ -21,8 +21,10 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
         before = Concerns(before) ? before : null;
         recorded = Concerns(recorded) ? recorded : null;
         var byCounts = JudgeCounts(before, recorded is { Shards.IsEmpty: false } ? recorded : null);
-        if (recorded is null || byCounts.Status == VerificationStatus.Failed)
+        if (byCounts.Status == VerificationStatus.Failed)
             return byCounts;
+        if (recorded is null)
+            return byCounts with { Warning = string.Join("; ", EmptyShard.Ever(now, deployment)) is { Length: > 0 } warning ? warning : null };
 
         // The counts miss keys that were written after the last count, and a loss that new writes conceal.
         var empty = EmptyShard.Since(recorded, now, deployment).ToLookup(shard => shard.IsLoss, shard => shard.Description);

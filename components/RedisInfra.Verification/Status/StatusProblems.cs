@@ -31,7 +31,7 @@ internal sealed class StatusProblems(Subject subject, IReadOnlyList<NodeReading>
             .. await _diagnosis.OfFailedSavesAsync(),
             .. from reading in Serving
                let limit = reading.Info!.Number("maxclients")
-               where reading.Info!.Number("connected_clients") + (reading.Info!.Number("cluster_connections") ?? 0) >= limit
+               where reading.Info!.Number("connected_clients") + (reading.Info!.Number("connected_slaves") ?? 0) + (reading.Info!.Number("cluster_connections") ?? 0) >= limit
                select string.Create(CultureInfo.InvariantCulture, $"{reading.Node.Name} has reached its limit of {limit} connections. Close connections, or raise redis.maxclients [maxclients]"),
             .. from reading in Primaries
                where subject.Shape.Failover == FailoverMode.Manual && reading.Node.Role != NodeRole.Primary

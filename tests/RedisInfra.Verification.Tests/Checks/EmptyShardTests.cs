@@ -57,6 +57,18 @@ public sealed class EmptyShardTests
     [Fact]
     public void Surviving_files_without_keys_leave_a_warning() => AssertWarns(s_deployed, Census(0, "2-alone", "1-peer"));
 
+    [Fact]
+    public void Without_a_record_only_a_node_that_had_slots_before_causes_a_warning()
+    {
+        var lost = Census(0, "20260101T000000Z-7-again-alone", "2-alone");
+        var result = Judge(recorded: null, lost);
+        Assert.Equal(VerificationStatus.NotApplicable, result.Status);
+        MessageAssert.Contains("d-0 ... 20260101T000000Z ... [shard-empty]", result.Warning!);
+        Assert.Null(Judge(recorded: null, Census(0, "2-alone", "2-alone")).Warning);
+        Assert.Null(Judge(recorded: null, lost with { Persistent = false }).Warning);
+        Assert.Equal(VerificationStatus.Failed, Judge(s_deployed, lost).Status);
+    }
+
     private static void AssertWarns(KeyCensus recorded, KeyCensus now)
     {
         var result = Judge(recorded, now);
@@ -64,7 +76,7 @@ public sealed class EmptyShardTests
         MessageAssert.Contains("d-0 ... [started-empty]", result.Warning!);
     }
 
-    private static CheckResult Judge(KeyCensus recorded, KeyCensus now) => new KeyLoss(Deployments.Replication, now).Judge(before: null, recorded);
+    private static CheckResult Judge(KeyCensus? recorded, KeyCensus now) => new KeyLoss(Deployments.Replication, now).Judge(before: null, recorded);
 
     private static KeyCensus Census(long keys, string first, string second) =>
         KeyCensus.WithoutCounts(Deployments.Replication, ImmutableSortedDictionary<string, string>.Empty.Add("d-0", first).Add("d-1", second)) with

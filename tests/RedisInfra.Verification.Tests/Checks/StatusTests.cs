@@ -45,6 +45,11 @@ public sealed class StatusTests
     }
 
     [Fact]
+    public async Task Replicas_count_towards_the_connection_limit() => MessageAssert.Contains(
+        "d-0 ... 10 ... [maxclients]",
+        await ProblemAsync(Deployments.Standalone, Healthy().Answer("d-0 INFO", "role:master\r\nloading:0\r\nconnected_slaves:2\r\nconnected_clients:8\r\nmaxclients:10\r\n")));
+
+    [Fact]
     public async Task A_loading_node_is_quoted() => MessageAssert.Contains(
         "d-0 ... LOADING Redis is loading ... [loading]",
         await ProblemAsync(
