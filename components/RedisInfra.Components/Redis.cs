@@ -24,7 +24,8 @@ public sealed class Redis : ComponentResource
         Network = deployed.Network;
         Revision = deployed.Revision;
         HasPassword = args.Platform.GivesPassword(args.Settings);
-        Running = Output.CreateSecret(args.Production ? deployed.Running.Apply(r => r with { IsProduction = true }) : deployed.Running);
+        var stack = Deployment.Instance.StackName;
+        Running = Output.CreateSecret(deployed.Running.Apply(r => r with { Stack = stack, IsProduction = args.Production ? true : r.IsProduction }));
         Nodes = deployed.Formed.Apply(_ => deployed.Nodes.Select(NodeView.Of).ToImmutableArray());
         Endpoints = deployed.Clients.Apply(c => c.Endpoints.ToImmutableDictionary(
             e => e.Key, e => e.Value.Select(a => a.ToString()).ToImmutableArray(), StringComparer.Ordinal));

@@ -47,13 +47,13 @@ public sealed class RedisDeployments
         }).ToList();
         var byName = deployments.ToImmutableSortedDictionary(d => d.Name, d => d.Redis, StringComparer.Ordinal);
         var encrypted = EncryptedSettings.Read();
-        var (stack, isProduction) = (Deployment.Instance.StackName, config.Environment == StackEnvironment.Production);
+        var isProduction = config.Environment == StackEnvironment.Production;
         var outputs = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["deployments"] = deployments.ToDictionary(
                 d => d.Name, d => (object?)OutputsOf(d.Redis, d.Kind), StringComparer.Ordinal),
             ["targets"] = deployments.ToDictionary(
-                d => d.Name, d => (object?)Output.CreateSecret(d.Redis.Running.Apply(r => (r with { Stack = stack, IsProduction = isProduction }).ToJson())), StringComparer.Ordinal),
+                d => d.Name, d => (object?)Output.CreateSecret(d.Redis.Running.Apply(r => (r with { IsProduction = isProduction }).ToJson())), StringComparer.Ordinal),
             // So that a preview of either engine says which settings change.
             ["settings"] = config.Deployments.ToDictionary(d => d.Name, d => (object?)SettingsOf(d, encrypted), StringComparer.Ordinal),
         };

@@ -52,6 +52,7 @@ public static class StackProgram
             return updates.ToDictionary(entry => entry.Key, entry => entry.Value with { IsVerifiedByStack = true }, StringComparer.Ordinal);
         }
 
+        UpdateLock.Hold();
         return StackPreflight.RunUnderPulumi(config, Task.Run(PreviousUpdate.ReadAsync).GetAwaiter().GetResult(), checkHosts: () => { });
     }
 

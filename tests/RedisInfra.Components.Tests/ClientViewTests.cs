@@ -40,6 +40,15 @@ public sealed class ClientViewTests
     }
 
     [Fact]
+    public async Task The_running_deployment_names_its_stack()
+    {
+        var redis = (await Deployed.Of(new StandaloneTopology())).Redis;
+
+        Assert.NotNull(redis.Args.Platform.Stack);
+        Assert.Equal(redis.Args.Platform.Stack, (await Deployed.Value(redis.Running)).Stack);
+    }
+
+    [Fact]
     public async Task Verification_learns_the_shape_the_controls_and_what_must_be_in_force()
     {
         var running = await Deployed.Value((await Deployed.Of(new ClusterTopology())).Redis.Running);

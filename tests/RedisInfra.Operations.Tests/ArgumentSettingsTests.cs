@@ -23,14 +23,16 @@ public sealed class ArgumentSettingsTests
     }
 
     [Fact]
-    public void Text_is_compared_but_never_recorded()
+    public void The_record_does_not_depend_on_text_that_may_be_secret()
     {
         static RedisSettings With(string text) => s_defaults with { Modules = [$"/module.so {text}"], Directives = s_defaults.Directives.Add("syslog-ident", text) };
         var (before, after) = (Of(With("hidden-1"), image: "hidden-1"), Of(With("hidden-2"), image: "redis:8"));
 
         Assert.DoesNotContain("hidden", string.Concat(ArgumentSettings.ToRecord(before)), StringComparison.Ordinal);
         Assert.Empty(Between(before, before));
-        Assert.Equal([("modules", "[secret]"), ("platform.image", "redis:8"), ("redis.syslog-ident", "[secret]")], Between(before, after).Select(change => (change.Path, change.To)));
+        Assert.Equal([("platform.image", "redis:8")], Between(before, after).Select(change => (change.Path, change.To)));
+        Assert.Equal([("modules", "[secret]"), ("redis.syslog-ident", "[secret]")], Between(Of(s_defaults), Of(With("hidden-1"))).Select(change => (change.Path, change.To)));
+        Assert.Equal("modules", Assert.Single(Between(Of(s_defaults with { Modules = ["/a.so"] }), Of(s_defaults with { Modules = ["/b.so"] }))).Path);
     }
 
     private static ImmutableSortedDictionary<string, SettingValue> Of(RedisSettings settings, int replicas = 1, string? image = null) =>

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks.Tests;
 
-/// <summary>What a change of something that runs is said to cost, before it is made.</summary>
+/// <summary>The public <see cref="StackConfig.AdviseChange"/>, for users' own tools. The engines get the same advice from the preflight, which has its own tests.</summary>
 public sealed class ChangeAdviceTests
 {
     private const string Cache = "redisinfra:deployments.cache.";

@@ -9,7 +9,7 @@ internal static class BackupCommand
 {
     public static Command Create(Services services)
     {
-        var common = new DayTwoOptions();
+        var common = new DayTwoOptions { NeedsStackName = true };
         var deployment = new Option<string?>("--deployment") { Description = "Back up only this deployment", HelpName = "NAME" };
         var to = BackupPlace.Option("--to", "Where to store the backups");
         var command = new Command("backup", "Back up each deployment, from a replica if it has one") { deployment, to };

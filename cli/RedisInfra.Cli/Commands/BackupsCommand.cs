@@ -13,7 +13,7 @@ internal static class BackupsCommand
 {
     public static Command Create(Services services)
     {
-        var common = new DayTwoOptions();
+        var common = new DayTwoOptions { NeedsStackName = true };
         var deployment = new Option<string?>("--deployment") { Description = "List only this deployment's backups", HelpName = "NAME" };
         var from = BackupPlace.Option("--from", "Where the backups are stored");
         var json = new Option<bool>("--json") { Description = "Print JSON (docs/backups.md)" };

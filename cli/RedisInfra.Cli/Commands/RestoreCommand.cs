@@ -9,7 +9,7 @@ internal static class RestoreCommand
 {
     public static Command Create(Services services)
     {
-        var common = new DayTwoOptions();
+        var common = new DayTwoOptions { NeedsStackName = true };
         var refill = new RefillOptions();
         var backup = new Option<string?>("--backup") { Description = "A name listed by `backups`, or STACK/DEPLOYMENT/BACKUP for another deployment or stack. Defaults to the newest backup that has keys", HelpName = "BACKUP" };
         var from = BackupPlace.Option("--from", "Where the backup is stored");

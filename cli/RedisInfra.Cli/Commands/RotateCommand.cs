@@ -10,7 +10,7 @@ internal static class RotateCommand
 {
     public static Command Create(Services services)
     {
-        var common = new DayTwoOptions();
+        var common = new DayTwoOptions { NeedsStackName = true };
         var deployment = new Option<string?>("--deployment") { Description = "Rotate only this deployment's secrets", HelpName = "NAME" };
         var user = new Option<string?>("--user") { Description = "Rotate only the password of this user from auth.users", HelpName = "NAME" };
         var certificates = new Option<bool>("--certificates") { Description = "Rotate the CA and all certificates instead of passwords" };
@@ -38,7 +38,7 @@ internal static class RotateCommand
         if (stack.Source == StackSource.TargetsFile)
         {
             return grace is null
-                ? EditOnly(stack, edits)
+                ? await EditOnlyAsync(stack, edits)
                 : throw CliException.Usage("conflicting-options", "--grace: needs to run two updates, and with --targets `rotate` only edits the stack file. Remove one of the two options");
         }
 
@@ -47,6 +47,8 @@ internal static class RotateCommand
         {
             // Nodes know only the next passwords, so a node that missed one rotation would be locked out by the next.
             await stack.RefuseUnappliedChangesAsync(", possibly from an earlier rotation", stop);
+            if (stack.Source == StackSource.Pulumi)
+                await RefuseUnfinishedRotationAsync(stack);
             code = await ApplyAsync(stack, rotation.Edits(session.ReadConfiguration().Config), stop);
         }
 
@@ -84,13 +86,25 @@ internal static class RotateCommand
             return await ApplyAsync(stack, rotation.Ends(session.ReadConfiguration().Config), stop);
     }
 
+    // A rotation that failed only its verification leaves no change for Pulumi's preview to show. Without a record, any failed update may have been one.
+    private static async Task RefuseUnfinishedRotationAsync(DeployedStack stack)
+    {
+        var records = await stack.ReadRecordsAsync();
+        if (stack.Deployments.FirstOrDefault(d => records.TryGetValue(d.Name, out var record) ? RotationRules.HasUnfinishedRotation(record) : !stack.Failures.IsEmpty) is { } unfinished)
+        {
+            throw CliException.Failed(
+                RotationRules.Unfinished, $"{unfinished.Name}: the last update did not finish, so nodes may be between two rotations. Nothing was changed. Run `{stack.UpCommand}` first");
+        }
+    }
+
     // The embedded engine takes the lock itself, together with its state.
     private static IDisposable? LockForPulumi(DeployedStack stack) => stack.Source == StackSource.Embedded ? null : stack.Lock();
 
     /// <summary>Edits the stack file and prints the command that applies it, because a targets file gives no access to an engine.</summary>
-    private static int EditOnly(DeployedStack stack, ImmutableArray<(ImmutableArray<string> Path, string Value)> edits)
+    private static async Task<int> EditOnlyAsync(DeployedStack stack, ImmutableArray<(ImmutableArray<string> Path, string Value)> edits)
     {
         using var held = stack.Lock();
+        await RefuseUnfinishedRotationAsync(stack);
         Edit(stack.Session, edits);
         stack.Session.Services.Terminal.Out.WriteLine($"Nothing is rotated yet. Run `{stack.UpCommand}` before you rotate again [update-required]");
         return ExitCodes.Done;

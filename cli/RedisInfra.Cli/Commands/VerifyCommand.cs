@@ -93,9 +93,9 @@ internal static class VerifyCommand
         var report = await view.WhileAsync("verifying", () =>
             session.Services.Verification.RunAsync(targets, request, new(view.Say, view.Progress), stop));
         // Of what failed to deploy there may be nothing to verify.
-        if (deployment is null && !state.Outputs.Failures.IsEmpty)
+        if (deployment is null && await FailedUpdatesAsync(stack) is { IsEmpty: false } failures)
         {
-            var failed = new CheckResult("deployed", VerificationStatus.Failed, $"the last `up` failed: {string.Join("; ", state.Outputs.Failures)}");
+            var failed = new CheckResult("deployed", VerificationStatus.Failed, $"the last `up` failed: {string.Join("; ", failures)}");
             report = report with { Deployments = report.Deployments.Add($"stack {session.Stack}", new() { Checks = [failed] }) };
         }
 
@@ -109,6 +109,11 @@ internal static class VerifyCommand
             await file.WriteAsync(report, stop);
         return report.Passed ? ExitCodes.Done : ExitCodes.Failed;
     }
+
+    /// <summary>Pulumi's history also lists an update that a guard refused, and may lack one that was killed. The records show which deployments are half updated.</summary>
+    private static async Task<ImmutableArray<string>> FailedUpdatesAsync(DeployedStack stack) => stack.Source == StackSource.Embedded
+        ? stack.Failures
+        : [.. (await stack.ReadRecordsAsync()).Where(record => record.Value.Pending is not null).Select(record => $"the update of {record.Key} did not finish")];
 
     /// <summary>Without a stack file the targets tell. Those of an earlier release do not, so the stack's name decides.</summary>
     private static bool IsProduction(DeployedStack stack, StackConfig? config) => config is not null

@@ -12,6 +12,7 @@ internal static class ComponentUpdate
     {
         if (!HostInspection.IsEnabled || args.Platform.Engine != DeploymentEngine.Pulumi)
             return null;
+        UpdateLock.Hold();
         var passed = args.Checked ?? Check(args, plan);
         if (!Deployment.Instance.IsDryRun)
         {
@@ -49,8 +50,8 @@ internal static class ComponentUpdate
         var request = PulumiPreflight.Request([args.Platform.Describe(args.Topology, args.Settings, plan) with { Arguments = ArgumentSettings.ToRecord(arguments) }]) with
         {
             Confirmed = args.Confirm is null ? [] : new Dictionary<string, string>(StringComparer.Ordinal) { [plan.Deployment] = args.Confirm },
-            OtherLocations = _ => OtherLocations(args.Platform, plan),
-            RetainsData = kind => kind == DeploymentSpec.Docker,
+            OtherLocations = _ => LocationsOf(args.Platform).Of(plan),
+            RetainsData = LocationsOf(args.Platform).RetainsData,
         };
         var result = PulumiPreflight.Run(request);
 
@@ -66,20 +67,11 @@ internal static class ComponentUpdate
     private static string Instructions(IEnumerable<Confirmation> confirmations) =>
         $"add this line to the deployment's RedisArgs:\n  Confirm = \"{confirmations.Single().Token}\",";
 
-    private static IEnumerable<(string Platform, PlatformAccess Access)> OtherLocations(RedisPlatform platform, RedisPlan plan)
-    {
-        var directory = DefaultDirectory(platform, plan);
-        if (directory.FollowPointer() is { } other)
-            yield return (DeploymentSpec.Local, other);
-        yield return (DeploymentSpec.Local, directory);
-        yield return (DeploymentSpec.Docker, new DockerPlatform { Stack = platform.Stack }.AccessTo(plan));
-    }
-
     private static void LeavePointer(RedisPlatform platform, RedisPlan plan)
     {
         try
         {
-            (platform as LocalPlatform)?.AccessTo(plan).LeavePointerAt(DefaultDirectory(platform, plan));
+            (platform as LocalPlatform)?.AccessTo(plan).LeavePointerAt(LocationsOf(platform).DefaultDirectoryOf(plan));
         }
         catch (CliException e)
         {
@@ -87,7 +79,7 @@ internal static class ComponentUpdate
         }
     }
 
-    private static LocalAccess DefaultDirectory(RedisPlatform platform, RedisPlan plan) => new LocalPlatform { Stack = platform.Stack }.AccessTo(plan);
+    private static KnownLocations LocationsOf(RedisPlatform platform) => new(Directory.GetCurrentDirectory(), platform.Stack ?? "");
 
     private static bool IsReachable(RedisPlatform platform, RedisPlan plan)
     {

@@ -6,14 +6,16 @@ namespace RedisInfra.Components;
 /// <summary>Connects an update under the Pulumi engine with the <see cref="DrillJournal"/>.</summary>
 internal static class PulumiDrills
 {
-    public static DrillJournal Journal =>
-        new(new(Path.GetFullPath(Path.Combine(Deployment.Instance.RootDirectory ?? "", StateFolder.Name)), Deployment.Instance.StackName, message => Log.Warn(message)));
+    public static bool AreSkipped => Environment.GetEnvironmentVariable(DrillRules.SkipVariable) is "true";
+
+    public static DrillJournal Journal => new(new(UpdateLock.StateDirectory, Deployment.Instance.StackName, message => Log.Warn(message)));
 
     /// <summary>Brings back the nodes that an interrupted drill left disturbed, so that the update does not restart their peers meanwhile.</summary>
     public static async Task RecoverAsync(DeploymentUpdate update, RedisPlatform platform, RedisPlan plan)
     {
         var journal = Journal;
-        if (update is not { StartsEmpty: false, Previous: { IsMissing: false } previous } || journal.DisturbedNodes(update.Name, previous.Record) is not { IsEmpty: false } disturbed)
+        if (update is not { StartsEmpty: false, Previous: { IsMissing: false, IsReadOnly: false } previous }
+            || journal.DisturbedNodes(update.Name, previous.Record) is not { IsEmpty: false } disturbed)
             return;
 
         // A component in a user's program has no previous outputs, and neither has a stack whose first update was killed.

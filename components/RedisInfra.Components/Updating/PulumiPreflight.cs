@@ -17,8 +17,7 @@ internal static class PulumiPreflight
         };
 
     /// <summary>Blocks until the verdict is known, because no resource may be registered before it.</summary>
-    public static PreflightResult Run(PreflightRequest request) =>
-        new Preflight(request).RunAsync(Deployment.Instance.IsDryRun ? LiveReads.Changed : LiveReads.All).GetAwaiter().GetResult();
+    public static PreflightResult Run(PreflightRequest request) => new Preflight(request).RunAsync(LiveReads.All).GetAwaiter().GetResult();
 
     /// <summary>Prints the advice, or stops the program if the update must not run.</summary>
     /// <param name="instructions">Says how to give the consents.</param>

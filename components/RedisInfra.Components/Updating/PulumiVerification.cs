@@ -17,7 +17,7 @@ internal static class PulumiVerification
         var run = VerificationRun.Create(TimeProvider.System);
         var narrator = new Narrator(line => Log.Info(line, ephemeral: true), _ => { });
         var updates = targets.Select(target => target.Update).ToList();
-        drills = drills with { Journal = PulumiDrills.Journal };
+        drills = (PulumiDrills.AreSkipped ? new([]) : drills) with { Journal = PulumiDrills.Journal };
 
         // A new deployment gets its record now, so that the drills have a place for their journal.
         if (!drills.Drills.IsEmpty)

@@ -44,7 +44,9 @@ internal sealed class DockerAccess(string docker, string stack, string deploymen
     // A daemon that does not answer is reported by the engine, and must not stop a preview of a new stack.
     public override async Task<PlatformContents> InspectAsync()
     {
-        var (output, _) = await RunAsync(["volume", "ls", .. Labels.Select(label => $"--filter=label={label}"), "--format", $"{{{{.Name}}}} {{{{.Label \"{Label}\"}}}}"]);
+        var (output, error) = await RunAsync(["volume", "ls", .. Labels.Select(label => $"--filter=label={label}"), "--format", $"{{{{.Name}}}} {{{{.Label \"{Label}\"}}}}"]);
+        if (output is null)
+            return new(IsDeployed: false, Record: null) { Failure = $"`{docker} volume ls` failed: {error.Trim().ReplaceLineEndings(" ")}" };
         var volumes = Lines(output).Select(line => line.Split(' ', 2)).ToList();
         var records = (from volume in volumes
                        let generation = GenerationOf(volume[0])

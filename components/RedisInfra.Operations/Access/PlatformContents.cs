@@ -6,6 +6,12 @@ namespace RedisInfra.Operations;
 /// <param name="IsDeployed">False if the deployment was never created or was destroyed, and also if the platform does not answer.</param>
 internal sealed record PlatformContents(bool IsDeployed, StoredRecord? Record)
 {
+    /// <summary>Why the platform did not answer, or null if it did. Without an answer, nothing is known about the deployment.</summary>
+    public string? Failure { get; init; }
+
+    /// <summary>Whether the platform answered that it has no data of the nodes.</summary>
+    public bool IsGone => Failure is null && !HasData;
+
     /// <summary>Whether the platform has any data of the nodes. On Docker, the data outlives the deployment.</summary>
     public bool HasData { get; init; } = IsDeployed;
 

@@ -11,7 +11,7 @@ internal static class ArgumentSettings
 {
     private const string Hashed = "#";
 
-    /// <summary>Returns the arguments that differ from their defaults. Any text may be a secret, so its value is a hash.</summary>
+    /// <summary>Returns the arguments that differ from their defaults. A name or path is compared by its hash. Of free text, which may be a secret, only its presence is compared.</summary>
     public static ImmutableSortedDictionary<string, SettingValue> Of(RedisTopology topology, string platformKind, object platform, RedisSettings settings) =>
         Changed("topology.", topology).Concat(Changed("platform.", platform)).Concat(Changed("", settings with { Verification = new() }))
             .Append(Plain("topology.kind", topology.Kind)).Append(Plain("platform.kind", platformKind))
@@ -44,14 +44,16 @@ internal static class ArgumentSettings
         TimeSpan duration => [Plain(path, Duration.Format(duration))],
         MemorySize or int or long or double => [Plain(path, Convert.ToString(value, CultureInfo.InvariantCulture)!)],
         DirectiveValue { Text: var text } when text is "yes" or "no" || int.TryParse(text, CultureInfo.InvariantCulture, out _) => [Plain(path, text)],
-        string or DirectiveValue => [Text(path, value.ToString()!, isSecret: isFreeForm)],
+        string or DirectiveValue => [isFreeForm ? Secret(path) : new(path, new(Hashed + Digest.Of(value.ToString()!), value.ToString()))],
         IDictionary map => map.Keys.Cast<object>().SelectMany(key => Flatten($"{path}.{key}", map[key], isFreeForm: true)),
-        IEnumerable list => [Text(path, string.Join('\n', list.Cast<object>()), isSecret: true)],
+        IEnumerable<string> modules when path == "modules" => [Secret(path, string.Join('\n', modules.Select(module => module.Split(' ')[0])))], // they restart the nodes
+        IEnumerable list => [Secret(path, list.Cast<object>().Count().ToString(CultureInfo.InvariantCulture))],
         _ when value.GetType().GetMethods().Any(method => method.Name == "<Clone>$") => Properties($"{path}.", value), // a record
         _ => [],
     };
 
     private static KeyValuePair<string, SettingValue> Plain(string path, string value) => new(path, new(value, value));
 
-    private static KeyValuePair<string, SettingValue> Text(string path, string text, bool isSecret) => new(path, new(Hashed + Digest.Of(text), isSecret ? SettingValue.Mask : text));
+    // A hash of the text itself would let a reader of the record test guesses.
+    private static KeyValuePair<string, SettingValue> Secret(string path, string publicPart = "") => new(path, new(Hashed + Digest.Of(publicPart), SettingValue.Mask));
 }

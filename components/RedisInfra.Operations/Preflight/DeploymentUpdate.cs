@@ -17,9 +17,6 @@ internal sealed class DeploymentUpdate(RecordOwner owner, DeploymentSpec next, P
 
     public PreviousDeployment? Previous => previous;
 
-    /// <summary>Whether the settings differ from the applied ones, or an earlier update did not finish.</summary>
-    public bool ChangesSettings => previous is not { Record.Pending: null } || previous.Applied.Fingerprint != next.Fingerprint;
-
     /// <summary>Whether no node that holds data remains. Pulumi keeps the nodes in its outputs until an update succeeds, so a revert finds those too.</summary>
     public bool StartsEmpty { get; } = previous is { IsMissing: false } && (previous.IsElsewhere || !(previous.Applied.SharesDataWith(next)
         || (owner.Engine == RecordOwner.Pulumi && previous.Remembered is { } remembered && DeploymentSpec.Of(remembered).SharesDataWith(next))));
@@ -43,7 +40,9 @@ internal sealed class DeploymentUpdate(RecordOwner owner, DeploymentSpec next, P
     }
 
     /// <summary>Records that the update begins, so that the next one knows of it however this one ends.</summary>
-    public Task BeginAsync() => previous is null ? Task.CompletedTask : SaveAsync(previous.Access, Unfinished(previous.Record) with { Keys = Expected ?? previous.Record.Keys });
+    public Task BeginAsync() => previous is null or { IsReadOnly: true }
+        ? Task.CompletedTask
+        : SaveAsync(previous.Access, Unfinished(previous.Record) with { Keys = Expected ?? previous.Record.Keys });
 
     /// <summary>Records that the engine has applied the settings and has deleted the nodes that they no longer have.</summary>
     public Task MarkAppliedAsync() => SaveAsync(access, Applied());

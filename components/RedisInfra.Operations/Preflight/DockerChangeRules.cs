@@ -6,6 +6,18 @@ namespace RedisInfra.Operations;
 /// <summary>Changes that cannot work on Docker, where containers are replaced one at a time and removed containers are not replaced at all.</summary>
 internal static class DockerChangeRules
 {
+    /// <summary>Checks the change from the applied settings, and from those of an update that did not finish.</summary>
+    public static IEnumerable<SettingError> Validate(PreviousDeployment previous, DeploymentSpec next, bool publishesPorts)
+    {
+        var errors = Validate(previous.Applied, next, publishesPorts).ToList();
+        if (errors.Count > 0 || previous is not { Record.Pending: { } pending, Access: DockerAccess docker } || !pending.SharesDataWith(next))
+            return errors;
+
+        // This also refuses a revert, and the unfinished update may be one that cannot succeed.
+        var wayOut = $"An update did not finish, so some containers may have its settings. If none has, remove the deployment record with `{docker.RemoveRecordCommand}`";
+        return Validate(pending, next, publishesPorts).Select(error => error with { Message = $"{error.Message}. {wayOut}" });
+    }
+
     public static IEnumerable<SettingError> Validate(DeploymentSpec previous, DeploymentSpec next, bool publishesPorts)
     {
         if (next.Platform != DeploymentSpec.Docker)

@@ -6,9 +6,6 @@ internal enum LiveReads
     /// <summary>None, because the engine knows that it changes nothing.</summary>
     None,
 
-    /// <summary>Those whose settings differ from their record.</summary>
-    Changed,
-
     /// <summary>All, because the engine may also repair or replace nodes whose settings are unchanged.</summary>
     All,
 }

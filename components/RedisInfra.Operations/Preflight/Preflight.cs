@@ -19,6 +19,9 @@ internal sealed class Preflight
         [
             .. request.Deployments.Select(next => (next.Name, Task.Run(async () => new Subject(await finder.FindAsync(next), next, next.ToSpec())))),
             .. removed.Select(running => (running.Name, Task.Run(async () => new Subject(await finder.FindAsync(running), Next: null, Spec: null)))),
+            .. from place in request.Unlisted
+               where request.Deployments.All(next => next.Name != place.Key)
+               select (place.Key, Task.Run(async () => new Subject(await finder.FindUnlistedAsync(place.Value), Next: null, Spec: null))),
         ];
     }
 
@@ -36,7 +39,7 @@ internal sealed class Preflight
         try
         {
             var (previous, next, spec) = await finding;
-            return next is null ? await CheckRemovalAsync(previous!) : await CheckUpdateAsync(previous, next, spec!, reads);
+            return next is null ? await CheckRemovalAsync(previous) : await CheckUpdateAsync(previous, next, spec!, reads);
         }
         catch (CliException e)
         {
@@ -44,7 +47,7 @@ internal sealed class Preflight
         }
     }
 
-    private async Task<PreflightResult> CheckRemovalAsync(PreviousDeployment previous) => previous.IsMissing || _request.RetainsData(previous.Applied.Platform)
+    private async Task<PreflightResult> CheckRemovalAsync(PreviousDeployment? previous) => previous is null || previous.IsMissing || _request.RetainsData(previous.Applied.Platform)
         ? new()
         : Ask(Confirmation.OfRemoval(previous.Record, await CountAsync(previous)));
 
@@ -59,7 +62,7 @@ internal sealed class Preflight
             return Ask(Confirmation.OfReplacement(previous.Record, spec, keys, _request.RetainsData(previous.Applied.Platform))) with { Updates = [update] };
         }
 
-        var isRead = reads == LiveReads.All || (reads == LiveReads.Changed && update.ChangesSettings);
+        var isRead = reads == LiveReads.All;
         var counted = isRead && previous is not null ? await CountAsync(previous) : null;
         var recorded = KeyCounts.Newest(previous?.Record.Keys, _request.Memory?.Keys.GetValueOrDefault(next.Name)) ?? CountsOfMissing(previous);
         var consent = _request.Confirmed.GetValueOrDefault(next.Name);
@@ -71,7 +74,7 @@ internal sealed class Preflight
             [
                 .. previous is null ? [] : RotationRules.Validate(previous.Applied, previous.Record.Pending, spec),
                 .. previous is null ? [] : ClusterPortRules.Validate(previous.Applied, previous.Record.Pending, spec),
-                .. previous is null ? [] : DockerChangeRules.Validate(previous.Applied, spec, next.PublishesPorts),
+                .. previous is null ? [] : DockerChangeRules.Validate(previous, spec, next.PublishesPorts),
                 .. isRead && KeyCounts.Merge(recorded, counted) is { } known && known.Platform == next.Platform ? new CapacityRules(next.Topology, next.Settings).Validate(known) : [],
             ],
             Advice =
@@ -84,13 +87,7 @@ internal sealed class Preflight
     }
 
     /// <summary>Returns null if the nodes cannot be queried from here.</summary>
-    private async Task<KeyCensus?> CountAsync(PreviousDeployment previous)
-    {
-        if (_request.Count is null || previous.IsMissing)
-            return null;
-        var running = await previous.ConnectAsync();
-        return running is null ? null : await _request.Count(running);
-    }
+    private async Task<KeyCensus?> CountAsync(PreviousDeployment previous) => _request.Count is null || previous.IsMissing ? null : await previous.CountAsync(_request.Count);
 
     // The record went with the data, and Pulumi has no copy of its counts. The verification can still see that the nodes started empty.
     private KeyCensus? CountsOfMissing(PreviousDeployment? previous) => _request.Owner.Engine == RecordOwner.Pulumi && previous is { IsMissing: true, Remembered: { } running }

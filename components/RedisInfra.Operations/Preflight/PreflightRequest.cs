@@ -10,8 +10,11 @@ internal sealed record PreflightRequest(RecordOwner Owner, ImmutableArray<Planne
     /// <summary>Null for a component in a user's program, which cannot see its engine's state.</summary>
     public EngineMemory? Memory { get; init; }
 
-    /// <summary>Where else a deployment may be. It is used only without <see cref="Memory"/>, and only if the deployment is not where its settings say.</summary>
+    /// <summary>Where else a deployment may be. It is used only if Pulumi does not remember the deployment, and it is not where its settings say.</summary>
     public Func<PlannedDeployment, IEnumerable<(string Platform, PlatformAccess Access)>> OtherLocations { get; init; } = _ => [];
+
+    /// <summary>The places, by deployment name, in which to look for removed deployments that <see cref="Memory"/> lacks.</summary>
+    public IReadOnlyDictionary<string, PlatformAccess> Unlisted { get; init; } = ImmutableDictionary<string, PlatformAccess>.Empty;
 
     /// <summary>Counts the keys of a running deployment. Null under mocks, where the preflight must not touch any host.</summary>
     public Func<RunningDeployment, Task<KeyCensus?>>? Count { get; init; }

@@ -1,4 +1,5 @@
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -16,8 +17,25 @@ internal sealed record PreviousDeployment(DeploymentRecord Record, PlatformAcces
     /// <summary>Whether the engine remembers the deployment, but its directory or its volumes are gone.</summary>
     public bool IsMissing { get; init; }
 
+    /// <summary>Whether nothing may be written before the update has run, because the stored record could not be read or may be another project's.</summary>
+    public bool IsReadOnly { get; init; }
+
     public DeploymentSpec Applied => Record.Applied;
 
     /// <summary>Returns what the operator needs to query the nodes, from the platform's files or else from the engine. Null if neither has it.</summary>
     public async Task<RunningDeployment?> ConnectAsync() => (Access is { } access ? await access.ConnectAsync(Applied) : null) ?? Remembered;
+
+    /// <summary>Counts the keys, including those on nodes that an unfinished update added. Returns null if the nodes cannot be queried from here.</summary>
+    public async Task<KeyCensus?> CountAsync(Func<RunningDeployment, Task<KeyCensus?>> count)
+    {
+        // The update may have failed before it started its nodes. Then the applied settings describe the deployment better.
+        if (Record.Pending is { } pending && pending.SharesDataWith(Applied) && pending.DataNodes.Count() > Applied.DataNodes.Count()
+            && Access is { } access && await access.ConnectAsync(pending) is { } larger && await count(larger) is { } census
+            && (census.Shards.Count == census.Planned || census.Shards.Any(shard => shard.Key >= Applied.Shape.Primaries && shard.Value.Keys > 0)))
+        {
+            return census;
+        }
+
+        return await ConnectAsync() is { } running ? await count(running) : null;
+    }
 }

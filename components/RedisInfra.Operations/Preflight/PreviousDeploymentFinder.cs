@@ -7,6 +7,9 @@ internal sealed class PreviousDeploymentFinder(PreflightRequest request)
 {
     private static readonly PlatformContents s_nothing = new(IsDeployed: false, Record: null);
 
+    // Pulumi has no outputs of a failed update, or of a program that exports none.
+    private bool HasCompleteMemory => request.Memory is not null && request.Owner.Engine == RecordOwner.Embedded;
+
     /// <summary>Returns null for a new deployment.</summary>
     /// <exception cref="CliException">A record cannot be read.</exception>
     public async Task<PreviousDeployment?> FindAsync(PlannedDeployment next)
@@ -16,14 +19,14 @@ internal sealed class PreviousDeploymentFinder(PreflightRequest request)
         var contents = await InspectAsync(access);
         if (contents.Parse() is { } record)
         {
-            // Nodes of another owner are refused by other rules. The project's name alone proves nothing, because a project can be renamed.
-            var isOurs = record.Owner.Engine == request.Owner.Engine && (record.Owner.Project == request.Owner.Project || remembered is not null);
-            return isOurs ? new(record, access) { Remembered = remembered } : null;
+            // Nodes of another owner are refused by other rules. Without outputs, a renamed project cannot be told from another one, so it is guarded too.
+            var isOurs = record.Owner.Project == request.Owner.Project || remembered is not null;
+            return record.Owner.Engine == request.Owner.Engine && (isOurs || !HasCompleteMemory) ? new(record, access) { Remembered = remembered, IsReadOnly = !isOurs } : null;
         }
 
         if (remembered is not null)
             return await FindRememberedAsync(remembered, next.Platform, access, contents);
-        if (request.Memory is not null)
+        if (HasCompleteMemory)
             return null;
         return contents.IsDeployed ? await ReadFilesAsync(next.Name, next.Platform, access!) : await SearchAsync(next);
     }
@@ -36,12 +39,17 @@ internal sealed class PreviousDeploymentFinder(PreflightRequest request)
         return Describe(remembered, access, await InspectAsync(access));
     }
 
+    /// <summary>Finds a deployment that this stack's file had, and that the engine does not remember. Returns null if there is none at that place.</summary>
+    /// <exception cref="CliException">Its record cannot be read.</exception>
+    public async Task<PreviousDeployment?> FindUnlistedAsync(PlatformAccess access) =>
+        await access.ReadRecordAsync() is { Applied.Arguments: null, Pending: null or { Arguments: null } } record && record.Owner == request.Owner ? new(record, access) : null;
+
     private async Task<PreviousDeployment> FindRememberedAsync(RunningDeployment remembered, string platform, PlatformAccess? planned, PlatformContents atPlanned)
     {
         var access = AccessOf(remembered);
         var isSamePlatform = remembered.Platform == platform;
         if (isSamePlatform && (atPlanned.IsDeployed || access is null || access.Location == planned?.Location))
-            return Describe(remembered, planned, atPlanned) with { IsMissing = planned is not null && !atPlanned.HasData };
+            return Describe(remembered, planned, atPlanned) with { IsMissing = planned is not null && atPlanned.IsGone };
 
         // A directory that is gone holds nothing to protect. A daemon that shows nothing may only be down.
         var contents = await InspectAsync(access);
@@ -53,7 +61,9 @@ internal sealed class PreviousDeploymentFinder(PreflightRequest request)
     {
         var spec = DeploymentSpec.Of(remembered, request.Memory!.Settings.GetValueOrDefault(remembered.Name));
         var generatedPassword = remembered.Service is null ? remembered.OperatorPassword : remembered.Password;
-        return new(contents.Parse() ?? Derive(spec, generatedPassword), access) { Remembered = remembered };
+        if (contents.Failure is { } failure)
+            request.Warn(MessageCode.Append($"{remembered.Name}: the guards use the stack's outputs instead of the deployment record, because {failure}", RecordStore.Unreachable));
+        return new(contents.Parse() ?? Derive(spec, generatedPassword), access) { Remembered = remembered, IsReadOnly = contents.Failure is not null };
     }
 
     private async Task<PreviousDeployment?> ReadFilesAsync(string name, string platform, PlatformAccess access)

@@ -6,6 +6,12 @@ namespace RedisInfra.Operations;
 /// <summary>Nodes know the current, the next and the previous generation of the CA and of the passwords. They cannot reach a node that uses any other.</summary>
 internal static class RotationRules
 {
+    public const string Unfinished = "rotation-unfinished";
+
+    /// <summary>Returns whether an update changed a rotation counter and did not finish.</summary>
+    public static bool HasUnfinishedRotation(DeploymentRecord record) =>
+        record.Pending?.Rotations.Any(begun => record.Applied.Rotations.GetValueOrDefault(begun.Key, begun.Value) != begun.Value) == true;
+
     /// <param name="pending">The settings of an update that did not finish, or null.</param>
     public static IEnumerable<SettingError> Validate(DeploymentSpec applied, DeploymentSpec? pending, DeploymentSpec next)
     {
@@ -18,7 +24,7 @@ internal static class RotationRules
             if (begun != deployed && begun != planned)
             {
                 yield return new(path, found, $"the rotation from {deployed} to {begun} has not finished, so some nodes would be left behind. Set {begun} and finish that update first")
-                { Code = "rotation-unfinished" };
+                { Code = Unfinished };
             }
             else if (path == DeploymentSpec.CaRotation && Math.Abs(planned - deployed) > 1)
             {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -65,7 +66,7 @@ internal sealed record DeploymentSpec
         Auth = (running.OperatorPassword ?? running.Password) is not null,
         Tls = running.Tls,
         Persistent = running.Service is null
-            ? running.DataNodes.Any(node => node.Configuration.GetValueOrDefault("appendonly") is "yes" || node.Configuration.GetValueOrDefault("save") is { Length: > 0 })
+            ? KeyCensus.WithoutCounts(running, emptyStarts: null).Persistent
             : settings is not null && !string.Equals(settings.GetValueOrDefault("persistence.mode"), WireName.Of(PersistenceMode.None), StringComparison.OrdinalIgnoreCase),
         Directives = DirectivesOf(running.DataNodes.FirstOrDefault()),
         Rotations = settings is null || running.Service is not null ? ImmutableSortedDictionary<string, int>.Empty : RotationCounters.Of(running, settings),

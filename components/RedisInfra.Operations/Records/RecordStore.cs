@@ -3,7 +3,10 @@ namespace RedisInfra.Operations;
 /// <summary>Reads and writes a deployment's record on its platform.</summary>
 internal static class RecordStore
 {
-    /// <summary>Returns the record, or null if there is none. A record that outlived its deployment counts as none.</summary>
+    /// <summary>The code for a platform that does not answer.</summary>
+    public const string Unreachable = "record-unreachable";
+
+    /// <summary>Returns the record, or null if there is none or the platform does not answer. A record that outlived its deployment counts as none.</summary>
     /// <exception cref="CliException">The record is damaged, or has a newer format.</exception>
     public static async Task<DeploymentRecord?> ReadRecordAsync(this PlatformAccess access) => (await access.InspectAsync()).Parse();
 
@@ -13,6 +16,8 @@ internal static class RecordStore
     public static async Task UpdateRecordAsync(this PlatformAccess access, Func<DeploymentRecord?, DeploymentRecord?> change)
     {
         var contents = await access.InspectAsync();
+        if (contents.Failure is { } failure)
+            throw CliException.Failed(Unreachable, $"cannot update the deployment record, because {failure}");
         if (contents.IsDeployed && change(contents.Parse()) is { } record && RecordFormat.Write(record) is var text && text != contents.Record?.Text)
             await access.WriteRecordAsync(text, contents);
     }

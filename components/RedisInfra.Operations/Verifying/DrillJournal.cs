@@ -60,15 +60,23 @@ internal sealed class DrillJournal(DrillFile file) : IDrillJournal
 
     private static string Describe(string deployment, string result) => $"cleanup of {deployment} after an interrupted drill: {result} [drill-healed]";
 
-    /// <returns>False if the deployment has no record.</returns>
+    /// <returns>False if the deployment has no record, or its platform does not answer.</returns>
     private static async Task<bool> UpdateRecordAsync(RunningDeployment deployment, Func<ImmutableArray<string>, ImmutableArray<string>> change)
     {
         var hasRecord = false;
-        await (PlatformAccess.Of(deployment)?.UpdateRecordAsync(record =>
+        try
         {
-            hasRecord = record is not null;
-            return record is null ? null : record with { DisturbedNodes = change(record.DisturbedNodes) };
-        }) ?? Task.CompletedTask);
+            await (PlatformAccess.Of(deployment)?.UpdateRecordAsync(record =>
+            {
+                hasRecord = record is not null;
+                return record is null ? null : record with { DisturbedNodes = change(record.DisturbedNodes) };
+            }) ?? Task.CompletedTask);
+        }
+        catch (CliException e) when (e.Code == RecordStore.Unreachable)
+        {
+            return false;
+        }
+
         return hasRecord;
     }
 }

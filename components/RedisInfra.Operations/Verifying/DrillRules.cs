@@ -5,6 +5,9 @@ namespace RedisInfra.Operations;
 /// <summary>Keeps drills that may lose writes away from production.</summary>
 internal static class DrillRules
 {
+    /// <summary>The environment variable with which the CLI passes on <c>--skip-drills</c>. The checks still run.</summary>
+    public const string SkipVariable = "REDISINFRA_SKIP_DRILLS";
+
     public const string ProductionCode = "production-rule";
 
     public static IEnumerable<DrillKind> RefusedInProduction(IEnumerable<DrillKind> drills) => drills.Where(drill => drill is not (DrillKind.Graceful or DrillKind.Restore));

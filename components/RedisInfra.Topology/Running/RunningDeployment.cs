@@ -15,7 +15,7 @@ public sealed record RunningDeployment
 
     public required string Name { get; init; }
 
-    /// <summary>The stack's name. Set only in the stack output <c>targets</c>, so that a copy of that output identifies its stack.</summary>
+    /// <summary>The stack's name, so that a copy of the stack output <c>targets</c> identifies its stack. Null in the output of an earlier release.</summary>
     public string? Stack { get; init; }
 
     /// <summary>Whether the deployment is in production, where a drill that may lose writes needs consent. Null if that is unknown.</summary>

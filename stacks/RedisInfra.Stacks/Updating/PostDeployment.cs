@@ -11,9 +11,6 @@ internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous
 {
     public const string SummaryOutput = "verification";
 
-    /// <summary>The environment variable with which the CLI passes on <c>--skip-drills</c>. The checks still run.</summary>
-    public const string SkipDrillsVariable = "REDISINFRA_SKIP_DRILLS";
-
     private const string DrillsOutput = "verifiedDrills";
 
     /// <summary>Adds the outputs that hold the results. They fail the update if a check, drill or workload fails.</summary>
@@ -46,9 +43,8 @@ internal sealed class PostDeployment(StackConfig config, PreviousUpdate previous
             return new(isUnchanged && previous.Verification is { } last ? last : "not run in a preview", RecordsOf(targets, new()));
         }
 
-        var skipsDrills = Environment.GetEnvironmentVariable(SkipDrillsVariable) is "true";
         var report = await PulumiVerification.RunAsync(
-            [.. targets.Select(target => new VerificationTarget(updates[target.Config.Name].Update, target.Running, HasChanged(target) && !skipsDrills))],
+            [.. targets.Select(target => new VerificationTarget(updates[target.Config.Name].Update, target.Running, HasChanged(target)))],
             new(config.Verification.Drills) { Workloads = config.Verification.Workloads, Budgets = config.Verification.Budgets },
             confirmations => StackPreflight.Instructions(Deployment.Instance.StackName, confirmations));
         return new(VerificationSummary.Of(config.Deployments, report), RecordsOf(targets, report));

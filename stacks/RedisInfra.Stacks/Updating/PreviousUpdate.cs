@@ -16,9 +16,6 @@ internal sealed record PreviousUpdate
 
     public string? Verification { get; init; }
 
-    /// <summary>False if the outputs could not be read.</summary>
-    public bool IsKnown { get; init; } = true;
-
     /// <summary>Returns a deployment's settings, or null if they are unknown. All count as secrets if the update did not note which ones are.</summary>
     public Dictionary<string, SettingValue>? SettingValuesOf(string deployment) => Settings.GetValueOrDefault(deployment)?.ToDictionary(
         setting => setting.Key,
@@ -38,9 +35,11 @@ internal sealed record PreviousUpdate
         }
         catch (Exception e)
         {
-            // Without the outputs every deployment counts as changed, which is safe.
-            Log.Warn($"cannot read the previous outputs of stack {name}, so changed settings are not listed and all drills run: {e.Message} [previous-outputs-unreadable]");
-            return new() { IsKnown = false };
+            Log.Warn(
+                $"cannot read the previous outputs of stack {name}: {e.Message} Changed settings are not listed, and all drills run. The guards on a removal and on a change "
+                + "of platform or directory see only the default `platform.directory` and the default Docker daemon. On Kubernetes and Azure they cannot run, "
+                + "and neither can the guards on rotations [previous-outputs-unreadable]");
+            return new();
         }
     }
 

@@ -24,9 +24,12 @@ internal static class StackPreflight
     /// <exception cref="Pulumi.RunException">A guard refuses the update.</exception>
     public static ImmutableDictionary<string, CheckedUpdate> RunUnderPulumi(StackConfig config, PreviousUpdate previous, Action checkHosts)
     {
+        var locations = new KnownLocations(Pulumi.Deployment.Instance.RootDirectory ?? "", Pulumi.Deployment.Instance.StackName);
         var request = PulumiPreflight.Request(Describe(config)) with
         {
-            Memory = previous.IsKnown ? new(previous.Deployments, previous.Settings) : null,
+            Memory = new(previous.Deployments, previous.Settings),
+            OtherLocations = next => locations.Of(next.Plan),
+            Unlisted = HostInspection.IsEnabled && previous.Deployments.IsEmpty ? locations.InDefaultDirectory() : [],
             Confirmed = config.Confirm,
             RetainsData = RetainsData,
         };

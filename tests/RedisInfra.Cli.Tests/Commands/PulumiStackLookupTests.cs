@@ -181,6 +181,39 @@ public sealed class PulumiStackLookupTests : IDisposable
         Assert.Empty(_pulumi.Calls);
     }
 
+    [Theory]
+    [InlineData("backup --to backups")]
+    [InlineData("backups --from backups")]
+    [InlineData("restore --deployment cache --from backups")]
+    [InlineData("rotate")]
+    public async Task Targets_without_a_stack_do_not_stand_for_the_default_stack(string command)
+    {
+        Deploy(Cache with { Stack = null });
+
+        Assert.Equal(2, await _rig.RunAsync($"{command} --targets targets.json".Split(' ')));
+        Assert.Contains("[stack-required]", _rig.Error);
+        Assert.Equal(0, await _rig.RunAsync("backups", "--from", "backups", "--targets", "targets.json", "--stack", "prod"));
+    }
+
+    [Theory]
+    [InlineData("--stack local")]
+    [InlineData("--targets targets.json")]
+    public async Task An_unfinished_rotation_stops_the_next_one_and_fails_verify(string source)
+    {
+        var data = Directory.CreateDirectory(_rig.PathOf("nodes/cache/cache-node-0/data")).FullName;
+        Deploy(Cache with { Nodes = [Cache.Nodes[0] with { Data = data }], ReachableFromHere = false });
+        DeploymentSpec Rotated(int number) => DeploymentSpec.Of(Cache) with { Rotations = DeploymentSpec.Of(Cache).Rotations.Add("auth.rotation", number) };
+        _rig["nodes/cache/record.json"] = RecordFormat.Write(new() { Id = "id", Owner = new("pulumi", "redisinfra", "local"), Applied = Rotated(0), Pending = Rotated(1) });
+        _pulumi.Runs("preview", "");
+
+        Assert.Equal(1, await _rig.RunAsync($"rotate {source}".Split(' ')));
+        Assert.Contains("[rotation-unfinished]", _rig.Error);
+        Assert.Equal(StackOn("local"), _rig["Pulumi.local.yaml"]);
+
+        Assert.Equal(1, await _rig.RunAsync($"verify --json - {source}".Split(' ')));
+        Assert.Contains("\"deployed\"", _rig.Out);
+    }
+
     [Fact]
     public async Task A_program_that_creates_the_components_itself_needs_no_deployments_in_its_stack_file()
     {

@@ -13,6 +13,8 @@ internal sealed class PreflightRig : IDisposable
 
     public string RecordFile => Path.Combine(Root, "record.json");
 
+    public string Project { get; set; } = "project";
+
     public string? Consent { get; set; }
 
     public EngineMemory? Memory { get; set; }
@@ -20,7 +22,8 @@ internal sealed class PreflightRig : IDisposable
     /// <summary>What the nodes answer when their keys are counted.</summary>
     public KeyCensus? Keys { get; set; }
 
-    public int Counts { get; private set; }
+    /// <summary>The deployments whose keys were counted.</summary>
+    public List<RunningDeployment> Counted { get; } = [];
 
     public List<string> Warnings { get; } = [];
 
@@ -44,14 +47,16 @@ internal sealed class PreflightRig : IDisposable
     }
 
     /// <param name="next">Null removes the deployment.</param>
-    public Task<PreflightResult> Check(PlannedDeployment? next, LiveReads reads = LiveReads.Changed) => new Preflight(new(new(RecordOwner.Pulumi, "project", "test"), next is null ? [] : [next])
+    public Task<PreflightResult> Check(PlannedDeployment? next, LiveReads reads = LiveReads.All) => new Preflight(new(new(RecordOwner.Pulumi, Project, "test"), next is null ? [] : [next])
     {
         Memory = Memory,
+        OtherLocations = _ => [("local", new LocalAccess(Root))],
+        Unlisted = Memory is { Deployments.IsEmpty: true } ? new Dictionary<string, PlatformAccess> { ["cache"] = new LocalAccess(Root) } : [],
         Confirmed = Consent is null ? [] : new Dictionary<string, string> { ["cache"] = Consent },
         Warn = Warnings.Add,
-        Count = _ =>
+        Count = running =>
         {
-            Counts++;
+            Counted.Add(running);
             return Task.FromResult(Keys);
         },
     }).RunAsync(reads);

@@ -83,15 +83,109 @@ public sealed class PreflightTests : IDisposable
     }
 
     [Fact]
-    public async Task Unchanged_settings_query_no_node()
+    public async Task No_node_is_queried_if_the_engine_changes_nothing()
     {
         await _rig.Deploy(_rig.Plan());
 
-        await _rig.Check(_rig.Plan());
-        Assert.Equal(0, _rig.Counts);
+        await _rig.Check(_rig.Plan(), LiveReads.None);
+        Assert.Empty(_rig.Counted);
 
-        await _rig.Check(_rig.Plan(new ReplicationTopology()));
-        Assert.Equal(1, _rig.Counts);
+        await _rig.Check(_rig.Plan());
+        Assert.Single(_rig.Counted);
+    }
+
+    [Fact]
+    public async Task A_removal_and_another_platform_need_consent_although_the_stack_has_no_outputs()
+    {
+        _rig.Memory = new([], []);
+        await _rig.Deploy(_rig.Plan());
+
+        Assert.StartsWith("remove-", await Confirm(next: null), StringComparison.Ordinal);
+        Assert.StartsWith("local-to-kubernetes-", await Confirm(_rig.Plan() with { Platform = "kubernetes", Access = null }), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_component_beside_the_stack_file_is_not_taken_for_a_removed_deployment()
+    {
+        _rig.Memory = new([], []);
+        await _rig.Deploy(_rig.Plan() with { Arguments = ImmutableSortedDictionary<string, string>.Empty });
+
+        Assert.Empty((await _rig.Check(next: null)).Unconfirmed);
+    }
+
+    [Fact]
+    public async Task A_renamed_project_is_guarded_and_takes_the_record_only_after_its_update()
+    {
+        await _rig.Deploy(_rig.Plan());
+        var record = await File.ReadAllTextAsync(_rig.RecordFile);
+        _rig.Project = "renamed";
+
+        Assert.Single((await _rig.Check(_rig.Plan(new ClusterTopology()))).Unconfirmed);
+        var update = await _rig.Begin(_rig.Plan(new ReplicationTopology()));
+        Assert.Equal(record, await File.ReadAllTextAsync(_rig.RecordFile));
+
+        await update.FinishAsync(new(), isApplied: true);
+        Assert.Equal("renamed", (await new LocalAccess(_rig.Root).ReadRecordAsync())!.Owner.Project);
+    }
+
+    [Fact]
+    public async Task A_daemon_that_does_not_answer_does_not_make_the_deployment_missing()
+    {
+        var planned = _rig.Plan() with { Platform = "docker", Access = new DockerAccess("false", "test", "cache") };
+        var nodes = planned.Plan.Nodes.Select(node => RunningNode.Of(node, new() { Crash = $"false kill test-{node.Name}", Restart = "false" }));
+        _rig.Memory = new([new() { Name = "cache", Topology = "standalone", Platform = "docker", Shape = planned.Plan.Shape, Nodes = [.. nodes] }], []);
+
+        var result = await _rig.Check(_rig.Plan(new ClusterTopology()) with { Platform = "docker", Access = planned.Access });
+
+        Assert.Single(result.Unconfirmed);
+        Assert.EndsWith("[record-unreachable]", Assert.Single(_rig.Warnings), StringComparison.Ordinal);
+        Assert.Equal("record-unreachable", (await Assert.ThrowsAsync<CliException>(() => planned.Access.UpdateRecordAsync(record => record))).Code);
+    }
+
+    [Theory]
+    [InlineData(4, 4)]
+    [InlineData(3, 3)]
+    public async Task The_shards_that_an_unfinished_update_started_are_counted(int answering, int counted)
+    {
+        await _rig.Deploy(_rig.Plan(new ClusterTopology { Shards = 3 }));
+        await _rig.Begin(_rig.Plan(new ClusterTopology { Shards = 4 }));
+        _rig.Keys = Shards(answering) with { Planned = 4 };
+
+        await _rig.Check(_rig.Plan(new ClusterTopology { Shards = 3 }));
+
+        Assert.Equal(counted, _rig.Counted[^1].Shape.Primaries);
+    }
+
+    [Fact]
+    public void A_count_of_fewer_shards_does_not_replace_the_recorded_one()
+    {
+        Assert.Equal(4, KeyCounts.Renew(Shards(4), Shards(3))!.Planned);
+        Assert.Equal(4, KeyCounts.Renew(Shards(3), Shards(4))!.Planned);
+    }
+
+    [Fact]
+    public void Docker_refuses_to_drop_the_shards_of_an_unfinished_update_together_with_its_tls_and_names_the_way_out()
+    {
+        DeploymentSpec Cluster(int shards, bool tls) => _rig.Plan(new ClusterTopology { Shards = shards }).ToSpec() with { Platform = "docker", Tls = tls };
+        var docker = new DockerAccess("false", "test", "cache");
+        var previous = new PreviousDeployment(new() { Id = "id", Owner = new("pulumi", "project", "test"), Applied = Cluster(3, tls: false), Pending = Cluster(4, tls: true) }, docker);
+
+        var error = Assert.Single(DockerChangeRules.Validate(previous, Cluster(3, tls: false), publishesPorts: false));
+
+        Assert.Equal("shard-removal-with-transport-change", error.Code);
+        Assert.Contains(docker.RemoveRecordCommand, error.Message, StringComparison.Ordinal);
+        Assert.Empty(DockerChangeRules.Validate(previous, Cluster(4, tls: false), publishesPorts: false));
+    }
+
+    [Fact]
+    public async Task An_allowed_change_that_affects_data_or_clients_gets_advice()
+    {
+        var cache = PreflightRig.Settings with { Memory = new() { Policy = EvictionPolicy.AllKeysLru } };
+        await _rig.Deploy(_rig.Plan(new ClusterTopology { Shards = 4 }, cache));
+
+        var result = await _rig.Check(_rig.Plan(new ClusterTopology { Shards = 3 }, cache with { Auth = new(), Persistence = new() { Mode = PersistenceMode.None } }));
+
+        Assert.Equal([("cache.persistence.mode", true), ("cache.topology.shards", true), ("cache.auth.enabled", false)], result.Advice.Select(advice => (advice.Path, advice.IsWarning)));
     }
 
     [Fact]
@@ -203,6 +297,9 @@ public sealed class PreflightTests : IDisposable
     }
 
     public void Dispose() => _rig.Dispose();
+
+    private static KeyCensus Shards(int count) =>
+        PreflightRig.Census(1) with { Planned = count, Shards = Enumerable.Range(0, count).ToImmutableSortedDictionary(shard => shard, _ => PreflightRig.Census(1).Shards[0]) };
 
     private async Task<string> Confirm(PlannedDeployment? next) => _rig.Consent = Assert.Single((await _rig.Check(next)).Unconfirmed).Token;
 }

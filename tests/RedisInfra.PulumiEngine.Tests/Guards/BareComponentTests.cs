@@ -34,6 +34,8 @@ public sealed class BareComponentTests
         var refused = await Refused(stack, "confirmation-required", "topology: cluster", "port: 12200");
 
         stack.WriteStack(Config());
+        await using (File.Open(Path.Combine(Directory.CreateDirectory(Path.Combine(stack.Checkout.Root, ".redisinfra")).FullName, "local.lock"), FileMode.Create, FileAccess.Write, FileShare.None))
+            Assert.Contains(Codes.StackLocked, (await stack.UpFails()).Output, StringComparison.Ordinal);
         await stack.Up("--expect-no-changes");
         await LocalCache.Kill(stack.Checkout, Node);
         Directory.Delete(Path.Combine(stack.Checkout.Home("cache", Node), "data"), recursive: true);

@@ -1,4 +1,5 @@
 using System.Runtime.Versioning;
+using System.Text.Json.Nodes;
 
 namespace RedisInfra.PulumiEngine.Tests;
 
@@ -69,7 +70,21 @@ public sealed class LocalGuardTests
         await using var stack = await EngineStack.Init(engine, Checkout.One);
         await stack.Deploy(Checkout.One);
         await stack.Checkout.Ask(Node, "cache", "EVAL", "for i = 1, 100 do redis.call('SET', i, i) end", "0");
+        var (servers, recordFile) = (stack.Checkout.ServerIds(), stack.Checkout.Home("cache", "record.json"));
+
+        // A deployment from before records existed gets one without a restart.
+        File.Delete(recordFile);
         await stack.Deploy(Checkout.One);
+        Assert.Equal(servers, stack.Checkout.ServerIds());
+
+        // As if an unfinished update had counted 150 keys, and the node then came back with 100.
+        var record = JsonNode.Parse(await File.ReadAllTextAsync(recordFile))!;
+        (record["keys"]!["unproven"], record["keys"]!["shards"]!["0"]!["keys"]) = (true, 150);
+        await File.WriteAllTextAsync(recordFile, record.ToJsonString());
+        await stack.Checkout.Ask(Node, "cache", "SAVE");
+        await LocalCache.Kill(stack.Checkout, Node);
+        var fewer = await stack.Up(Checkout.One);
+        Assert.True(fewer.ExitCode != 0 && fewer.ToString().Contains("[keys-lost]", StringComparison.Ordinal), fewer.ToString());
 
         await LocalCache.Kill(stack.Checkout, Node);
         Directory.Delete(Path.Combine(stack.Checkout.Home("cache", Node), "data"), recursive: true);

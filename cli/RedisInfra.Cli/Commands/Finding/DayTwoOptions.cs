@@ -14,6 +14,9 @@ internal sealed class DayTwoOptions
         HelpName = "FILE",
     };
 
+    /// <summary>Whether the stack's name selects the files that the command reads or writes, so that it must not be guessed.</summary>
+    public bool NeedsStackName { get; init; }
+
     public void AddTo(Command command)
     {
         command.Options.Add(_targets);
@@ -28,7 +31,7 @@ internal sealed class DayTwoOptions
     }
 
     /// <summary>Opens the session without looking for the deployments yet.</summary>
-    /// <exception cref="CliException">The targets can't be read, or belong to another stack than <c>--stack</c> names.</exception>
+    /// <exception cref="CliException">The targets can't be read, belong to another stack than <c>--stack</c> names, or leave a needed name open.</exception>
     public async Task<StackFinder> OpenAsync(ParseResult parsed, Services services, CancellationToken stop)
     {
         if (parsed.GetValue(_targets) is not { } file)
@@ -38,6 +41,8 @@ internal sealed class DayTwoOptions
         var directory = _common.DirectoryOf(parsed, services);
         // Backups, locks and proofs go by the stack's name, so the default of --stack must not stand in for the real one.
         var named = targets[0].Stack;
+        if (named is null && NeedsStackName && !_common.IsStackGiven(parsed))
+            throw CliException.Usage("stack-required", $"--targets {file}: does not name its stack, because an earlier release wrote it. Add --stack NAME");
         var session = _common.Open(parsed, services, ProjectFile.TryFind(directory) ?? ProjectFile.New(directory), _common.IsStackGiven(parsed) ? null : named);
         return named is null || named == session.Stack
             ? new(session, targets)

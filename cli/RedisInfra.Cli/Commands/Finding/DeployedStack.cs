@@ -37,6 +37,23 @@ internal sealed record DeployedStack(Session Session, StackSource Source, Immuta
     /// <summary>Reads the stack file. Returns null if it is missing or has no deployments, as with a program that creates the components itself.</summary>
     public StackConfig? ReadConfiguration() => Source == StackSource.Embedded || EngineChoice.ConfiguresDeployments(Session) ? Session.ReadConfiguration().Config : null;
 
+    /// <summary>Reads the deployments' records, by name. A deployment without one is left out.</summary>
+    /// <exception cref="CliException">A record is damaged, or has a newer format.</exception>
+    public async Task<Dictionary<string, DeploymentRecord>> ReadRecordsAsync()
+    {
+        var records = new Dictionary<string, DeploymentRecord>(StringComparer.Ordinal);
+        foreach (var deployment in Deployments)
+        {
+            var contents = PlatformAccess.Of(deployment) is { } access ? await access.InspectAsync() : null;
+            if (contents?.Failure is { } failure)
+                Session.Warn(MessageCode.Append($"{deployment.Name}: cannot read the deployment record, because {failure}", RecordStore.Unreachable));
+            if (contents?.Parse() is { } record)
+                records[deployment.Name] = record;
+        }
+
+        return records;
+    }
+
     /// <summary>Keeps other commands and updates of the stack out, including a <c>pulumi up</c> in the same project directory.</summary>
     /// <exception cref="CliException">Another run is using the stack.</exception>
     public IDisposable? Lock() => Source switch

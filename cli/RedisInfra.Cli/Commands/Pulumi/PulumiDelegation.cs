@@ -108,7 +108,7 @@ internal sealed class PulumiDelegation(Session session, ParseResult parsed, stri
         if (!yes && !(canAsk && session.Services.Terminal.Interactive))
         {
             throw CliException.Failed(
-                "confirmation-required",
+                Confirmation.Code,
                 $"`pulumi {Command}` needs a confirmation, and cannot ask for it {(canAsk ? "without a terminal" : "with --json")}. Nothing was changed. To confirm, run {Command} with --yes");
         }
     }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using RedisInfra.Cli.Project;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine.Core;
-using RedisInfra.Stacks;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;
@@ -32,7 +31,7 @@ internal sealed class PulumiEngine(Session session)
     public async Task<int> UpAsync(UpOptions options, bool skipPreview, CancellationToken stop)
     {
         var request = Request(["up", .. Flag("--yes", options.Yes), .. Flag("--skip-preview", skipPreview)], options.Json);
-        var result = await RunAsync(options.SkipDrills ? request with { Environment = request.Environment.Add(PostDeployment.SkipDrillsVariable, "true") } : request, stop);
+        var result = await RunAsync(options.SkipDrills ? request with { Environment = request.Environment.Add(DrillRules.SkipVariable, "true") } : request, stop);
         if (options.Json)
         {
             var json = RunJson.Of(session.Stack, new Outcome

@@ -120,5 +120,5 @@ public sealed record LocalPlatform : NodePlatform
 
     private LocalLayout LayoutOf(RedisPlan plan) => new(OfStack, plan.Deployment);
 
-    private string OfStack => Path.Combine(Path.GetFullPath(Directory), Stack ?? "");
+    internal string OfStack => Path.Combine(Path.GetFullPath(Directory), Stack ?? "");
 }
