@@ -21,6 +21,9 @@ internal sealed class ProjectRig : IDisposable
     /// <summary>Where the command looks for the Pulumi CLI. By default it finds none.</summary>
     public string? SearchPath { get; set; }
 
+    /// <summary>By default, any verification throws.</summary>
+    public VerificationRun? Verification { get; set; }
+
     /// <summary>Stands for Ctrl-C.</summary>
     public CancellationToken Stop { get; set; }
 
@@ -43,7 +46,7 @@ internal sealed class ProjectRig : IDisposable
         var code = await App.RunAsync(args, new()
         {
             Definition = StackDefinition.Redis,
-            Verification = new VerificationRun(
+            Verification = Verification ?? new VerificationRun(
                 (_, _) => throw new NotSupportedException(),
                 _ => throw new NotSupportedException(),
                 (_, _, _, _) => throw new NotSupportedException(),

@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Tests.Commands;
 
@@ -210,6 +212,14 @@ public sealed class PulumiStackLookupTests : IDisposable
         Assert.Contains("[rotation-unfinished]", _rig.Error);
         Assert.Equal(StackOn("local"), _rig["Pulumi.local.yaml"]);
 
+        _rig.Verification = new(
+            (_, _) => Task.FromResult(ImmutableArray<CheckResult>.Empty),
+            _ => (_, _, _) => throw new NotSupportedException(),
+            (_, _, _, _) => throw new NotSupportedException(),
+            (_, _, _) => Task.FromResult<KeyCensus?>(null),
+            (_, _, _) => throw new NotSupportedException(),
+            new Verifier(TimeProvider.System).DescribeAsync,
+            TimeProvider.System);
         Assert.Equal(1, await _rig.RunAsync($"verify --json - {source}".Split(' ')));
         Assert.Contains("\"deployed\"", _rig.Out);
     }
