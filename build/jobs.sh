@@ -32,6 +32,8 @@ prepare() {
   job images '' 'sh tests/images/build.sh redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42'
   job released '' 'sh build/released.sh'
   job pulumi build 'sh build/pulumi.sh true'
+  job bridge cli "dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts -o ${bridge%/*} -v quiet --nologo \
+--use-current-runtime --no-self-contained -p:PublishReadyToRun=true"
 }
 
 parallel() {
@@ -43,6 +45,7 @@ parallel() {
   for name in $(projects); do
     case $name in
       Kubernetes) tests "$name" "$verifier" "$name" '' "$options" ;;
+      PulumiEngine) tests "$name" '' "$name" "${CI:+REDISINFRA_TEST_BRIDGE=\"\$PWD/$bridge\"}" "$options" ;;
       NodeScripts)
         # Isolated, because the passes on other servers use the same ports.
         tests "$name" '' "$name" "$isolate" "$options"
@@ -82,6 +85,7 @@ serial() {
   done
 }
 
+bridge=artifacts/bridge/RedisInfra.PulumiBridge.dll
 chaos=tests/RedisInfra.Chaos/bin/Debug/net10.0/chaos.dll
 if sh build/isolate.sh true 2>/dev/null; then isolate='sh build/isolate.sh'; else isolate=; fi
 "$phase"

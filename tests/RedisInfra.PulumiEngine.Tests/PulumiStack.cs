@@ -27,7 +27,7 @@ internal sealed class PulumiStack : IAsyncDisposable
     /// <param name="program">The program's assembly. Default: this repository's stack program.</param>
     public static async Task<PulumiStack> Init(string stack, string name = "local", string? program = null)
     {
-        var created = new PulumiStack(stack, name, program ?? BuildOf("stacks/RedisInfra.Stacks"));
+        var created = new PulumiStack(stack, name, program ?? StackProgram());
         await created.Succeeds("stack", "init", name);
         return created;
     }
@@ -98,10 +98,19 @@ internal sealed class PulumiStack : IAsyncDisposable
     /// <summary>Kills the stack's local processes and removes its directory. It leaves containers to the test.</summary>
     public ValueTask DisposeAsync() => Checkout.DisposeAsync();
 
+    /// <summary>Under ./test, the ReadyToRun build beside the CLI, which starts faster.</summary>
+    private static string StackProgram() => System.Environment.GetEnvironmentVariable("REDISINFRA_TEST_CLI") is { } cli
+        ? Path.Combine(Path.GetDirectoryName(cli)!, "RedisInfra.Stacks.dll")
+        : BuildOf("stacks/RedisInfra.Stacks");
+
     private IEnumerable<KeyValuePair<string, string>> Variables() =>
     [
         new("REDISINFRA_PULUMI_HOME", Path.Combine(Checkout.Root, ".pulumi-home")),
-        new("REDISINFRA_BRIDGE", BuildOf("tests/RedisInfra.PulumiBridge")),
+        new("REDISINFRA_BRIDGE", System.Environment.GetEnvironmentVariable("REDISINFRA_TEST_BRIDGE") ?? BuildOf("tests/RedisInfra.PulumiBridge")),
+        // Each command starts about five .NET processes that live for seconds. Recompiling their hot methods costs more than it saves.
+        new("DOTNET_TC_CallCounting", "0"),
+        new("DOTNET_EnableDiagnostics", "0"),
+        new("DOTNET_EnableWriteXorExecute", "0"),
         new("PULUMI_CONFIG_PASSPHRASE", "test"),
         .. Environment,
     ];
