@@ -15,7 +15,7 @@ public sealed class DatabasesTests
 
     [RedisTheory(Effort.Ci)]
     [InlineData(true, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
-    [InlineData(false, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
+    [ThoroughData(false, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
     [InlineData(false, "swapdb 0 30", "SET gone 1", "FLUSHDB", "swapdb 0 30")]
     public async Task What_emptied_one_that_goes_empties_no_other_when_the_log_is_read_again(bool runs, params string[] commands)
     {

@@ -9,9 +9,9 @@ public sealed class DroppedShardTests
     private const string Open = "auth: { enabled: false }";
 
     [RedisTheory(Effort.Ci)]
-    [InlineData("", "", 0, true)]
+    [ThoroughData("", "", 0, true)]
     [InlineData("", Encrypted, 40, true)]
-    [InlineData("", Open, 0, false)]
+    [ThoroughData("", Open, 0, false)]
     public async Task It_gives_its_keys_up_dead_or_alive_whatever_else_changes(string before, string after, int moves, bool dead)
     {
         await using var checkout = new Checkout(With(4, before));

@@ -20,7 +20,7 @@ public sealed partial class ForesightTests
     ];
 
     [RedisTheory(Effort.Ci)]
-    [InlineData("standalone", new[] { "" }, "cache-node-0")]
+    [ThoroughData("standalone", new[] { "" }, "cache-node-0")]
     [InlineData("replication", new[] { ", replicas: 1", ", replicas: 2" }, "cache-node-0")]
     [ThoroughData("sentinel", new[] { ", replicas: 1, sentinels: 3", ", replicas: 2, sentinels: 3", ", replicas: 2, sentinels: 5" }, "cache-node-0")]
     [ThoroughData("cluster", new[] { ", shards: 3, replicasPerShard: 1", ", shards: 3, replicasPerShard: 0" }, "cache-shard-2-0")]

@@ -72,11 +72,11 @@ public sealed class LostKeysTests
     }
 
     [RedisTheory(Effort.Ci)]
-    [InlineData("2s", 2, "tls: { enabled: true }", 0)]
-    [InlineData("2s", 1, "tls: { enabled: true }", 0)]
-    [InlineData("30s", 2, "tls: { enabled: true }", 0)]
+    [ThoroughData("2s", 2, "tls: { enabled: true }", 0)]
+    [ThoroughData("2s", 1, "tls: { enabled: true }", 0)]
+    [ThoroughData("30s", 2, "tls: { enabled: true }", 0)]
     [InlineData("2s", 2, "tls: { enabled: true }", 40)]
-    [InlineData("2s", 2, "", 40)]
+    [ThoroughData("2s", 2, "", 40)]
     [InlineData("2s", 1, "tls: { enabled: true }\n      auth: { rotation: 1 }", 0)]
     public async Task Who_is_dropped_while_the_others_change_gives_its_data_to_those_that_were_dead(string patience, int replicas, string change, int moves)
     {

@@ -78,7 +78,7 @@ public sealed class DockerUpdateTests
         Assert.Empty(cache.Leftovers());
     }
 
-    [PulumiFact]
+    [PulumiFact(Effort.Thorough)]
     public async Task A_reverted_change_leaves_a_node_that_returns_after_a_crash_or_its_removal()
     {
         var original = DockerCache.File(Standalone);

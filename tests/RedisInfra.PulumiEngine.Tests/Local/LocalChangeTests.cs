@@ -9,7 +9,7 @@ public sealed class LocalChangeTests
 {
     private const string Replication = "{ kind: replication, replicas: 2 }";
 
-    [PulumiFact]
+    [PulumiFact(Effort.Thorough)]
     public async Task Replicas_and_sentinels_scale_out_and_in()
     {
         static string Sentinel(int replicas, int sentinels) => LocalCache.File($"{{ kind: sentinel, replicas: {replicas}, sentinels: {sentinels} }}");

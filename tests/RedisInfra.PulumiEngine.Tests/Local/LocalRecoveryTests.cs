@@ -34,7 +34,7 @@ public sealed class LocalRecoveryTests
         await cache.Stack.Up("--expect-no-changes");
     }
 
-    [PulumiFact]
+    [PulumiFact(Effort.Thorough)]
     public async Task A_reverted_skip_of_a_ca_generation_leaves_trusted_certificates()
     {
         static string Rotation(int number) => LocalCache.File(Pair, $"tls: {{ enabled: true, rotation: {number} }}");
