@@ -1,6 +1,6 @@
 #:package StackExchange.Redis
-// Pictures of a forum lie in a store that hands out signed addresses, valid for an hour. Asking for one takes 30 ms and costs money: so they are kept for 45
-// minutes, and one that somebody looks at in its last 10 is renewed behind their back. Here a minute takes 100 ms.
+// A forum's pictures are in a store that issues signed URLs, valid for an hour. Signing one takes 30 ms and costs money, so URLs are cached for 45
+// minutes. A URL that is requested in its last 10 minutes is renewed in the background. In this demo a minute takes 100 ms.
 //   ../../redisinfra outputs --json --show-secrets | dotnet run pictures.cs
 using System.Diagnostics;
 using System.Text.Json.Nodes;
@@ -43,7 +43,7 @@ internal sealed class Forum(IDatabase cache, TimeSpan minute)
         if (!found.Value.HasValue)
             return await SignAsync(key);
         Hits++;
-        // Who gets the lock renews it; nobody waits.
+        // The request that gets the lock renews the URL. No request waits.
         if (found.Expiry < 10 * minute && await cache.StringSetAsync($"{key}:renewing", 1, minute, When.NotExists))
         {
             Interlocked.Increment(ref _renewed);

@@ -1,5 +1,5 @@
 #:package StackExchange.Redis
-// Counts on a thousand keys for a minute, or as many seconds as it's told, whatever is done to the deployment meanwhile, such as six more nodes, and then tells whether all is there.
+// Increments a thousand counters for a minute, or for the given number of seconds, and then reports any lost increments. Run it while you scale the cluster.
 //   ../../redisinfra outputs --json --show-secrets | dotnet run counts.cs
 using System.Diagnostics;
 using System.Globalization;

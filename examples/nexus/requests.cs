@@ -1,6 +1,6 @@
 #:package StackExchange.Redis
-// A request of a web application uses one Redis in six ways: it is counted against its client's limit, prolongs a session, is answered from the response cache or
-// by the one who gets the lock, from results of queries, and ends in the statistics.
+// One web request uses Redis in six ways: a rate limit, a sliding session, a response cache, a lock against cache stampedes, a query cache,
+// and statistics.
 //   ../../redisinfra outputs --json --show-secrets | dotnet run requests.cs
 using System.Diagnostics;
 using System.Security.Cryptography;
@@ -28,7 +28,7 @@ return answered.All(a => a == limit) && views == clients * limit && events == 10
 
 internal sealed class Site(IDatabase redis, string prefix, int limit)
 {
-    // One script, so that two requests at once can't both be the hundredth; the minute begins with the first.
+    // A script is atomic, so two concurrent requests cannot both be the hundredth. The minute begins with the first request.
     private const string Count = "local n = redis.call('INCR', KEYS[1]) if n == 1 then redis.call('EXPIRE', KEYS[1], 60) end return n";
     private int _asked;
 
@@ -66,7 +66,7 @@ internal sealed class Site(IDatabase redis, string prefix, int limit)
         return "three rows";
     }
 
-    /// <summary>What is kept there; else who gets the lock makes it, and the others wait.</summary>
+    /// <summary>Returns the cached value. On a miss, the request that gets the lock computes it, and the others wait.</summary>
     private async Task<string> CachedAsync(string name, TimeSpan expiry, Func<Task<string>> make)
     {
         var (key, token) = (prefix + name, Guid.NewGuid().ToString());
@@ -79,7 +79,7 @@ internal sealed class Site(IDatabase redis, string prefix, int limit)
             await Task.Delay(10);
         }
 
-        // Whoever had the lock before may have made it.
+        // The previous holder of the lock may have computed it.
         var made = await redis.StringGetAsync(key) is { HasValue: true } found ? found.ToString() : await make();
         await redis.StringSetAsync(key, made, expiry);
         await redis.LockReleaseAsync(key + ":lock", token);

@@ -1,6 +1,6 @@
 #:package StackExchange.Redis
-// What a page does that shows an orchestrator's nodes: the list is kept for a minute, each node for five, and when the list is old only those nodes are
-// asked for that have changed. Without Redis the page goes on, as slow as it was before.
+// A page that lists an orchestrator's nodes. It caches the list for a minute and each node for five. When the list has expired, it fetches only
+// the nodes that changed. Without Redis the page still works, but slowly.
 //   ../../redisinfra outputs --json --show-secrets | dotnet run nodes.cs
 using System.Diagnostics;
 using System.Text.Json.Nodes;
@@ -11,7 +11,7 @@ var outputs = JsonNode.Parse(await Console.In.ReadToEndAsync())!;
 var redis = await ConnectionMultiplexer.ConnectAsync((string)outputs["deployments"]!["nodes"]!["connectionString"]!);
 var page = new Page(orchestrator, redis.GetDatabase());
 
-await page.ShowAsync(); // compiles the code
+await page.ShowAsync(); // warms up the JIT
 orchestrator.Change(40);
 await redis.GetDatabase().KeyDeleteAsync("nodes");
 var cold = await TimeAsync("nothing cached");
@@ -34,7 +34,7 @@ async Task<(double Took, int Asked, int Shown)> TimeAsync(string what)
     return (took, asked, shown);
 }
 
-/// <summary>Answers each question after ten milliseconds, one after the other.</summary>
+/// <summary>Answers requests one at a time, each after ten milliseconds.</summary>
 internal sealed class Orchestrator(int nodes)
 {
     private readonly int[] _versions = [.. Enumerable.Repeat(Environment.TickCount, nodes)];
@@ -64,10 +64,10 @@ internal sealed class Orchestrator(int nodes)
 
 internal sealed class Page(Orchestrator orchestrator, IDatabase cache)
 {
-    /// <summary>How many nodes it shows.</summary>
+    /// <summary>Returns the number of nodes on the page.</summary>
     public async Task<int> ShowAsync()
     {
-        // A node's version is part of its key: what has changed isn't found, and what is old goes by itself.
+        // A node's version is part of its key, so a changed node misses the cache, and its old entry expires.
         var names = await CachedAsync("nodes", TimeSpan.FromMinutes(1), async () => string.Join(' ', await orchestrator.ListAsync()));
         var known = await AskAsync(() => cache.StringGetAsync([.. names.Split(' ').Select(name => (RedisKey)$"node:{name}")])) ?? [];
         var shown = 0;
@@ -91,7 +91,7 @@ internal sealed class Page(Orchestrator orchestrator, IDatabase cache)
         return loaded;
     }
 
-    /// <summary>A cache that doesn't answer is one that has nothing.</summary>
+    /// <summary>Treats an unreachable cache as a miss.</summary>
     private static async Task<T?> AskAsync<T>(Func<Task<T>> ask)
     {
         try

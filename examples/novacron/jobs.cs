@@ -1,6 +1,6 @@
 #:package StackExchange.Redis
-// Two servers of a scheduler keep jobs in their own memory and in Redis. Results of runs go there in batches. Who changes jobs deletes what is kept of them by
-// pattern, with SCAN, and tells the other server, which forgets it, too.
+// Two scheduler servers cache jobs in their own memory and in Redis, and write run results to Redis in batches. A server that changes jobs deletes
+// their cached entries by pattern, with SCAN, and tells the other server to drop them from its memory too.
 //   ../../redisinfra outputs --json --show-secrets | dotnet run jobs.cs
 using System.Collections.Concurrent;
 using System.Diagnostics;
@@ -23,11 +23,11 @@ await using var here = new Server(await ConnectionMultiplexer.ConnectAsync(conne
 await using var there = new Server(await ConnectionMultiplexer.ConnectAsync(connection));
 await Task.WhenAll(here.ListenAsync(), there.ListenAsync());
 
-await RunAsync(100); // compiles the code
+await RunAsync(100); // warms up the JIT
 var (waits, took) = await RunAsync(batches);
 Console.WriteLine($"{batches * size / took.TotalSeconds:0} results a second, 99 of 100 batches of {size} within {waits[waits.Length * 99 / 100]:0.0} ms");
 
-// There, half of all jobs are in memory; here, jobs 70 to 79 are changed.
+// The second server has half of all jobs in memory. The first one changes jobs 70 to 79.
 await Task.WhenAll(Enumerable.Range(0, 500).Select(job => there.ResultAsync($"job:{job:000}:result")));
 var change = Stopwatch.StartNew();
 var deleted = await here.ChangeAsync("job:07");
@@ -64,7 +64,7 @@ internal sealed class Server(ConnectionMultiplexer redis) : IAsyncDisposable
         _told.TrySetResult();
     });
 
-    /// <summary>Sends all of them before it waits for the first answer, to whichever nodes keep them.</summary>
+    /// <summary>Pipelines the writes: it sends all of them before it waits for the first reply.</summary>
     public Task FinishedAsync(IEnumerable<string> keys)
     {
         var batch = redis.GetDatabase().CreateBatch();
@@ -76,7 +76,7 @@ internal sealed class Server(ConnectionMultiplexer redis) : IAsyncDisposable
     public async Task<RedisValue> ResultAsync(string key) =>
         _memory.TryGetValue(key, out var known) ? known : _memory[key] = await redis.GetDatabase().StringGetAsync(key);
 
-    /// <summary>How many keys were deleted: all that start so.</summary>
+    /// <summary>Deletes all keys with the prefix, and returns their number.</summary>
     public async Task<int> ChangeAsync(string start)
     {
         var deleted = 0;

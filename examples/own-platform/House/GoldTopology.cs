@@ -2,7 +2,7 @@ using RedisInfra.Topology;
 
 namespace House;
 
-/// <summary>What every service of ours gets that can't lose its data: the house's answer to "how many replicas?".</summary>
+/// <summary>The company's standard topology for services that must not lose data.</summary>
 public sealed record GoldTopology : RedisTopology
 {
     private static readonly SentinelTopology s_gold = new() { Replicas = 2, Sentinels = 3 };

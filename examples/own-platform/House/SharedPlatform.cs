@@ -4,18 +4,18 @@ using RedisInfra.Topology;
 
 namespace House;
 
-/// <summary>The Redis that the data team runs for everybody.</summary>
+/// <summary>The shared Redis service that the data team runs.</summary>
 public sealed record SharedPlatform : ServicePlatform
 {
-    /// <summary>Its host.</summary>
+    /// <summary>The service's host name.</summary>
     /// <example>redis.data.example</example>
     public string Host { get; init; } = "";
 
-    /// <summary>Its port. Default 6379.</summary>
+    /// <summary>The service's port. Default 6379.</summary>
     [Between(1, 65535)]
     public int Port { get; init; } = 6379;
 
-    /// <summary>What the data team gave you. Best as a <c>secure:</c> value.</summary>
+    /// <summary>The password from the data team, preferably as a <c>secure:</c> value.</summary>
     [Secret]
     public string? Password { get; init; }
 
@@ -24,7 +24,7 @@ public sealed record SharedPlatform : ServicePlatform
 
     public override string Kind => "shared";
 
-    // What has changed when this has: there is no resource that would say so.
+    // This platform has no resources, so this value is what shows that a deployment changed.
     public override RedisPlan Plan(string name, RedisArgs args) => base.Plan(name, args) with { Facts = $"{Host}:{Port}" };
 
     public override IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings)
@@ -37,7 +37,7 @@ public sealed record SharedPlatform : ServicePlatform
 
     public override bool GivesPassword(RedisSettings settings) => Password is not null;
 
-    // A service that has to be ordered registers resources of its provider here, each with `request.Child()`, and has their outputs in the answer.
+    // A service that must be provisioned registers its provider's resources here, each with `request.Child()`, and returns their outputs.
     protected override ServiceEndpoint Order(PlatformRequest request) =>
         new(Output.Create(new NodeAddress(Host, Port)), Output.CreateSecret(Password)) { Tls = Encrypted };
 }
