@@ -35,7 +35,7 @@ public sealed class CompletionTests : IDisposable
         { "up -c redisinfra:deployments.cache.memory.p", "deployments.cache.memory.policy=" },
         { "up -c redisinfra:deployments.cache.memory.policy=allkeys-l", "allkeys-lru allkeys-lfu" },
         { "config ", "set get rm" },
-        { "config set defaults.memory.", "defaults.memory.limit defaults.memory.maxmemory defaults.memory.policy" },
+        { "config set defaults.memory.", "defaults.memory.limit defaults.memory.maxmemory defaults.memory.policy defaults.memory.replicaBuffer" },
         { "config set defaults.memory.policy no", "noeviction" },
         { "config set --stack dev deployments.", "deployments.other." },
         { "explain topology.q", "topology.quorum" },
