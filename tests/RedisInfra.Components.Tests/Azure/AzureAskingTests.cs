@@ -107,7 +107,7 @@ public sealed class AzureAskingTests
     {
         var error = await Assert.ThrowsAnyAsync<Exception>(
             () => AzureDeployed.Of(Replicated, Small, Managed, prepare: m => m.Settling = int.MaxValue));
-        MessageAssert.Verify("(M14)", error.Message);
+        MessageAssert.Verify("(M14)", MessageOf(error));
     }
 
     [Theory]
@@ -125,8 +125,8 @@ public sealed class AzureAskingTests
             m.Existing["listRedisEnterpriseSkusForScaling"] = Map(("skus", ImmutableArray.Create<object>(Map(("name", "Balanced_B100")))));
             mocks.Add(m);
         }));
-        MessageAssert.Verify("orders.platform.clusteringPolicy: NoCluster: ... OSSCluster", error.Message);
-        MessageAssert.Verify("orders.platform.sku: Balanced_B1: ... Balanced_B50 ... Balanced_B100", error.Message);
+        MessageAssert.Verify("orders.platform.clusteringPolicy: NoCluster: ... OSSCluster", MessageOf(error));
+        MessageAssert.Verify("orders.platform.sku: Balanced_B1: ... Balanced_B50 ... Balanced_B100", MessageOf(error));
         Assert.DoesNotContain(mocks[0].Resources, r => r.Type!.StartsWith("azure-native:", StringComparison.Ordinal));
     }
 
@@ -148,4 +148,8 @@ public sealed class AzureAskingTests
 
     private static ImmutableDictionary<string, object> Map(params (string Key, object Value)[] values) =>
         values.ToImmutableDictionary(v => v.Key, v => v.Value, StringComparer.Ordinal);
+
+    // The SDK reports the same failure once for each output that depends on it.
+    private static string MessageOf(Exception error) =>
+        Assert.Single(((error as AggregateException)?.Flatten().InnerExceptions ?? [error]).Select(e => e.Message).Distinct(StringComparer.Ordinal));
 }
