@@ -1,5 +1,6 @@
 using Pulumi.Testing;
 using RedisInfra.Components.Local;
+using RedisInfra.Operations;
 
 namespace RedisInfra.Components.Tests;
 

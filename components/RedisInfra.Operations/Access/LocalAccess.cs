@@ -25,7 +25,7 @@ internal sealed class LocalAccess(string root) : PlatformAccess
         try
         {
             var isDeployed = Directory.Exists(root) && Directory.EnumerateDirectories(root).Any();
-            var record = File.Exists(RecordFile) ? new StoredRecord(File.ReadAllText(RecordFile), RecordFile, $"rm {Quote(RecordFile)}") : null;
+            var record = File.Exists(RecordFile) ? new StoredRecord(File.ReadAllText(RecordFile), RecordFile, $"rm {ShellWord.Of(RecordFile)}") : null;
             return Task.FromResult(new PlatformContents(isDeployed, record));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

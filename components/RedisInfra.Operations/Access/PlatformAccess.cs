@@ -56,6 +56,4 @@ internal abstract class PlatformAccess
             Certificates = certificates,
         };
     }
-
-    protected static string Quote(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 }

@@ -80,7 +80,7 @@ internal sealed class StackLock : IDisposable
     /// <summary>Releases the lock and removes its files.</summary>
     public void Delete()
     {
-        // In this order: a file that nobody holds may be another run's already.
+        // Delete the files before releasing the lock. Afterwards, another run may have locked them.
         PrivateFile.Delete(HolderFile(_directory, _stack));
         File.Delete(LockFile(_directory, _stack));
         _file.Dispose();

@@ -1,9 +1,9 @@
-namespace RedisInfra.Components;
+namespace RedisInfra.Operations;
 
-/// <summary>Texts as sh takes them.</summary>
+/// <summary>Quotes text for a POSIX shell.</summary>
 internal static class ShellWord
 {
-    /// <summary>One word, whatever is in it.</summary>
+    /// <summary>Returns the text as one quoted word, whatever it contains.</summary>
     public static string Of(string text) => $"'{WithinQuotes(text)}'";
 
     public static string WithinQuotes(string text) => text.Replace("'", @"'\''", StringComparison.Ordinal);
