@@ -24,6 +24,24 @@ public sealed class DecisionTests
 
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
+    public async Task Form_inspects_less_often_until_something_changes(string shell) => Assert.Equal(
+        "0.2 0.4 0.6 0.8 1.0 1.0 0.2 0.4 2.6",
+        await Functions.Run(shell, """
+            FAILOVER=manual FORM_SECONDS=60 REQUEST_TIMEOUT=1 differences='a a a a a a b b slow '
+            prepare_queries() { :; }
+            repair_replication() { :; }
+            restore_persistence_modes() { :; }
+            restore_all_settings() { :; }
+            sleep() { printf '%s ' "$1"; }
+            inspect_deployment() {
+              UNMET=${differences%% *} differences=${differences#* }
+              [ "$UNMET" != slow ] || UNMET=b REQUEST_TIMEOUT=9
+            }
+            form
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
     public async Task A_renewed_certificate_is_retried_until_the_server_accepts_it(string shell) => Assert.Equal(
         "restart\nlog [certificate-rejected]\nfailed\ntls-cert-file",
         await Functions.Run(shell, Files + """

@@ -4,7 +4,7 @@
 
 # form: implements the verb. Fails at the deadline, or if a repair sets REFUSED. Sets WAIT_START, DEADLINE and SEEN, and the variables of inspect_deployment.
 form() {
-  local node
+  local node previous='' pause
   WAIT_START=$(now)
   DEADLINE=$WAIT_START SEEN=
   prepare_queries
@@ -25,9 +25,11 @@ form() {
     [ -z "${REFUSED-}" ] || return 1
     restore_persistence_modes
     case $UNMET in *'[link-down]'*) apply_buffer_limits ;; esac
-    # Inspect less often on a slow host, where each inspection takes CPU time from the servers.
+    # Each inspection takes CPU time from the servers, so the pause (in tenths of a second) grows while nothing changes, and is longer on a slow host.
+    if [ "$UNMET" != "$previous" ]; then pause=2; elif [ "$pause" -lt 10 ]; then pause=$((pause + 2)); fi
+    previous=$UNMET
     # shellcheck disable=SC2031
-    sleep "$(((REQUEST_TIMEOUT - 1) / 4)).2"
+    sleep "$(((REQUEST_TIMEOUT - 1) / 4 + pause / 10)).$((pause % 10))"
     inspect_deployment
   done
   for node in ${AOF_TURNED_ON-}; do call "$node" CONFIG REWRITE >/dev/null || :; done
