@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.RegularExpressions;
 
 namespace RedisInfra.NodeScripts.Tests.Support;
@@ -23,17 +22,9 @@ internal static partial class Functions
             """;
 
         // .NET ignores SIGPIPE and its children inherit that. A writer would then print an error whenever a stub has not read its input.
-        var command = new ProcessStartInfo("env", ["--default-signal=PIPE", .. shell.Split(' '), "-c", text])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            UseShellExecute = false,
-        };
-        using var process = Process.Start(command)!;
-        var streams = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-        await process.WaitForExitAsync();
-        Assert.True(process.ExitCode == 0, string.Concat(streams));
-        return string.Join('\n', string.Concat(streams).TrimEnd().Split('\n').Select(WithoutWording));
+        var run = await ChildProcess.RunAsync(["env", "--default-signal=PIPE", .. shell.Split(' '), "-c", text]);
+        Assert.True(run.ExitCode == 0, run.ToString());
+        return string.Join('\n', (run.Output + run.Error).TrimEnd().Split('\n').Select(WithoutWording));
     }
 
     private static string WithoutWording(string line) => line.StartsWith("node: ", StringComparison.Ordinal)
