@@ -9,10 +9,10 @@ public sealed partial class ClusterIdentityTests
     private const int Keys = 600;
 
     [RedisTheory(Effort.Ci)]
-    [InlineData(Flaw.Empty)]
+    [ThoroughData(Flaw.Empty)]
     [InlineData(Flaw.Cut)]
     [InlineData(Flaw.Foreign)]
-    [InlineData(Flaw.Missing)]
+    [ThoroughData(Flaw.Missing)]
     public async Task A_node_with_an_unusable_nodes_conf_rejoins_without_losing_keys(Flaw flaw)
     {
         using var lab = await Lab.Cluster().Up();

@@ -8,16 +8,19 @@ public sealed class PersistenceTests
     private const int Keys = 300;
 
     private static readonly string[] s_modes = ["none", "rdb", "aof", "both"];
+    private static readonly string[] s_failovers = ["manual", "sentinel", "cluster"];
 
     public static IEnumerable<object[]> Changes =>
         from mode in s_modes from to in s_modes select new object[] { mode, to };
 
     public static IEnumerable<object[]> ChangesOfKeptData => Changes.Where(change => change[0] is not "none");
 
+    /// <summary>The thorough run tests every change on every topology. Other runs divide the changes among the topologies.</summary>
     public static IEnumerable<object[]> ChangesWithReplicas =>
-        from failover in new[] { "manual", "sentinel", "cluster" }
-        from change in Changes.Where(change => change[0] != change[1])
-        select new object[] { failover, change[0], change[1] };
+        from failover in s_failovers.Index()
+        from change in Changes.Where(change => change[0] != change[1]).Index()
+        where Efforts.Thorough || change.Index % s_failovers.Length == failover.Index
+        select new object[] { failover.Item, change.Item[0], change.Item[1] };
 
     [RedisTheory]
     [InlineData("rdb", "aof")]
@@ -108,9 +111,7 @@ public sealed class PersistenceTests
     }
 
     [RedisTheory(Effort.Ci)]
-    [InlineData("sentinel", "rdb", "aof")]
-    [InlineData("cluster", "both", "rdb")]
-    [CiMemberData(nameof(ChangesWithReplicas))]
+    [MemberData(nameof(ChangesWithReplicas))]
     public async Task All_nodes_keep_their_data_through_a_persistence_change_whether_running_or_killed(string failover, string from, string to)
     {
         using var lab = await DeployWithKeys(failover, from);
