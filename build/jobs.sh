@@ -82,7 +82,7 @@ further_passes() {
   # Newer servers differ from Debian's mostly in their data files, file checkers, directives and handling of open slots, so these jobs focus on that.
   for server in redis-server=8.8.0 valkey-server=9.1.0; do
     tests "NodeScripts-on-${server%%-*}-${server#*=}" '' NodeScripts "CI= sh build/server.sh $server $isolate" \
-      "--filter 'StateTests|DamageTests|FormatTests|ClusterIdentityTests|DirectiveTests|Slots_left_open'"
+      "--filter 'Each_predicate_passes|DamageTests|FormatTests|ClusterIdentityTests|DirectiveTests|Slots_left_open'"
     tests "Backups-on-${server%%-*}-${server#*=}" '' Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
   done
 }
