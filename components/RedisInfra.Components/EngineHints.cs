@@ -29,4 +29,10 @@ public static class EngineHints
     /// that uploads the files, which is created first, has this label. Adding a label to the nodes would replace them.
     /// </summary>
     public const string ProjectLabel = "redisinfra.project";
+
+    /// <summary>The <c>redisinfra.role</c> of a Docker container whose network namespace other containers share.</summary>
+    public const string NetworkHolderRole = "loopback";
+
+    /// <summary>The label of those other containers, with that container's name. They cannot outlive it, so the engine removes them first.</summary>
+    public const string NetworkOfLabel = "redisinfra.network-of";
 }

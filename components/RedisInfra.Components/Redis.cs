@@ -170,6 +170,8 @@ public sealed class Redis : ComponentResource
 
         Refuse(ArgumentRules.Validate(given));
         var args = given.With(given.Platform with { Stack = given.Platform.Stack ?? Deployment.Instance.StackName });
+        if (HostInspection.IsEnabled)
+            args = args.With(args.Platform.OnThisMachine(name ?? "", options));
         Refuse(args.Platform.CheckOptions(options));
         Refuse(DeploymentRules.Validate(name, args.Topology, args.Platform, args.Settings, args.Password is not null, [.. args.UserPasswords.Keys]));
         if (args.Production)

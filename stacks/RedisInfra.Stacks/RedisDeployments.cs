@@ -31,7 +31,7 @@ public sealed class RedisDeployments
 
     private static RedisDeployments Register(DeploymentEngine engine, IReadOnlyDictionary<string, SecretReuse>? secrets = null)
     {
-        var config = StackProgram.Load();
+        var config = StackProgram.Load(engine);
         foreach (var advice in config.Advice)
         {
             AdviceLog.Write(advice);

@@ -14,7 +14,7 @@ internal sealed record StackDefinition(
     Func<string, ImmutableArray<Topology.RunningDeployment>> Targets)
 {
     public static StackDefinition Redis { get; } = new(
-        StackConfig.Read,
+        StackConfig.ReadOnThisMachine,
         () => RedisDeployments.OfStackForEmbeddedEngine().Outputs,
         StackProgram.ReadTargets);
 

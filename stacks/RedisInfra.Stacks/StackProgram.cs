@@ -47,7 +47,7 @@ public static class StackProgram
     internal static StackUpdate? CurrentUpdate => s_updates.TryGetValue(Deployment.Instance, out var update) ? update : null;
 
     /// <summary>Reads and validates the configuration of the stack that is being deployed.</summary>
-    internal static StackConfig Load()
+    internal static StackConfig Load(DeploymentEngine engine = DeploymentEngine.Pulumi)
     {
         var (directory, stack) = (PulumiCli.ProjectDirectory(), Deployment.Instance.StackName);
         StackConfig? read = null;
@@ -56,7 +56,8 @@ public static class StackProgram
             ReportSettingErrors(() => StackFileLayout.CheckUnderPulumi(directory, stack));
         }
 
-        ReportSettingErrors(() => read = StackConfig.Read(ProgramConfig.Read(), directory, stack));
+        var asksMachine = HostInspection.IsEnabled || engine == DeploymentEngine.Embedded;
+        ReportSettingErrors(() => read = new StackConfigReader(directory, stack, asksMachine).Read(ProgramConfig.Read()));
         return read!;
     }
 

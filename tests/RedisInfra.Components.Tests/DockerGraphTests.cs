@@ -176,7 +176,7 @@ public sealed class DockerGraphTests
         });
         Assert.Contains(
             "--log-driver 'journald' --log-opt 'tag=it'\\''s redis' --ulimit nofile=65536 ",
-            (string)deployed.Mocks.Resources.Single(r => r.Name == "orders-readable").Inputs["create"],
+            (string)deployed.Mocks.Resources.Single(r => r.Name == "orders-readable").Inputs["stdin"],
             StringComparison.Ordinal);
         Assert.All(
             deployed.Mocks.OfType("docker:index/volume:Volume"),

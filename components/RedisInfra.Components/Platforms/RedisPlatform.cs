@@ -134,6 +134,9 @@ public abstract record RedisPlatform
     [EditorBrowsable(EditorBrowsableState.Never)]
     public virtual RedisPlatform In(string rootDirectory, string stack) => this with { Stack = stack };
 
+    /// <summary>Returns a copy that has asked this machine about the choices that the settings leave open. Mocks and offline validation do not call it.</summary>
+    internal virtual RedisPlatform OnThisMachine(string deployment, ComponentResourceOptions? options) => this;
+
     /// <summary>The name of the stack. If it is null, the component uses the name of its program's stack.</summary>
     internal string? Stack { get; init; }
 

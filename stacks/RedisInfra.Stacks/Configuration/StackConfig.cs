@@ -39,6 +39,10 @@ public sealed record StackConfig(
     public static StackConfig Read(IReadOnlyDictionary<string, string> config, string rootDirectory, string stack) =>
         new StackConfigReader(rootDirectory, stack).Read(config);
 
+    /// <summary>Like <see cref="Read"/>, but with the addresses that the deployments have, or would get, on this machine's platforms.</summary>
+    internal static StackConfig ReadOnThisMachine(IReadOnlyDictionary<string, string> config, string rootDirectory, string stack) =>
+        new StackConfigReader(rootDirectory, stack, asksMachine: true).Read(config);
+
     /// <summary>Checks that a Kubernetes cluster is named if a deployment needs one.</summary>
     /// <exception cref="SettingsException">No cluster is named.</exception>
     public void CheckCluster() => ThrowIfAny(Cluster.Missing(Deployments));

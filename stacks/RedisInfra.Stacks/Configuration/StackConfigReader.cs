@@ -8,7 +8,8 @@ namespace RedisInfra.Stacks;
 /// <summary>Reads and validates a stack's configuration values. An instance collects the errors of one read.</summary>
 /// <param name="rootDirectory">The project's directory.</param>
 /// <param name="stack">The stack's name.</param>
-internal sealed class StackConfigReader(string rootDirectory, string stack)
+/// <param name="asksMachine">Whether platforms may ask this machine about the choices that their settings leave open.</param>
+internal sealed class StackConfigReader(string rootDirectory, string stack, bool asksMachine = false)
 {
     private const string Prefix = StackConfig.KeyPrefix;
 
@@ -122,6 +123,8 @@ internal sealed class StackConfigReader(string rootDirectory, string stack)
         var settings = _binder.Bind<DeploymentSettings>(node, "topology", "platform").In(rootDirectory);
         var topology = _binder.BindKind<RedisTopology>(node["topology"], $"{path}.topology");
         var platform = _binder.BindKind<RedisPlatform>(node["platform"], $"{path}.platform");
+        if (asksMachine && platform is not null)
+            platform = (platform with { Stack = stack }).OnThisMachine(name, options: null);
         var errors = ValidateSettings(name, topology, platform, settings);
 
         DeploymentConfig? deployment = null;

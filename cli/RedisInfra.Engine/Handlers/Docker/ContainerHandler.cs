@@ -40,6 +40,8 @@ internal sealed class ContainerHandler(DockerCli docker, Shell shell) : DockerHa
             await DeleteAsync(context); // stop it gracefully: it may be serving clients if the state was lost or restored
         }
 
+        if (HoldsNetwork(context.Resource.Inputs))
+            await RemoveSharersAsync(context, (string)context.Resource.Inputs["name"]!);
         var id = await Docker.RunCheckedAsync(Call(context, [.. ContainerArguments.Of(context.Resource.Inputs)]));
         try
         {
@@ -71,6 +73,8 @@ internal sealed class ContainerHandler(DockerCli docker, Shell shell) : DockerHa
     {
         var inputs = context.Resource.Inputs;
         var name = (string)inputs["name"]!;
+        if (HoldsNetwork(inputs))
+            await RemoveSharersAsync(context, name);
         var graceSeconds = (long?)inputs["destroyGraceSeconds"] ?? 0;
         if (graceSeconds > 0 && !RunsToCompletion(inputs))
             await Docker.RemoveAsync(Call(context, "stop", string.Create(CultureInfo.InvariantCulture, $"--time={graceSeconds}"), name));
@@ -174,6 +178,8 @@ internal sealed class ContainerHandler(DockerCli docker, Shell shell) : DockerHa
         var logs = await Docker.RunAsync(Call(context, "logs", "--tail", "5", id));
         return (logs.Error + logs.Output).Trim().ReplaceLineEndings(" ");
     }
+
+    private static bool HoldsNetwork(JsonObject inputs) => Labels(inputs).Contains(("redisinfra.role", EngineHints.NetworkHolderRole));
 
     /// <summary>Whether the provider waits for the container to exit.</summary>
     private static bool RunsToCompletion(JsonObject inputs) => (bool?)inputs["attach"] ?? false;

@@ -51,6 +51,25 @@ internal abstract class DockerHandler(DockerCli docker) : ResourceHandler
 
     public override async Task CheckAsync(ResourceState planned) => await FindOwnAsync(planned.Provider, planned.Inputs);
 
+    /// <summary>Stops and removes the running containers that share a container's network namespace. They are created again in the new one.</summary>
+    protected async Task RemoveSharersAsync(OperationContext context, string container)
+    {
+        var names = await docker.RunCheckedAsync(new(context.Resource.Provider, ["ps", $"--filter=label={EngineHints.NetworkOfLabel}={container}", "--format={{.Names}}"]));
+        await StopAndRemoveAsync(context, names.Split('\n', StringSplitOptions.RemoveEmptyEntries), withSharers: false);
+    }
+
+    /// <summary>Descending names stop sentinels before data nodes, and replicas before the planned primary.</summary>
+    protected async Task StopAndRemoveAsync(OperationContext context, IEnumerable<string> containers, bool withSharers)
+    {
+        foreach (var container in containers.OrderDescending(StringComparer.Ordinal))
+        {
+            if (withSharers)
+                await RemoveSharersAsync(context, container);
+            await docker.RemoveAsync(new(context.Resource.Provider, ["stop", container], context.Running));
+            await docker.RemoveAsync(new(context.Resource.Provider, ["rm", container], context.Running));
+        }
+    }
+
     protected virtual JsonObject? LabelsOf(JsonObject found) => found["Labels"] as JsonObject;
 
     /// <summary>Reads the <c>labels</c> input, which the provider defines as a list of objects.</summary>

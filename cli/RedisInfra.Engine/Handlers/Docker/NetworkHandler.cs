@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Components;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
 
@@ -39,13 +40,8 @@ internal sealed class NetworkHandler(DockerCli docker) : DockerHandler(docker)
         if (foreign.Count > 0)
             throw new OperationException($"network {name} is still in use by {string.Join(" and ", foreign)}: stop or disconnect the containers that are not part of this stack (docker network disconnect {name} {foreign[0]})");
 
-        // Descending names stop sentinels before data nodes, and replicas before the planned primary.
-        foreach (var container in attached.Select(each => each.Container).OrderDescending(StringComparer.Ordinal))
-        {
-            await Docker.RemoveAsync(new(provider, ["stop", container], context.Running));
-            await Docker.RemoveAsync(new(provider, ["rm", container], context.Running));
-        }
-
+        var isShared = attached.Any(each => each.Container == $"{name}-{EngineHints.NetworkHolderRole}");
+        await StopAndRemoveAsync(context, attached.Select(each => each.Container), withSharers: isShared);
         await Docker.RemoveAsync(new(provider, ["network", "rm", name], context.Running));
     }
 

@@ -10,10 +10,13 @@ namespace RedisInfra.Components;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public record ChildRequest(string Name, Resource Parent)
 {
+    /// <summary>The children's provider, if the platform has registered one. Otherwise they inherit the component's.</summary>
+    internal ProviderResource? Provider { get; init; }
+
     /// <summary>Returns options that make a resource a child of the component.</summary>
     public CustomResourceOptions Child(params IEnumerable<Resource> dependsOn)
     {
-        var options = new CustomResourceOptions { Parent = Parent };
+        var options = new CustomResourceOptions { Parent = Parent, Provider = Provider };
         if (dependsOn.ToImmutableArray() is { IsEmpty: false } resources)
         {
             options.DependsOn = resources;

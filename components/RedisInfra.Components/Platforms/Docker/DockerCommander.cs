@@ -9,7 +9,7 @@ namespace RedisInfra.Components.Docker;
 /// <summary>Registers redis-commander. It has its own configuration volume, so that it sees only the application's password.</summary>
 internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, Credentials credentials, DockerPlatform platform)
 {
-    private const int Port = 8081;
+    private const int OwnPort = 8081;
     private const string Program = "/redis-commander";
 
     private static readonly MemorySize s_limit = MemorySize.Mebibytes(256);
@@ -17,8 +17,9 @@ internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, C
     private readonly DockerNames _names = platform.NamesOf(plan.Deployment);
 
     /// <param name="redisImage">Prepares the files, because redis-commander's own image has no <c>chown</c>.</param>
-    public Container Register(RemoteImage redisImage, Network network, Resource after)
+    public Container Register(RemoteImage redisImage, DockerNetwork network, Resource after)
     {
+        var port = network.Loopback is null ? OwnPort : plan.UiPort!.Value;
         var labels = new DockerLabels(_names, platform);
         var image = new RemoteImage($"{request.Name}-ui-image", new RemoteImageArgs { Name = platform.UiImage, KeepLocally = true }, request.Child());
         var volume = new Volume(
@@ -34,7 +35,7 @@ internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, C
             [DockerFiles.Mount(volume, DockerNames.Root)],
             $"chown -R {DockerSandbox.HelperUser} {DockerNames.Root}",
             credentials.Secrets.Apply(secrets => ImmutableArray.Create(DockerFiles.Upload(
-                DockerNames.Root, new(CommanderConfig.File, CommanderConfig.Of(plan, Port, secrets).ToJsonString(), Secret: true)))));
+                DockerNames.Root, new(CommanderConfig.File, CommanderConfig.Of(plan, port, secrets).ToJsonString(), Secret: true)))));
 
         var args = DockerSandbox.Args(platform, _names.Ui, s_limit, DockerSandbox.HelperUser);
         args.Image = image.ImageId;
@@ -42,10 +43,12 @@ internal sealed class DockerCommander(PlatformRequest request, RedisPlan plan, C
         args.Entrypoints = ["node", $"{Program}/bin/redis-commander.js"];
         args.Envs = [$"NODE_CONFIG_DIR={Program}/config:{DockerNames.Root}"];
         var addresses = string.Join(' ', plan.Nodes.Select(n => n.Address));
-        var fingerprint = credentials.Fingerprint($"{platform.RangesOf(plan.Deployment)} {addresses}");
+        var fingerprint = credentials.Fingerprint($"{platform.NetworkTextOf(plan)} {addresses}");
         args.Labels = labels.OfContainer("ui", Output.Format($"{fingerprint}{credentials.FingerprintOfCertificates}"));
-        args.NetworksAdvanced = [new ContainerNetworksAdvancedArgs { Name = network.Name!, Ipv4Address = platform.SubnetOf(plan.Deployment).Ui }];
-        args.Ports = [new ContainerPortArgs { Internal = Port, External = plan.UiPort!.Value, Ip = "127.0.0.1" }];
+        network.Join(
+            args,
+            new() { Ipv4Address = platform.SubnetOf(plan.Deployment).Ui },
+            own => own.Ports = [new ContainerPortArgs { Internal = port, External = plan.UiPort!.Value, Ip = "127.0.0.1" }]);
         args.Volumes = [new ContainerVolumeArgs { VolumeName = volume.Name!, ContainerPath = DockerNames.Root, ReadOnly = true }];
         return new Container($"{request.Name}-ui", args, request.Replaced(after, files));
     }

@@ -20,11 +20,11 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
             : "";
         return new(
             Digest.Of(settings.Memory.Limit.ToString()),
-            Digest.Of($"{FingerprintOf(node, plan, settings)} {platform.Image} {platform.ContainerSettingsText} {DockerPlatform.GraceSeconds(plan, node)} {certificate}"));
+            Digest.Of($"{FingerprintOf(node, plan, settings)} {platform.Image} {platform.ContainerSettingsOf(plan)} {DockerPlatform.GraceSeconds(plan, node)} {certificate}"));
     }
 
     public Container Node(
-        NodePlan node, RemoteImage image, Network network, Volume data, Volume configuration, Resource after)
+        NodePlan node, RemoteImage image, DockerNetwork network, Volume data, Volume configuration, Resource after)
     {
         var args = DockerSandbox.Args(platform, _names.Node(node.Name), request.Args.Settings.Memory.Limit, DockerSandbox.NodeUser);
         args.Image = image.ImageId;
@@ -44,13 +44,12 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
             args.Labels.Add(new ContainerLabelArgs { Label = "redisinfra.certificate", Value = credentials.FingerprintOfCertificate(node.Name) });
         }
 
-        args.NetworksAdvanced = [Endpoint(node, network)];
+        network.Join(args, Endpoint(node), own => own.Publish(platform, node.Ports));
         args.Volumes =
         [
             new ContainerVolumeArgs { VolumeName = data.Name!, ContainerPath = DataDirectory },
             new ContainerVolumeArgs { VolumeName = configuration.Name!, ContainerPath = DockerNames.Root, ReadOnly = true },
         ];
-        args.Publish(platform, node.Ports);
         args.Tmpfs = new InputMap<string> { { "/tmp", "rw,noexec,nosuid,size=16m" } };
         var grace = DockerPlatform.GraceSeconds(plan, node);
         (args.StopTimeout, args.DestroyGraceSeconds) = (grace, grace);
@@ -85,11 +84,10 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
         return configuration.Replace($" slave {Limits(settings.Memory.ReplicaBuffer)}", $" slave {Limits(buffer: null)}", StringComparison.Ordinal);
     }
 
-    private ContainerNetworksAdvancedArgs Endpoint(NodePlan node, Network network)
+    private ContainerNetworksAdvancedArgs Endpoint(NodePlan node)
     {
         var endpoint = new ContainerNetworksAdvancedArgs
         {
-            Name = network.Name!,
             Ipv4Address = platform.AddressOf(plan, node),
             Aliases = [node.Name],
         };

@@ -14,23 +14,17 @@ internal sealed class DockerExporter(PlatformRequest request, RedisPlan plan, Cr
 
     private readonly DockerNames _names = platform.NamesOf(plan.Deployment);
 
-    public Container Register(RemoteImage image, RemoteImage exporterImage, Network network, Resource after)
+    public Container Register(RemoteImage image, RemoteImage exporterImage, DockerNetwork network, Resource after)
     {
         var labels = new DockerLabels(_names, platform);
         var args = DockerSandbox.Args(platform, _names.Exporter, s_limit, DockerSandbox.HelperUser);
         args.Image = exporterImage.ImageId;
         args.Command = [.. Arguments()];
         args.Labels = labels.OfContainer("exporter", credentials.FingerprintOfMonitor(string.Join(' ', plan.Nodes.Select(n => n.Address))));
-        args.NetworksAdvanced =
-        [
-            new ContainerNetworksAdvancedArgs
-            {
-                Name = network.Name!,
-                Ipv4Address = platform.SubnetOf(plan.Deployment).Exporter,
-                Aliases = [$"{plan.Deployment}-exporter"],
-            },
-        ];
-        args.Publish(platform, [plan.Exporter!.Value.Port]);
+        network.Join(
+            args,
+            new() { Ipv4Address = platform.SubnetOf(plan.Deployment).Exporter, Aliases = [$"{plan.Deployment}-exporter"] },
+            own => own.Publish(platform, [plan.Exporter!.Value.Port]));
         if (request.Args.Settings is { Auth.Enabled: false, Tls.Enabled: false })
         {
             return new Container($"{request.Name}-exporter", args, request.Replaced(after));

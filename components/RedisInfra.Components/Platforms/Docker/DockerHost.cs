@@ -1,4 +1,7 @@
-using System.Diagnostics.CodeAnalysis;
+using System.Collections.Immutable;
+using System.Net.NetworkInformation;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -10,7 +13,7 @@ internal sealed class DockerHost(string? host)
     public IEnumerable<HostNeed> Needs =>
     [
         HostNeed.Program("nodes", "https://docs.docker.com/engine/install", "docker"),
-        new("engine", "nodes", "start Docker, or select another daemon with `platform.host` or DOCKER_HOST", Information("{{.ServerVersion}}")),
+        new("engine", "nodes", "start Docker, or select another daemon with `docker context use` or `platform.host`", Information("{{.ServerVersion}}")),
         PulumiCli.Need with { Optional = true },
     ];
 
@@ -22,12 +25,38 @@ internal sealed class DockerHost(string? host)
             yield break;
         }
 
-        if (!CanReachContainers(information, out var cause))
+        if ((platform.Site?.Endpoint ?? FindEndpoint()) is { IsRemote: true } remote)
         {
             yield return new SettingError("platform.hostAddress", Found: null,
-                $"{cause}, so this machine cannot reach container addresses; set `hostPorts: true`, and set `hostAddress` to "
+                $"the Docker daemon {remote.Host} is remote, so this machine cannot reach container addresses; set `hostPorts: true`, and set `hostAddress` to "
                 + "an address of the Docker host that containers can also reach, such as 192.168.1.20");
         }
+        else if (!platform.UsesLoopback && IsolationOf(information) is { } cause)
+        {
+            yield return new SettingError("platform.loopback", platform.Loopback is null ? null : "false",
+                $"{cause}, so this machine cannot reach container addresses; set `loopback: true`, which restarts the nodes on ports of 127.0.0.1")
+            { Code = "containers-unreachable" };
+        }
+    }
+
+    /// <summary>Looks for a deployment's network, and for a new deployment also at the kind of daemon. Changes nothing.</summary>
+    public DockerSite Inspect(DockerNames names)
+    {
+        // Neither choice depends on a remote daemon that the settings name, so reading the settings does not wait for it.
+        var endpoint = FindEndpoint();
+        if (endpoint is null or { IsRemote: true, IsFromContext: false })
+            return new(endpoint, NetworkLabels: null, HidesContainers: false);
+        if (RunDocker("network", "inspect", "--format", "{{json .Labels}}", names.Network) is { } labels)
+            return new(endpoint, JsonSerializer.Deserialize<ImmutableDictionary<string, string>>(labels) ?? [], HidesContainers: false);
+        return new(endpoint, NetworkLabels: null, HidesContainers: !endpoint.IsRemote && HidesContainers(endpoint));
+    }
+
+    /// <summary>Returns the daemon's address, from the settings, DOCKER_HOST or the current context. Null if the docker command cannot tell.</summary>
+    public DockerEndpoint? FindEndpoint()
+    {
+        if ((host ?? Environment.GetEnvironmentVariable("DOCKER_HOST")) is { Length: > 0 } named)
+            return new(named);
+        return RunDocker("context", "inspect") is ['[', ..] contexts ? DockerEndpoint.OfContext(JsonNode.Parse(contexts)) : null;
     }
 
     /// <summary>Returns the engine that created a deployment's containers. Null if there are none, or if the daemon does not answer.</summary>
@@ -44,18 +73,35 @@ internal sealed class DockerHost(string? host)
         return containers.Contains("pulumi=true", StringComparison.Ordinal) ? DeploymentEngine.Pulumi : DeploymentEngine.Embedded;
     }
 
-    private bool CanReachContainers(string information, [NotNullWhen(false)] out string? cause)
+    private static string? IsolationOf(string information)
     {
-        var daemon = host ?? Environment.GetEnvironmentVariable("DOCKER_HOST");
-        cause = null;
-        if (daemon is not null && !daemon.StartsWith("unix:", StringComparison.Ordinal))
-            cause = $"the Docker daemon {daemon} is remote";
-        else if (information.Contains("Docker Desktop", StringComparison.Ordinal))
-            cause = "this is Docker Desktop";
-        else if (information.Contains("rootless", StringComparison.Ordinal))
-            cause = "the Docker daemon is rootless";
-        return cause is null;
+        if (information.Contains("Docker Desktop", StringComparison.Ordinal))
+            return "this is Docker Desktop";
+        return information.Contains("rootless", StringComparison.Ordinal) ? "the Docker daemon is rootless" : null;
     }
+
+    // Container addresses are reachable only if the daemon runs on this kernel, in this network namespace.
+    private bool HidesContainers(DockerEndpoint endpoint)
+    {
+        if (Information("{{.KernelVersion}} {{.OperatingSystem}} {{.SecurityOptions}}") is not { } information || information.StartsWith('['))
+            return false;
+        return !OperatingSystem.IsLinux()
+            || IsolationOf(information) is not null
+            || !information.StartsWith(File.ReadAllText("/proc/sys/kernel/osrelease").Trim(), StringComparison.Ordinal)
+            || (endpoint.Socket is { } socket && !IsBoundHere(socket))
+            || !HasDefaultBridge();
+    }
+
+    // This file lists only the sockets of the reader's network namespace. A socket's path is its eighth field.
+    private static bool IsBoundHere(string socket) => File.ReadLines("/proc/net/unix")
+        .Select(line => line.Split(' ', 8, StringSplitOptions.RemoveEmptyEntries).ElementAtOrDefault(7))
+        .Distinct(StringComparer.Ordinal)
+        .Any(path => path is ['/', ..] && RealPath.AreSame(path, socket));
+
+    // A daemon without a default bridge says nothing about its namespace.
+    private bool HasDefaultBridge() =>
+        RunDocker("network", "inspect", "--format", "{{index .Options \"com.docker.network.bridge.name\"}}", "bridge") is not { } bridge
+        || NetworkInterface.GetAllNetworkInterfaces().Any(each => each.Name == bridge);
 
     private string? Information(string format) => RunDocker("info", "--format", format);
 

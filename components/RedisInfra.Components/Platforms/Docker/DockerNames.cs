@@ -20,6 +20,8 @@ internal sealed record DockerNames(string Stack, string Deployment)
 
     public string Exporter => $"{Stack}-{Deployment}-exporter";
 
+    public string Loopback => $"{Stack}-{Deployment}-loopback";
+
     public string Ui => $"{Stack}-{Deployment}-ui";
 
     public string Node(string node) => $"{Stack}-{node}";

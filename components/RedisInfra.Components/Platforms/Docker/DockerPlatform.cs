@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Globalization;
 using System.Net;
+using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Docker;
 using RedisInfra.Components.Docker;
@@ -52,11 +53,17 @@ public sealed record DockerPlatform : NodePlatform
     public bool HostPorts { get; init; }
 
     /// <summary>
-    /// The address that nodes announce, and at which both clients and containers reach the published ports. Set it if container addresses are
-    /// unreachable: with Docker Desktop, a rootless or remote daemon, or clients on other machines. Default: nodes announce their container addresses.
+    /// The address that nodes announce, and at which both clients and containers reach the published ports. Set it for a remote daemon, or
+    /// for clients on other machines. Default: nodes announce their container addresses.
     /// </summary>
     /// <example>192.168.1.20</example>
     public string? HostAddress { get; init; }
+
+    /// <summary>
+    /// Whether the nodes share one network namespace and announce ports of 127.0.0.1, which are published on this machine. Default: a new deployment
+    /// does so if this machine cannot reach container addresses, as with Docker Desktop, Colima or a rootless daemon, and a deployed one keeps its choice.
+    /// </summary>
+    public bool? Loopback { get; init; }
 
     /// <summary>
     /// The Docker daemon, in the format of <c>DOCKER_HOST</c>. Default: the daemon that the docker command uses. In your own program, also pass a
@@ -76,6 +83,19 @@ public sealed record DockerPlatform : NodePlatform
     public ImmutableSortedDictionary<string, int> Ulimits { get; init; } = ImmutableSortedDictionary<string, int>.Empty;
 
     public override string Kind => "docker";
+
+    /// <summary>What the daemon says about the deployment. Null if it was not asked, as under mocks.</summary>
+    internal DockerSite? Site { get; init; }
+
+    internal bool UsesLoopback => HostAddress is null && (Loopback ?? Site is { UsesLoopback: true });
+
+    private bool HasGivenProvider { get; init; }
+
+    internal override RedisPlatform OnThisMachine(string deployment, ComponentResourceOptions? options) =>
+        this with { Site = Site ?? new DockerHost(Host).Inspect(NamesOf(deployment)), HasGivenProvider = HasDockerProvider(options) };
+
+    /// <summary>Returns the container that publishes the deployment's ports on 127.0.0.1, or null if it has none.</summary>
+    internal DockerLoopback? LoopbackOf(RedisPlan plan) => UsesLoopback ? new(plan, this) : null;
 
     public override IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings) =>
         DockerRules.Validate(this, topology, settings);
@@ -99,8 +119,24 @@ public sealed record DockerPlatform : NodePlatform
     }
 
     // A parent may pass on a provider that cannot be read here.
-    private static bool MayHaveDockerProvider(ComponentResourceOptions? options) =>
-        options is not null && (options.Parent is not null || options.Provider is Provider || options.Providers.OfType<Provider>().Any());
+    private static bool MayHaveDockerProvider(ComponentResourceOptions? options) => options?.Parent is not null || HasDockerProvider(options);
+
+    private static bool HasDockerProvider(ComponentResourceOptions? options) =>
+        options is not null && (options.Provider is Provider || options.Providers.OfType<Provider>().Any());
+
+    // The default provider ignores `docker context use`. The embedded engine needs no provider, because it runs the docker command.
+    private Provider? RegisterContextProvider(ChildRequest request)
+    {
+        if (Engine != DeploymentEngine.Pulumi || Host is not null || HasGivenProvider || Site is not { FollowsContext: true, Endpoint: { } endpoint })
+            return null;
+        var configured = new Pulumi.Config("docker");
+        if ((configured.Get("host") ?? configured.Get("context") ?? configured.Get("registryAuth")) is not null)
+            return null;
+        var args = new ProviderArgs { Host = endpoint.Host };
+        if (endpoint.CertificatePath is { } path)
+            args.CertPath = path;
+        return new($"{request.Name}-docker", args, request.Child());
+    }
 
     private static bool IsDefaultDaemon(string host) =>
         host == new Pulumi.Config("docker").Get("host") || host == Environment.GetEnvironmentVariable("DOCKER_HOST");
@@ -113,7 +149,7 @@ public sealed record DockerPlatform : NodePlatform
 
     internal override bool RetainsData => true;
 
-    internal override bool SharesHostPorts => HostPorts;
+    internal override bool SharesHostPorts => HostPorts || UsesLoopback;
 
     internal override string? Daemon => Host;
 
@@ -124,13 +160,14 @@ public sealed record DockerPlatform : NodePlatform
     public override IEnumerable<Claim> Claims(RedisPlan plan)
     {
         var claims = new List<Claim>();
-        if (HostPorts)
+        if (SharesHostPorts)
         {
             // Without a host address, the ports are published on loopback.
             foreach (var claim in base.Claims(plan))
                 claims.Add(HostAddress is null ? claim with { Thing = $"127.0.0.1:{claim.Thing.Split(':')[^1]}" } : claim);
         }
 
+        claims.AddRange(LoopbackOf(plan)?.SpareClaims() ?? []);
         if (plan.UiPort is { } port)
             claims.Add(new("monitoring.ui.port", string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}"), $"{plan.Deployment}'s web UI"));
         claims.Add(new("platform.subnet", SubnetOf(plan.Deployment).ToString(), plan.Deployment));
@@ -139,14 +176,26 @@ public sealed record DockerPlatform : NodePlatform
         return claims;
     }
 
+    // Prometheus has its own network namespace, so it reaches the exporter at the shared namespace's address in the network.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public override JsonObject ScrapeJobOf(WatchedDeployment deployment)
+    {
+        if (!UsesLoopback || deployment.Plan is not { Exporter: { } exporter } plan)
+            return base.ScrapeJobOf(deployment);
+        return base.ScrapeJobOf(deployment with { Plan = plan with { Exporter = exporter with { Host = SubnetOf(plan.Deployment).Exporter } } });
+    }
+
     internal DockerSubnet SubnetOf(string deployment) => DockerSubnet.Of(IPNetwork.Parse(Subnet), $"{StackName}/{deployment}");
 
     /// <summary>Returns the deployment's IPv6 subnet, or null if it has only IPv4.</summary>
     internal DockerSubnet? Ipv6SubnetOf(string deployment) =>
         Ipv6Subnet is null ? null : DockerSubnet.Of(IPNetwork.Parse(Ipv6Subnet), $"{StackName}/{deployment}");
 
-    /// <summary>Returns the deployment's subnets as text, for the fingerprints of containers that are replaced when a subnet changes.</summary>
-    internal string RangesOf(string deployment) => $"{SubnetOf(deployment)}{(Ipv6SubnetOf(deployment) is { } second ? $" {second}" : "")}";
+    /// <summary>Returns the deployment's subnets and loopback ports as text, for the fingerprints of containers that are replaced with the network.</summary>
+    internal string NetworkTextOf(RedisPlan plan) =>
+        $"{SubnetOf(plan.Deployment)}{(Ipv6SubnetOf(plan.Deployment) is { } second ? $" {second}" : "")}{LoopbackTextOf(plan)}";
+
+    private string LoopbackTextOf(RedisPlan plan) => LoopbackOf(plan) is { } loopback ? $" {loopback.PortsText}" : "";
 
     internal DockerNames NamesOf(string deployment) => new(StackName, deployment);
 
@@ -155,7 +204,7 @@ public sealed record DockerPlatform : NodePlatform
         (int)Math.Ceiling(plan.Shape.Handover.TotalSeconds) + plan.Shape.StopSecondsOf(node.Kind);
 
     protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) => new DockerAddressing(
-        SubnetOf(deployment), HostAddress, HostPorts ? topology.HostPorts.With(settings) : null, s_ownPorts.With(settings))
+        SubnetOf(deployment), UsesLoopback ? DockerLoopback.Address : HostAddress, SharesHostPorts ? topology.HostPorts.With(settings) : null, s_ownPorts.With(settings))
     {
         HasIpv6 = Ipv6Subnet is not null,
     };
@@ -163,9 +212,10 @@ public sealed record DockerPlatform : NodePlatform
     private protected override ModuleBundle Bundle => ModuleBundle.OfImage(Image);
 
     private protected override DeployedNodes DeployNodes(PlatformRequest request, RedisPlan plan, Credentials credentials) =>
-        new DockerResources(request, plan, credentials, this).Register();
+        new DockerResources(request with { Provider = RegisterContextProvider(request) }, plan, credentials, this).Register();
 
-    internal override Output<string> RunPrometheus(PrometheusRequest request) => new DockerPrometheus(request, this).Register().Stdout;
+    internal override Output<string> RunPrometheus(PrometheusRequest request) =>
+        new DockerPrometheus(request with { Provider = RegisterContextProvider(request) }, this).Register().Stdout;
 
     internal override DeploymentEngine? OwnerOf(RedisPlan plan) => new DockerHost(Host).OwnerOf(NamesOf(plan.Deployment));
 
@@ -175,10 +225,13 @@ public sealed record DockerPlatform : NodePlatform
             Access = AccessTo(plan),
             DataName = DeploymentOrigin.DataNameIn(StackName, plan.Deployment),
             PlatformMayHoldSecret = !Logging.Options.IsEmpty || !Labels.IsEmpty,
-            Rules = new DockerChangeRules(PublishesPorts: HostPorts),
-            PlatformSettings = $"{Image} {ContainerSettingsText}",
+            Rules = new DockerChangeRules(PublishesPorts: SharesHostPorts) { MovesLoopback = MovesLoopback(plan) },
+            PlatformSettings = $"{Image} {ContainerSettingsOf(plan)}",
             RevisionOf = node => DockerContainers.RevisionOf(node, plan, settings, this),
         };
+
+    private bool MovesLoopback(RedisPlan plan) =>
+        Site is { NetworkLabels: not null } site && (LoopbackOf(plan) is { } loopback ? !loopback.IsKept : site.UsesLoopback);
 
     internal override IEnumerable<PlatformAccess> LocationsOf(RedisPlan plan) => [AccessTo(plan)];
 
@@ -200,7 +253,7 @@ public sealed record DockerPlatform : NodePlatform
             Log = Docker($"logs --tail \"${{LINES:-100}}\" ${{FOLLOW:+--follow}} {name}"),
             Damage = Docker($"exec {name} sh {DockerNames.Script} damage"),
             AcceptLoss = Docker($"exec {name} sh {DockerNames.Script} accept-loss"),
-            Partition = new()
+            Partition = UsesLoopback ? null : new()
             {
                 Means = "docker network disconnect",
                 Cut = Command($"network disconnect {names.Network} {name}"),
@@ -249,9 +302,9 @@ public sealed record DockerPlatform : NodePlatform
         $"{{ {Docker($"exec {container} sh {DockerNames.Script} savable{(all ? " all" : "")}")} || [ $? -ne 4 ]; }}";
 
     /// <summary>The settings that apply to all containers, as text for fingerprints. A change replaces the containers.</summary>
-    internal string ContainerSettingsText =>
+    internal string ContainerSettingsOf(RedisPlan plan) =>
         $"{Subnet} {HostPorts} {HostAddress} {Logging.Driver} {string.Join(' ', Logging.Effective)} "
-        + $"{string.Join(' ', Labels)} {string.Join(' ', Ulimits)}{(Ipv6Subnet is null ? "" : $" {Ipv6Subnet}")}";
+        + $"{string.Join(' ', Labels)} {string.Join(' ', Ulimits)}{(Ipv6Subnet is null ? "" : $" {Ipv6Subnet}")}{LoopbackTextOf(plan)}";
 
     /// <summary>Builds a docker command line that discards its standard output.</summary>
     internal string Command(string words) => $"{Docker(words)} >/dev/null";

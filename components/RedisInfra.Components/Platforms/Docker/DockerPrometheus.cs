@@ -4,7 +4,6 @@ using Pulumi.Docker;
 using Pulumi.Docker.Inputs;
 using RedisInfra.Topology;
 using Command = Pulumi.Command.Local.Command;
-using CommandArgs = Pulumi.Command.Local.CommandArgs;
 
 namespace RedisInfra.Components.Docker;
 
@@ -45,7 +44,7 @@ internal sealed class DockerPrometheus(PrometheusRequest request, DockerPlatform
         args.Image = image.ImageId;
         args.Command = [.. PrometheusFiles.ArgumentsOf(DockerNames.Root, Data, $":{Port}")];
         // A change of subnet replaces a deployment's network, so this label replaces the container and it joins the new network.
-        var subnets = request.Deployments.Select(d => ((DockerPlatform)d.Args.Platform).RangesOf(d.Plan.Deployment));
+        var subnets = request.Deployments.Select(d => ((DockerPlatform)d.Args.Platform).NetworkTextOf(d.Plan));
         args.Labels = _labels.OfContainer("prometheus", Digest.Of(string.Join(' ', subnets)));
         args.NetworksAdvanced = request.Deployments.Select(EndpointIn).ToList();
         args.Ports = [new ContainerPortArgs { Internal = Port, External = request.Port, Ip = "127.0.0.1" }];
@@ -76,15 +75,11 @@ internal sealed class DockerPrometheus(PrometheusRequest request, DockerPlatform
             done
             {{platform.Command($"exec {_server} sh -c 'kill -HUP 1'")}} >&2
             """;
-        return new Command(
-            $"{request.Name}-reload",
-            new CommandArgs
-            {
-                Create = reload,
-                Update = reload,
-                Environment = { ["REDISINFRA_CONFIGURATION"] = request.Files.Apply(read => Digest.Of(string.Concat(read.Values))) },
-            },
-            request.Child(server, files));
+        var command = new DockerCommand(reload)
+        {
+            Environment = { ["REDISINFRA_CONFIGURATION"] = request.Files.Apply(read => Digest.Of(string.Concat(read.Values))) },
+        };
+        return command.Register($"{request.Name}-reload", request.Child(server, files));
     }
 
     private Volume Volume(string suffix, string name, Resource after) => new(

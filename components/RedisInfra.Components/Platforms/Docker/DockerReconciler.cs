@@ -3,7 +3,6 @@ using Pulumi.Docker;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using Command = Pulumi.Command.Local.Command;
-using CommandArgs = Pulumi.Command.Local.CommandArgs;
 
 namespace RedisInfra.Components.Docker;
 
@@ -19,35 +18,32 @@ internal sealed class DockerReconciler(PlatformRequest request, RedisPlan plan, 
 
     /// <summary>Registers the Command whose delete removes containers that an interrupted create left outside the state.</summary>
     /// <remarks>It is deleted after the nodes and before the network, which those containers would keep in use.</remarks>
-    public Command Cleanup(Network network) => new(
-        $"{request.Name}-cleanup",
-        new CommandArgs
-        {
-            Create = "sh -s claim",
-            Delete = "sh -s sweep",
-            Stdin = Script(("remove_record", platform.AccessTo(plan).RemoveRecordCommand)),
-        },
-        request.Child(network));
+    public Command Cleanup(Network network)
+    {
+        var script = Script(("remove_record", platform.AccessTo(plan).RemoveRecordCommand));
+        return new DockerCommand(Run(script, "claim")) { Delete = Run(script, "sweep") }.Register($"{request.Name}-cleanup", request.Child(network));
+    }
 
     /// <summary>Makes the form Command also restart failed nodes and stop dropped nodes.</summary>
     /// <param name="onFailure">Shell text that follows the command and handles its failure.</param>
     /// <param name="containers">The nodes and the container that uploads their files. If one is replaced, the whole deployment is reconciled.</param>
     /// <returns>The Command's <see cref="CommandRevision"/>.</returns>
-    public Output<string> Extend(CommandArgs form, string onFailure, IEnumerable<Container> containers)
+    public Output<string> Extend(DockerCommand form, string onFailure, IEnumerable<Container> containers)
     {
         var script = Script(
-            ("nodes", string.Join('\n', plan.Nodes.Select(node => $"{_names.Node(node.Name)} {platform.EndpointOf(plan, node)}"))),
+            ("nodes", string.Join('\n', plan.Nodes.Select(node => $"{_names.Node(node.Name)} {(platform.UsesLoopback ? "" : platform.EndpointOf(plan, node))}"))),
             ("helpers", $"{(plan.Exporter is null ? "" : _names.Exporter)} {(plan.UiPort is null ? "" : _names.Ui)}"));
-        string Run(string verb) => $"sh -c {ShellWord.Of(script)} docker-reconcile.sh {verb}";
+        var isPublished = platform.LoopbackOf(plan) is { } loopback ? $"{loopback.Probe} && " : "";
 
         // The stored revision need not be deleted first: a revert uploads the files again, with a container that has a new id.
         var inputs = Output.All(containers.Select(container => container.Id)).Apply(ids => $"{script} {string.Join(' ', ids)}");
-        var revision = CommandRevision.Of(inputs, Run("revision"), Run("reconciled"));
-        form.Create = form.Update = $"sh -s reconcile {onFailure}";
-        form.Stdin = script;
+        var revision = CommandRevision.Of(inputs, Run(script, "revision"), isPublished + Run(script, "reconciled"));
+        form.Apply = $"{Run(script, "reconcile")} {onFailure}";
         form.Environment.Add(CommandRevision.Variable, revision);
         return revision;
     }
+
+    private static string Run(string script, string verb) => $"sh -c {ShellWord.Of(script)} docker-reconcile.sh {verb}";
 
     private string Script(params (string Name, string Value)[] more)
     {

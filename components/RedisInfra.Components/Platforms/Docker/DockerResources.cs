@@ -4,7 +4,6 @@ using Pulumi.Docker;
 using Pulumi.Docker.Inputs;
 using RedisInfra.Topology;
 using Command = Pulumi.Command.Local.Command;
-using CommandArgs = Pulumi.Command.Local.CommandArgs;
 
 namespace RedisInfra.Components.Docker;
 
@@ -22,6 +21,7 @@ internal sealed class DockerResources
     private readonly DockerSubnet _subnet;
     private readonly DockerPreflightChecks _checks;
     private readonly DockerReconciler? _reconciler;
+    private readonly DockerLoopback? _loopback;
 
     public DockerResources(PlatformRequest request, RedisPlan plan, Credentials credentials, DockerPlatform platform)
     {
@@ -34,6 +34,7 @@ internal sealed class DockerResources
         _reconciler = platform.Engine == DeploymentEngine.Pulumi ? new(request, plan, platform) : null;
         _checks = new(plan, platform, _names);
         _subnet = platform.SubnetOf(plan.Deployment);
+        _loopback = platform.LoopbackOf(plan);
     }
 
     /// <summary>Registers all resources.</summary>
@@ -46,10 +47,12 @@ internal sealed class DockerResources
         var files = new DockerFiles(_request, _plan, _credentials, _labels, _platform).Register(image, configuration, data);
         var containers = new DockerContainers(_request, _plan, _credentials, _platform);
         var readable = RegisterPreflightChecks(image, files);
-        var network = Network(readable); // replacing the network replaces all nodes
+        var bridge = Network(readable); // replacing the network replaces all nodes
+        Resource prepared = _reconciler?.Cleanup(bridge) ?? readable;
+        var network = new DockerNetwork(bridge, _loopback?.Register(_request, bridge, prepared));
 
         // Each node depends on the previous one, with the planned primary as the last data node. Replacing them all then needs only one switchover.
-        var nodes = new List<Resource> { _reconciler?.Cleanup(network) ?? readable };
+        var nodes = new List<Resource> { prepared };
         foreach (var node in _plan.DataNodes.Reverse().Concat(_plan.Sentinels))
         {
             nodes.Add(containers.Node(node, image, network, data[node.Name], configuration, nodes[^1]));
@@ -71,7 +74,7 @@ internal sealed class DockerResources
         }
 
         var ready = helpers.Aggregate(lastCommand.Stdout, (known, container) => Output.Tuple(known, container.Name).Apply(t => t.Item1));
-        return new(ready, network.Name!)
+        return new(ready, bridge.Name!)
         {
             Revision = revision,
             TrackedInputs = revision is null
@@ -86,12 +89,18 @@ internal sealed class DockerResources
 
     private Network Network(Resource after)
     {
+        var labels = _labels.Of("network").Concat(_loopback?.NetworkLabels ?? []).ToList();
+        if (_request.Provider is not null || _platform.Site?.Label(DockerSite.ProviderLabel) is not null)
+        {
+            labels.Add((DockerSite.ProviderLabel, "context"));
+        }
+
         var args = new NetworkArgs
         {
             Name = _names.Network,
             Driver = "bridge",
             IpamConfigs = { new NetworkIpamConfigArgs { Subnet = _subnet.ToString(), Gateway = _subnet.Gateway } },
-            Labels = _labels.Of("network").Select(l => new NetworkLabelArgs { Label = l.Name, Value = l.Value }).ToList(),
+            Labels = labels.Select(l => new NetworkLabelArgs { Label = l.Name, Value = l.Value }).ToList(),
         };
         if (_platform.Ipv6SubnetOf(_plan.Deployment) is { } second)
         {
@@ -119,11 +128,9 @@ internal sealed class DockerResources
         var sample = _plan.DataNodes.First();
         var tls = _request.Args.Settings.Tls.Enabled;
         var check = $"{_checks.Readable} && {(tls ? $"{_checks.Reachable} && " : "")}{_checks.Savable} && {_checks.Loadable}";
-        var configuration = Digest.Of($"{sample.Configuration} {_platform.ContainerSettingsText} {DockerPlatform.GraceSeconds(_plan, sample)}");
-        var args = new CommandArgs
+        var configuration = Digest.Of($"{sample.Configuration} {_platform.ContainerSettingsOf(_plan)} {DockerPlatform.GraceSeconds(_plan, sample)}");
+        var args = new DockerCommand(check)
         {
-            Create = check,
-            Update = check,
             Environment = { ["REDISINFRA_IMAGE"] = image.ImageId, ["REDISINFRA_CONFIGURATION"] = configuration },
         };
         if (tls)
@@ -137,7 +144,7 @@ internal sealed class DockerResources
             args.Delete = _platform.AccessTo(_plan).RemoveRecordCommand;
         }
 
-        return new Command($"{_request.Name}-readable", args, _request.Child(files));
+        return args.Register($"{_request.Name}-readable", _request.Child(files));
     }
 
     // Applies changes of users, passwords and certificates to the running nodes, without a restart.
@@ -145,10 +152,8 @@ internal sealed class DockerResources
     {
         var verbs = _plan.Nodes.Select(n => _platform.Command($"exec {_names.Node(n.Name)} sh {DockerNames.Script} secrets")).ToList();
         var auth = _request.Args.Settings.Auth;
-        var args = new CommandArgs
+        var args = new DockerCommand(string.Join(" && ", verbs))
         {
-            Create = string.Join(" && ", verbs),
-            Update = string.Join(" && ", verbs),
             Environment =
             {
                 ["REDISINFRA_USERS"] = _credentials.Fingerprint(
@@ -162,10 +167,11 @@ internal sealed class DockerResources
             args.Environment.Add(CommandRevision.Variable, revision);
         }
 
-        return new Command($"{_request.Name}-secrets", args, _request.Child(form));
+        return args.Register($"{_request.Name}-secrets", _request.Child(form));
     }
 
-    private string PlanText() => $"{_plan.Fingerprint} {_platform.Image}{(_platform.Ipv6SubnetOf(_plan.Deployment) is { } second ? $" {second}" : "")}";
+    private string PlanText() => $"{_plan.Fingerprint} {_platform.Image}{(_platform.Ipv6SubnetOf(_plan.Deployment) is { } second ? $" {second}" : "")}"
+        + (_loopback is null ? "" : $" {_loopback.PortsText}");
 
     // The script runs in a new container, because the nodes' own containers may be the ones that do not start.
     private string Diagnose()
@@ -182,21 +188,24 @@ internal sealed class DockerResources
         var first = _names.Node(_plan.Nodes[0].Name);
         string Verb(string verb) => _platform.Command($"exec --env NODE_HOME={DockerNames.FormHome} {first} sh {DockerNames.Script} {verb}");
         var onFailure = $"|| {{ {Diagnose()} >&2; exit 1; }}";
-        var args = new CommandArgs
+        var args = new DockerCommand($"{Verb("form")} {onFailure}")
         {
-            Create = $"{Verb("form")} {onFailure}",
-            Update = $"{Verb("form")} {onFailure}",
             // This runs before the nodes are deleted. Docker would kill a node that cannot save, and its retained volume would lack the unsaved data.
             Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_checks.AllSavable}) "
                 + $"|| {{ echo 'fix the error above, or discard the data with --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
             Environment =
             {
-                [EngineHints.Probe] = Verb("formed"),
+                [EngineHints.Probe] = _loopback is null ? Verb("formed") : $"{_loopback.Probe} && {Verb("formed")}",
                 // A change to any node runs this Command again, which reconciles the whole deployment.
                 [PlanVariable] = PlanText(),
             },
         };
         var revision = _reconciler?.Extend(args, onFailure, after.OfType<Container>().Append(files));
-        return (new Command($"{_request.Name}-form", args, _request.Child(after)), revision);
+        if (_loopback is not null)
+        {
+            args.Apply = $"{_loopback.Repair} || exit 1\n{args.Apply}";
+        }
+
+        return (args.Register($"{_request.Name}-form", _request.Child(after)), revision);
     }
 }

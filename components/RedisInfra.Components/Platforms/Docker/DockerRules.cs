@@ -87,6 +87,12 @@ internal static partial class DockerRules
             yield break;
         }
 
+        if (platform.Loopback == true)
+        {
+            yield return new SettingError("platform.loopback", "true", "makes the nodes announce 127.0.0.1; remove either this setting or `hostAddress`")
+            { Code = "conflicting-settings" };
+        }
+
         if (!platform.HostPorts)
         {
             yield return new SettingError("platform.hostAddress", host,
@@ -104,7 +110,7 @@ internal static partial class DockerRules
         {
             yield return new SettingError("platform.hostAddress", host,
                 "is a loopback address, which points each container at itself and works only for a single node without monitoring; use another address "
-                + "of the host, such as 192.168.1.20")
+                + "of the host, such as 192.168.1.20, or replace this setting with `loopback: true`")
             { Code = "loopback-address" };
         }
     }

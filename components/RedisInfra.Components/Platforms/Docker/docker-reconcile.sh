@@ -23,7 +23,7 @@ in_volume() {
 in_first_node() { docker exec --env "NODE_HOME=$form_home" "${nodes%% *}" sh "$script" "$1"; }
 
 # recover_nodes: reconnects and resumes every planned container. Fails if one is missing. Each line of $nodes has a container's name and the options that
-# connect it to the network.
+# connect it to the network. A container that shares a network namespace has none.
 recover_nodes() {
   local name endpoint state
   echo "$nodes" | while read -r name endpoint; do
@@ -32,7 +32,7 @@ recover_nodes() {
       exit 1
     }
     # shellcheck disable=SC2086 # a list of options
-    [ "${state#* }" != 0 ] || docker network connect $endpoint "$network" "$name"
+    [ -z "$endpoint" ] || [ "${state#* }" != 0 ] || docker network connect $endpoint "$network" "$name"
     resume "$name" "${state% *}"
   done
 }

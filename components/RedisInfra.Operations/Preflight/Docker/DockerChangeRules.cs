@@ -8,6 +8,9 @@ namespace RedisInfra.Operations;
 /// <param name="PublishesPorts">Whether the nodes publish their ports on the host that they share.</param>
 internal sealed record DockerChangeRules(bool PublishesPorts) : PlatformChangeRules
 {
+    /// <summary>Whether the update adds, removes or replaces the network namespace that the nodes share, which restarts all of them at once.</summary>
+    public bool MovesLoopback { get; init; }
+
     public override Task<PreflightResult> CheckAsync(PreflightRequest request, DeploymentUpdate update, KeyCensus? counted) => Task.FromResult(
         new PreflightResult { Errors = update is { StartsEmpty: false, Previous: { } previous } ? [.. Validate(previous, update.Next)] : [] });
 
@@ -26,7 +29,7 @@ internal sealed record DockerChangeRules(bool PublishesPorts) : PlatformChangeRu
     public IEnumerable<SettingError> Validate(DeploymentSpec previous, DeploymentSpec next)
     {
         // If all nodes have the same port, then none is published. A cluster has the stricter ClusterPortRules.
-        var movesPorts = PublishesPorts && next.Shape.Slots == 0 && previous.DataNodes.DistinctBy(node => node.Port).Skip(1).Any();
+        var movesPorts = PublishesPorts && !MovesLoopback && next.Shape.Slots == 0 && previous.DataNodes.DistinctBy(node => node.Port).Skip(1).Any();
         return
         [
             .. movesPorts ? PortCollision(previous, [.. next.DataNodes.Reverse()], "networking.port") : [],
@@ -52,8 +55,15 @@ internal sealed record DockerChangeRules(bool PublishesPorts) : PlatformChangeRu
         }
     }
 
-    private static IEnumerable<SettingError> DroppedShards(DeploymentSpec previous, DeploymentSpec next)
+    private IEnumerable<SettingError> DroppedShards(DeploymentSpec previous, DeploymentSpec next)
     {
+        if (MovesLoopback && previous.Shape.Primaries > next.Shape.Primaries)
+        {
+            yield return new("topology.shards", next.Shape.Primaries.ToString(CultureInfo.InvariantCulture),
+                $"can't be lowered while the ports on 127.0.0.1 change, because all nodes stop before the removed shards can migrate their keys. Keep {previous.Shape.Primaries} until that change is applied")
+            { Code = "shard-removal-with-port-change" };
+        }
+
         var switched = (Tls: previous.Tls != next.Tls, Auth: previous.Auth != next.Auth) switch
         {
             { Tls: true } => "tls",

@@ -1,0 +1,115 @@
+using System.Runtime.Versioning;
+using System.Text.Json.Nodes;
+using StackExchange.Redis;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>Both engines on a daemon whose container addresses are unreachable, and which only <c>docker context</c> selects.</summary>
+[Isolated]
+[UnsupportedOSPlatform("windows")]
+public sealed class DesktopTests
+{
+    private const int Keys = 20;
+
+    [PulumiFact(Effort.Thorough, "dockerd")]
+    [TimingSensitive]
+    public async Task The_dev_stack_is_deployed_verified_and_drilled_without_edits()
+    {
+        await using var daemon = await StartDaemonAsync();
+        await using var project = new TestProject(Repository.Read("Pulumi.dev.yaml"), "dev") { DestroysOnDispose = false };
+        project.CommandPrefix = ["env", $"DOCKER_CONFIG={daemon.Config}"];
+
+        await project.Succeeds("up");
+
+        var outputs = await project.Outputs();
+        await WriteKeysAsync(outputs);
+        await AssertHasKeysAsync(outputs);
+        var published = daemon.Docker("ps", "--format", "{{.Ports}}").Split([',', '\n'], StringSplitOptions.TrimEntries).Where(port => port.Contains("->", StringComparison.Ordinal));
+        Assert.NotEmpty(published);
+        Assert.All(published, port => Assert.StartsWith("127.0.0.1:", port, StringComparison.Ordinal));
+        await project.Succeeds("preview", "--detailed-exitcode");
+        await project.Succeeds("status");
+        await project.Succeeds("backup");
+    }
+
+    [PulumiFact(Effort.Thorough, "dockerd")]
+    public async Task The_embedded_engine_scales_repairs_moves_and_destroys()
+    {
+        await using var daemon = await StartDaemonAsync();
+        await using var project = new TestProject(StackFile(replicas: 1), "dev") { DestroysOnDispose = false };
+        project.CommandPrefix = ["env", $"DOCKER_CONFIG={daemon.Config}"];
+
+        await AssertChangesKeepKeysAsync(daemon, project.WriteStack, project.Up, project.Outputs);
+
+        await project.Succeeds("destroy", "--yes", "--delete-data");
+        Assert.Empty(daemon.Docker("ps", "--all", "--quiet"));
+    }
+
+    [PulumiFact(Effort.Thorough, "dockerd")]
+    public async Task Pulumi_follows_the_context_and_scales_repairs_moves_and_destroys()
+    {
+        await using var daemon = await StartDaemonAsync();
+        await using var stack = await PulumiStack.Init(StackFile(replicas: 1), "dev");
+        stack.Environment["DOCKER_CONFIG"] = daemon.Config;
+
+        await AssertChangesKeepKeysAsync(daemon, stack.WriteStack, () => stack.Up(), stack.Outputs);
+
+        await stack.Succeeds("up", "--yes", "--skip-preview", "--expect-no-changes");
+        await stack.WithPulumiOnPath().Succeeds("status");
+        await stack.Destroy();
+        Assert.Empty(daemon.Docker("ps", "--all", "--quiet"));
+    }
+
+    private static async Task AssertChangesKeepKeysAsync(DesktopDaemon daemon, Action<string> write, Func<Task> up, Func<Task<JsonNode>> outputs)
+    {
+        await up();
+        await WriteKeysAsync(await outputs());
+
+        var before = daemon.StartTimes();
+        write(StackFile(replicas: 2));
+        await up();
+        Assert.ProperSuperset(before.ToHashSet(), daemon.StartTimes().ToHashSet());
+
+        daemon.Docker("restart", "dev-cache-loopback");
+        await up();
+        await AssertHasKeysAsync(await outputs());
+
+        write(StackFile(replicas: 2, port: 6500));
+        await up();
+        var moved = await outputs();
+        Assert.Contains("127.0.0.1:6500", moved["deployments"]!["cache"]!["endpoints"]!.ToJsonString(), StringComparison.Ordinal);
+        await AssertHasKeysAsync(moved);
+    }
+
+    private static string StackFile(int replicas, int port = 6390) => $$"""
+        config:
+          redisinfra:deployments:
+            cache:
+              topology: { kind: replication, replicas: {{replicas}} }
+              platform: { kind: docker }
+              networking: { port: {{port}} }
+          redisinfra:verification: { drills: [] }
+        """;
+
+    private static Task<DesktopDaemon> StartDaemonAsync()
+    {
+        var defaults = new Components.DockerPlatform();
+        return DesktopDaemon.StartAsync((TestImage.Name, defaults.Image), ("oliver006/redis_exporter:v1.91.1", defaults.ExporterImage));
+    }
+
+    private static Task WriteKeysAsync(JsonNode outputs) => ForEachKeyAsync(outputs, (database, key) => database.StringSetAsync(key, key));
+
+    private static Task AssertHasKeysAsync(JsonNode outputs) =>
+        ForEachKeyAsync(outputs, async (database, key) => Assert.Equal(key, (string?)await database.StringGetAsync(key)));
+
+    // Connects as an application on this machine does, with nothing but the connection string.
+    private static async Task ForEachKeyAsync(JsonNode outputs, Func<IDatabase, string, Task> use)
+    {
+        foreach (var (_, deployment) in outputs["deployments"]!.AsObject())
+        {
+            await using var client = await ConnectionMultiplexer.ConnectAsync($"{deployment!["connectionString"]},connectTimeout=60000,asyncTimeout=60000");
+            for (var number = 0; number < Keys; number++)
+                await use(client.GetDatabase(), $"key-{number}");
+        }
+    }
+}
