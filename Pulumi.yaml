@@ -9,7 +9,7 @@ main: stacks/RedisInfra.Stacks
 #   redisinfra:defaults        settings for all deployments; a deployment's own value wins
 #   redisinfra:deployments     name -> settings:
 #     platform:     { kind: local, directory }
-#                   { kind: docker, image, exporterImage, subnet, hostPorts: false, hostAddress, host }
+#                   { kind: docker, image, exporterImage, subnet, hostPorts: false, hostAddress, loopback, host }
 #                   { kind: kubernetes, namespace: redis, image, storage: { size: 8Gi, class }, … }
 #                   { kind: azure-managed-redis | azure-cache, location, network: { subnet }, sku, … }   docs/azure.md
 #     topology:     { kind: standalone }

@@ -1,4 +1,5 @@
 using Pulumi.Testing;
+using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Components.Tests;
@@ -10,8 +11,8 @@ internal static class GraphText
     public static string Of(Deployed deployed) => string.Concat(deployed.Mocks.Resources
         .OrderBy(r => r.Type, StringComparer.Ordinal).ThenBy(r => r.Name, StringComparer.Ordinal)
         .Select(r => $"{r.Type} {r.Name}\n" + string.Concat(r.Inputs
-            .Where(i => i.Key is not "stdin").OrderBy(i => i.Key, StringComparer.Ordinal)
-            .Select(i => $"  {i.Key} = {(i.Key == "uploads" ? Files(i.Value) : Of(i.Value))}\n"))))
+            .Where(i => i.Key is not "stdin" || IsShellText(i.Value)).OrderBy(i => i.Key, StringComparer.Ordinal)
+            .Select(i => $"  {i.Key} = {(i.Key == "uploads" ? Files(i.Value) : WithoutReconciler(Of(i.Value)))}\n"))))
         .Replace(deployed.Redis.Plan.Fingerprint, "[fingerprint]", StringComparison.Ordinal)
         .Replace(ShellWord.Of(InstalledScripts.Sources["remove.sh"]), "[remove.sh]", StringComparison.Ordinal);
 
@@ -29,6 +30,12 @@ internal static class GraphText
         IEnumerable<object> list => string.Join(", ", list.Select(Of)),
         _ => value.ToString()!,
     };
+
+    // A Docker Command's standard input is its script. A local Command's is files.
+    private static bool IsShellText(object input) => input is string text && text.StartsWith("export MSYS", StringComparison.Ordinal);
+
+    private static string WithoutReconciler(string text) => text.Replace(
+        ShellWord.WithinQuotes(NodeScripts.Read(typeof(DockerPlatform).Assembly)["docker-reconcile.sh"]), "[docker-reconcile.sh]", StringComparison.Ordinal);
 
     private static string Files(object uploads) => string.Concat(
         from upload in ((IEnumerable<object>)uploads).Cast<IReadOnlyDictionary<string, object>>()

@@ -36,6 +36,7 @@ internal static class ContractStacks
         ["docker"] = Of(NodeTopologies, """ "platform": { "kind": "docker" } """),
         ["docker-features"] = Of(NodeTopologies, $$""" "platform": { "kind": "docker" }, {{NodeFeatures}}, "monitoring": { "enabled": true, "prometheus": { "enabled": true } } """),
         ["docker-published"] = Of(NodeTopologies, """ "platform": { "kind": "docker", "hostPorts": true, "hostAddress": "192.0.2.1" }, "monitoring": { "enabled": true } """),
+        ["docker-loopback"] = Of(NodeTopologies, """ "platform": { "kind": "docker", "loopback": true }, "monitoring": { "enabled": true } """),
         ["docker-ui"] = Of(""" "deployments": { "standalone": { "topology": { "kind": "standalone" } } } """, """
             "platform": { "kind": "docker", "host": "ssh://redis.example.com" }, "monitoring": { "ui": { "enabled": true } }
             """),

@@ -94,7 +94,7 @@ public sealed class DesktopTests
     private static Task<DesktopDaemon> StartDaemonAsync()
     {
         var defaults = new Components.DockerPlatform();
-        return DesktopDaemon.StartAsync((TestImage.Name, defaults.Image), ("oliver006/redis_exporter:v1.91.1", defaults.ExporterImage));
+        return DesktopDaemon.StartAsync((TestImage.Name, defaults.Image), ("redisinfra-test/exporter:latest", defaults.ExporterImage));
     }
 
     private static Task WriteKeysAsync(JsonNode outputs) => ForEachKeyAsync(outputs, (database, key) => database.StringSetAsync(key, key));
