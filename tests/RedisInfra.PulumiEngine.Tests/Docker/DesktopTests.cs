@@ -36,7 +36,7 @@ public sealed class DesktopTests
     public async Task The_embedded_engine_scales_repairs_moves_and_destroys()
     {
         await using var daemon = await StartDaemonAsync();
-        await using var project = new TestProject(StackFile(replicas: 1), "dev") { DestroysOnDispose = false };
+        await using var project = new TestProject(StackFile(replicas: 2), "dev") { DestroysOnDispose = false };
         project.CommandPrefix = ["env", $"DOCKER_CONFIG={daemon.Config}"];
 
         await AssertChangesKeepKeysAsync(daemon, project.WriteStack, project.Up, project.Outputs);
@@ -49,7 +49,7 @@ public sealed class DesktopTests
     public async Task Pulumi_follows_the_context_and_scales_repairs_moves_and_destroys()
     {
         await using var daemon = await StartDaemonAsync();
-        await using var stack = await PulumiStack.Init(StackFile(replicas: 1), "dev");
+        await using var stack = await PulumiStack.Init(StackFile(replicas: 2), "dev");
         stack.Environment["DOCKER_CONFIG"] = daemon.Config;
 
         await AssertChangesKeepKeysAsync(daemon, stack.WriteStack, () => stack.Up(), stack.Outputs);
@@ -66,7 +66,7 @@ public sealed class DesktopTests
         await WriteKeysAsync(await outputs());
 
         var before = daemon.StartTimes();
-        write(StackFile(replicas: 2));
+        write(StackFile(replicas: 3));
         await up();
         Assert.ProperSuperset(before.ToHashSet(), daemon.StartTimes().ToHashSet());
 
@@ -74,7 +74,7 @@ public sealed class DesktopTests
         await up();
         await AssertHasKeysAsync(await outputs());
 
-        write(StackFile(replicas: 2, port: 6500));
+        write(StackFile(replicas: 3, port: 6500));
         await up();
         var moved = await outputs();
         Assert.Contains("127.0.0.1:6500", moved["deployments"]!["cache"]!["endpoints"]!.ToJsonString(), StringComparison.Ordinal);

@@ -1,9 +1,12 @@
+using StackExchange.Redis;
+
 namespace RedisInfra.Verification;
 
 /// <summary>Counts a drill's writes by whether they were acknowledged and whether their keys exist afterwards.</summary>
 internal sealed record WriteTally(long Acknowledged, long AcknowledgedLost, long Unacknowledged, long UnacknowledgedFound)
 {
     private const int BatchSize = 200;
+    private const int Attempts = 5;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
 
@@ -18,13 +21,32 @@ internal sealed record WriteTally(long Acknowledged, long AcknowledgedLost, long
         var tally = new WriteTally(0, 0, 0, 0);
         foreach (var batch in writes.Chunk(BatchSize))
         {
-            var values = await Task.WhenAll(batch.Select(w => client.GetAsync(w.Key))).WaitAsync(s_timeout, time);
+            var values = await RepeatOnTimeoutAsync(() => Task.WhenAll(batch.Select(w => client.GetAsync(w.Key))), time).Unwrap();
             foreach (var (write, value) in batch.Zip(values))
                 tally = tally.Add(write.Outcome == WriteOutcome.Acknowledged, string.Equals(value, write.Key, StringComparison.Ordinal), excused(write));
-            await Task.WhenAll(batch.Select(w => client.DeleteAsync(w.Key))).WaitAsync(s_timeout, time);
+            await RepeatOnTimeoutAsync(() => Task.WhenAll(batch.Select(w => client.DeleteAsync(w.Key))), time);
         }
 
         return tally;
+    }
+
+    // The client has an application's timeout of one second, which a whole batch can exceed on a busy machine. Returns the batch that succeeded.
+    private static async Task<TBatch> RepeatOnTimeoutAsync<TBatch>(Func<TBatch> send, TimeProvider time)
+        where TBatch : Task
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                var batch = send();
+                await batch.WaitAsync(s_timeout, time);
+                return batch;
+            }
+            catch (RedisTimeoutException) when (attempt < Attempts)
+            {
+                // Reading and deleting a key can both be repeated.
+            }
+        }
     }
 
     private WriteTally Add(bool acknowledged, bool found, bool excused)
