@@ -46,9 +46,8 @@ internal sealed class DesktopDaemon : IAsyncDisposable
     /// <summary>Runs a docker command that must succeed, and returns its output.</summary>
     public string Docker(params string[] words) => DockerDaemon.Do(["--config", Config, .. words]);
 
-    /// <summary>The ids and start times of the running containers. They change when one restarts.</summary>
-    public string[] StartTimes() =>
-        [.. Lines(Docker(["inspect", "--format", "{{.Name}} {{.Id}} {{.State.StartedAt}}", .. Lines(Docker("ps", "--quiet"))])).Order(StringComparer.Ordinal)];
+    /// <summary>Changes when the container is restarted or replaced.</summary>
+    public string StartOf(string container) => Docker("inspect", "--format", "{{.Id}} {{.State.StartedAt}}", container);
 
     public async ValueTask DisposeAsync()
     {

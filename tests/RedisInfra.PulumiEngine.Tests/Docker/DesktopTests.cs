@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using StackExchange.Redis;
 
@@ -6,7 +5,6 @@ namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Both engines on a daemon whose container addresses are unreachable, and which only <c>docker context</c> selects.</summary>
 [Isolated]
-[UnsupportedOSPlatform("windows")]
 public sealed class DesktopTests
 {
     private const int Keys = 20;
@@ -29,14 +27,14 @@ public sealed class DesktopTests
         Assert.All(published, port => Assert.StartsWith("127.0.0.1:", port, StringComparison.Ordinal));
         await project.Succeeds("preview", "--detailed-exitcode");
         await project.Succeeds("status");
-        await project.Succeeds("backup");
+        await project.Succeeds("backup", "--to", "backups");
     }
 
     [PulumiFact(Effort.Thorough, "dockerd")]
     public async Task The_embedded_engine_scales_repairs_moves_and_destroys()
     {
         await using var daemon = await StartDaemonAsync();
-        await using var project = new TestProject(StackFile(replicas: 2), "dev") { DestroysOnDispose = false };
+        await using var project = new TestProject(StackFile(replicas: 1), "dev") { DestroysOnDispose = false };
         project.CommandPrefix = ["env", $"DOCKER_CONFIG={daemon.Config}"];
 
         await AssertChangesKeepKeysAsync(daemon, project.WriteStack, project.Up, project.Outputs);
@@ -49,7 +47,7 @@ public sealed class DesktopTests
     public async Task Pulumi_follows_the_context_and_scales_repairs_moves_and_destroys()
     {
         await using var daemon = await StartDaemonAsync();
-        await using var stack = await PulumiStack.Init(StackFile(replicas: 2), "dev");
+        await using var stack = await PulumiStack.Init(StackFile(replicas: 1), "dev");
         stack.Environment["DOCKER_CONFIG"] = daemon.Config;
 
         await AssertChangesKeepKeysAsync(daemon, stack.WriteStack, () => stack.Up(), stack.Outputs);
@@ -65,16 +63,17 @@ public sealed class DesktopTests
         await up();
         await WriteKeysAsync(await outputs());
 
-        var before = daemon.StartTimes();
-        write(StackFile(replicas: 3));
+        // The nodes are replaced one at a time, because their configuration has the number of replicas. Their network must stay.
+        var before = daemon.StartOf("dev-cache-loopback");
+        write(StackFile(replicas: 2));
         await up();
-        Assert.ProperSuperset(before.ToHashSet(), daemon.StartTimes().ToHashSet());
+        Assert.Equal(before, daemon.StartOf("dev-cache-loopback"));
 
         daemon.Docker("restart", "dev-cache-loopback");
         await up();
         await AssertHasKeysAsync(await outputs());
 
-        write(StackFile(replicas: 3, port: 6500));
+        write(StackFile(replicas: 2, port: 6500));
         await up();
         var moved = await outputs();
         Assert.Contains("127.0.0.1:6500", moved["deployments"]!["cache"]!["endpoints"]!.ToJsonString(), StringComparison.Ordinal);

@@ -52,7 +52,7 @@ internal sealed class DockerCli(Shell shell)
         }
         catch (OperationException)
         {
-            throw new PreconditionFailedException("the docker command is missing: install it (Debian: apt-get install docker.io)");
+            throw new PreconditionFailedException($"the docker command is missing: install it ({InstallAdvice.Docker})");
         }
     }
 

@@ -12,14 +12,22 @@ internal sealed class DockerHost(string? host)
 {
     public IEnumerable<HostNeed> Needs =>
     [
-        HostNeed.Program("nodes", "https://docs.docker.com/engine/install", "docker"),
+        HostNeed.Program("nodes", InstallAdvice.Docker, "docker"),
+        .. OperatingSystem.IsWindows() ? [Git] : Array.Empty<HostNeed>(),
         new("engine", "nodes", "start Docker, or select another daemon with `docker context use` or `platform.host`", Information("{{.ServerVersion}}")),
         PulumiCli.Need with { Optional = true },
     ];
 
+    private static HostNeed Git => HostNeed.Program("the shell of updates and drills", InstallAdvice.For(winget: "Git.Git"), "git");
+
     // A daemon that does not respond is not an error here. The update reports it when it deploys.
     public IEnumerable<SettingError> Check(DockerPlatform platform)
     {
+        if (OperatingSystem.IsWindows() && Git is { Found: null } git)
+        {
+            yield return new SettingError("platform.kind", platform.Kind, $"needs Git for Windows on the PATH, for its shell; run `{git.Remedy}`") { Code = "shell-not-found" };
+        }
+
         if (platform.HostAddress is not null || Information("{{.OperatingSystem}} {{.SecurityOptions}}") is not { } information)
         {
             yield break;

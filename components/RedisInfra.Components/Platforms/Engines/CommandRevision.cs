@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Pulumi;
 using Pulumi.Utilities;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Components;
 
@@ -29,13 +30,13 @@ internal static class CommandRevision
 
     private static async Task<string?> FindValidRevisionAsync(string digest, string readApplied, string probe)
     {
-        var (isStored, revision) = await HostInspection.RunAsync(readApplied);
+        var (isStored, revision) = await HostInspection.RunAsync(ProcessRequest.Shell(readApplied));
         if (!isStored || !revision.StartsWith($"{digest}.", StringComparison.Ordinal))
         {
             return null;
         }
 
-        var (isHealthy, problems) = await HostInspection.RunAsync(probe);
+        var (isHealthy, problems) = await HostInspection.RunAsync(ProcessRequest.Shell(probe));
         if (isHealthy)
         {
             return revision;

@@ -129,5 +129,5 @@ internal sealed class DockerAccess(string docker, string stack, string deploymen
     private static string[] Lines(string output) => output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     private Task<CapturedProcess> RunAsync(string[] arguments) =>
-        ProcessRunner.CaptureAsync(ProcessRequest.Shell($"exec {docker} \"$@\"", ["docker", .. arguments]));
+        ProcessRunner.CaptureAsync(ProcessRequest.Of($"exec {docker} {string.Join(' ', arguments.Select(ShellWord.Of))}"));
 }
