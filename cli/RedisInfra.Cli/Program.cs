@@ -3,6 +3,10 @@ using RedisInfra.Cli;
 using RedisInfra.Operations;
 using RedisInfra.Stacks;
 
+// Windows would write pipes and files in the console's code page.
+if (OperatingSystem.IsWindows() && Console.IsOutputRedirected)
+    Console.SetOut(new StreamWriter(Console.OpenStandardOutput()) { AutoFlush = true, NewLine = "\n" });
+
 using var stopping = new CancellationTokenSource();
 
 // The first signal lets running operations finish. A second signal ends the process at once.

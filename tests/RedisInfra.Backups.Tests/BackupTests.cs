@@ -6,6 +6,7 @@ namespace RedisInfra.Backups.Tests;
 
 /// <summary>Taking, listing and pruning backups. A backup is either complete or not listed.</summary>
 [Collection("deployments")]
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class BackupTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();

@@ -4,6 +4,7 @@ namespace RedisInfra.Backups.Tests;
 
 /// <summary>The key count after a restore or an import. A missing key has either expired or is reported as lost.</summary>
 [Collection("deployments")]
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class CountingTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();

@@ -4,6 +4,7 @@ namespace RedisInfra.Backups.Tests;
 
 /// <summary>Importing from another Redis: by snapshot, from an RDB file, or key by key if the source refuses to send a snapshot.</summary>
 [Collection("deployments")]
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class ImportTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();

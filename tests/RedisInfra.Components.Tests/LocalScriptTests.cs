@@ -4,6 +4,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>The shell helpers that the local platform's scripts share.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class LocalScriptTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using System.IO.Compression;
 namespace RedisInfra.Offline.Tests;
 
 /// <summary>Runs build/packages.sh in a temporary checkout with its own feed and NuGet cache.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class PackagesScriptTests : IDisposable
 {
     private const string OldStandIn = "A stand-in for the package of this name, for feeds that lack it. Not for publishing.";

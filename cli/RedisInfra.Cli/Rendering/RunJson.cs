@@ -13,6 +13,7 @@ internal static class RunJson
     private static readonly JsonSerializerOptions s_indented = new()
     {
         WriteIndented = true,
+        NewLine = "\n",
         Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 

@@ -6,6 +6,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The output, prompts and exit codes of up, preview, destroy, outputs and verify.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class CommandTests : IDisposable
 {
     private readonly CommandRig _rig = new();

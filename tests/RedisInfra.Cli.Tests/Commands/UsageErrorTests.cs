@@ -1,6 +1,7 @@
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The errors and suggestions for an unknown command, option or argument.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class UsageErrorTests : IDisposable
 {
     private readonly CommandRig _rig = new();

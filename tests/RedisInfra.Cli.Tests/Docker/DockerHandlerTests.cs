@@ -4,6 +4,7 @@ using RedisInfra.Engine.Core;
 namespace RedisInfra.Cli.Tests.Docker;
 
 /// <summary>The embedded engine's Docker handlers, against a real Docker daemon.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class DockerHandlerTests : IDisposable
 {
     private readonly DockerRig _rig = new();

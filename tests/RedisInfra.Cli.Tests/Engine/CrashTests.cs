@@ -4,6 +4,7 @@ using RedisInfra.Engine.State;
 namespace RedisInfra.Cli.Tests.Engine;
 
 /// <summary>Kills a run at every state write, and checks that the next run recovers.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class CrashTests
 {
     /// <summary>More writes than any of these runs makes.</summary>

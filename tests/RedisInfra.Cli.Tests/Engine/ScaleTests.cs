@@ -6,6 +6,7 @@ using RedisInfra.Engine.Core;
 namespace RedisInfra.Cli.Tests.Engine;
 
 /// <summary>The embedded engine handles thousands of resources within a test's time limit.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class ScaleTests
 {
     [Fact]

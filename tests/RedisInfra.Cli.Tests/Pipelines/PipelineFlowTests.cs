@@ -4,6 +4,7 @@ using RedisInfra.Tests.Pipelines;
 namespace RedisInfra.Cli.Tests.Pipelines;
 
 /// <summary>The order, the failures and the secrets of both pipeline files, with stubs for the commands. The Kubernetes tests run the real commands.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class PipelineFlowTests : IDisposable
 {
     private const string DevUp = "pulumi up --stack dev --yes";

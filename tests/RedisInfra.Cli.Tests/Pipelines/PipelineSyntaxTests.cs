@@ -3,6 +3,7 @@ using RedisInfra.Tests.Pipelines;
 namespace RedisInfra.Cli.Tests.Pipelines;
 
 /// <summary>Checks the pipeline files with actionlint and with Microsoft's schema for Azure Pipelines, which check-jsonschema bundles.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class PipelineSyntaxTests : IDisposable
 {
     private static readonly string[] s_packages = ["actionlint=1.7.12", "check-jsonschema=0.35.0"];

@@ -5,6 +5,7 @@ using RedisInfra.Cli.Tests;
 namespace RedisInfra.Topology.Tests;
 
 /// <summary>Runs job and cache libraries with the user settings that the table in docs/configuration.md recommends for them.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class LibraryTests
 {
     private const string PythonPackages = "django=6.0.3 django-redis=6.0.0 celery=5.6.3 rq=2.4.1 huey=2.6.0 redis-py=7.4.0";

@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests the connection that reaches an isolated node through <c>redis-cli</c>.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class IsolatedNodeConnectionTests
 {
     [Fact]

@@ -51,7 +51,7 @@ internal static class InitCommand
         {
             if (File.Exists(file))
                 continue;
-            File.WriteAllText(file, content);
+            File.WriteAllText(file, content.ReplaceLineEndings("\n"));
             services.Terminal.Out.WriteLine($"Written: {Path.GetRelativePath(services.WorkingDirectory, file)}");
         }
 

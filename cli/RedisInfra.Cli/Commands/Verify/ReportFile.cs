@@ -21,5 +21,5 @@ internal sealed record ReportFile<T>(string Option, string Path, Func<T, string>
         }
     }
 
-    public Task WriteAsync(T report, CancellationToken stop) => File.WriteAllTextAsync(Path, Render(report), stop);
+    public Task WriteAsync(T report, CancellationToken stop) => File.WriteAllTextAsync(Path, Render(report).Replace("\r\n", "\n", StringComparison.Ordinal), stop);
 }

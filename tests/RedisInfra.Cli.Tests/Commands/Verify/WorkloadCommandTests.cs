@@ -4,6 +4,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>Application workloads run on demand and after a change.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class WorkloadCommandTests : IDisposable
 {
     private readonly CommandRig _rig = new();

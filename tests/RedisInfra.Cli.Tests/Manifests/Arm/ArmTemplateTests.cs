@@ -5,6 +5,7 @@ using static RedisInfra.Cli.Tests.Manifests.ArmTemplateReader;
 namespace RedisInfra.Cli.Tests.Manifests;
 
 /// <summary>Checks templates against Azure Resource Manager's structural rules. The tests do not deploy them.</summary>
+[NeedsLinux("it uses shell commands or Unix files")]
 public sealed class ArmTemplateTests : IDisposable
 {
     private readonly RenderRig _rig = new();

@@ -1,0 +1,89 @@
+namespace RedisInfra.Kubernetes.Tests;
+
+/// <summary>The CLI's Windows build under Wine, and a checkout with the defaults of Git for Windows.</summary>
+public sealed class WindowsTests : IDisposable
+{
+    private readonly string _root = Directory.CreateTempSubdirectory("redisinfra-windows-").FullName;
+
+    public void Dispose() => Directory.Delete(_root, recursive: true);
+
+    [RedisFact(Effort.Ci, "wine")]
+    public async Task A_clone_with_autocrlf_renders_the_same_bytes_on_Windows_as_a_normal_clone_on_Linux()
+    {
+        var (linux, windows) = (await CloneAsync(autocrlf: "false"), await CloneAsync(autocrlf: "true"));
+        Assert.Equal(FilesIn(linux), FilesIn(windows)); // so both clones also build the same program
+
+        foreach (var stack in new[] { "staging", "azure" })
+        {
+            string[] render = ["render", "--stack", stack, "--out", stack];
+            var result = await ChildProcess.RunAsync(
+                ["dotnet", TestProject.DefaultCli, .. render], new Dictionary<string, string> { ["KUBECONFIG"] = Path.Combine(_root, "none") }, directory: linux);
+            ChildProcess.AssertSucceeded(result, render);
+            await new WineCli(windows).RunAsync(render);
+            Assert.NotEmpty(FilesIn(Path.Combine(linux, stack)));
+            Assert.Equal(FilesIn(Path.Combine(linux, stack)), FilesIn(Path.Combine(windows, stack)));
+        }
+    }
+
+    [RedisFact(Effort.Ci, "wine")]
+    public async Task The_commands_that_need_no_deployment_work()
+    {
+        await using var project = new TestProject(Repository.Read("Pulumi.staging.yaml").ReplaceLineEndings("\r\n"), "staging") { DestroysOnDispose = false };
+        await File.WriteAllTextAsync(Path.Combine(project.Root, "Pulumi.local.yaml"), Repository.Read("Pulumi.local.yaml"));
+        await File.WriteAllTextAsync(Path.Combine(_root, "az.cmd"), "");
+        var cli = new WineCli(project.Root) { Environment = { ["WINEPATH"] = WineCli.WindowsPathOf(_root) } };
+
+        var doctor = await cli.RunAsync("doctor");
+        Assert.Contains("winget install Kubernetes.kubectl", doctor);
+        Assert.Contains(@"\az.cmd", doctor);
+        Assert.DoesNotContain("apt-get", doctor);
+
+        await cli.RunAsync("config", "set", "--stack", "staging", "defaults.memory.limit", "192Mi");
+        await cli.RunAsync("render", "--stack", "staging", "--with-secrets", "--out", "manifests");
+        var manifests = FilesIn(Path.Combine(project.Root, "manifests")).Select(file => file.Text).ToList();
+        Assert.Contains(manifests, text => text.Contains("192Mi", StringComparison.Ordinal));
+        Assert.Contains(manifests, text => text.Contains("kind: Secret", StringComparison.Ordinal));
+        Assert.DoesNotContain(manifests, text => text.Contains('\r', StringComparison.Ordinal));
+        Assert.Contains("sessions", await cli.RunAsync("preview", "--stack", "staging"));
+
+        var local = await cli.TryAsync("up");
+        Assert.NotEqual(0, local.ExitCode);
+        Assert.All(["[local-needs-linux]", "--stack dev", "WSL"], part => Assert.Contains(part, local.Error));
+    }
+
+    [ClusterFact(Effort.Thorough)]
+    public async Task The_day_two_commands_work_on_a_cluster()
+    {
+        var stack = Stacks.Of(Stacks.Sentinel);
+        await using var data = await TestDeployment.UpAsync(stack);
+        await using var clone = await FreshClone.CreateAsync(data.Namespace, stack);
+        var primary = Assert.Single(await clone.PrimariesAsync());
+        await data.Namespace.RedisCliAsync(primary, "SET", "key", "saved");
+        var cli = new WineCli(clone.Root) { Environment = { ["KUBECONFIG"] = WineCli.WindowsPathOf(data.Namespace.Cluster.Kubeconfig) } };
+
+        Assert.Contains(primary, await cli.RunAsync("status", "--stack", "test"));
+        await cli.RunAsync("backup", "--stack", "test", "--to", "backups");
+        await data.Namespace.RedisCliAsync(primary, "FLUSHALL");
+        await cli.RunAsync("restore", "--stack", "test", "--deployment", "data", "--from", "backups");
+        Assert.Equal("saved", await data.Namespace.RedisCliAsync(primary, "GET", "key"));
+        await cli.RunAsync("verify", "--stack", "test", "--drill", "graceful");
+    }
+
+    // Latin-1 keeps every byte, and a difference is still readable.
+    private static List<(string Name, string Text)> FilesIn(string directory) =>
+    [
+        .. Directory.EnumerateFiles(directory, "*", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(directory, file))
+            .Where(name => !name.StartsWith(".git/", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal)
+            .Select(name => (name, System.Text.Encoding.Latin1.GetString(File.ReadAllBytes(Path.Combine(directory, name))))),
+    ];
+
+    private async Task<string> CloneAsync(string autocrlf)
+    {
+        var clone = Path.Combine(_root, autocrlf);
+        string[] command = ["git", "clone", "--quiet", "--config", $"core.autocrlf={autocrlf}", Repository.Path(""), clone];
+        ChildProcess.AssertSucceeded(await ChildProcess.RunAsync(command), command);
+        return clone;
+    }
+}

@@ -1,0 +1,1 @@
+[assembly: NeedsLinux("it packs with shell scripts, and deploys the local stack")]

@@ -1,0 +1,1 @@
+[assembly: NeedsLinux("it starts the Pulumi engine through shell scripts")]
