@@ -37,7 +37,8 @@ internal static class PulumiCli
         }
         catch (InvalidOperationException e)
         {
-            return HostInspection.IsEnabled
+            // An inline program and a component provider never get the directory. The CLI sets this variable only for a program that it starts.
+            return Environment.GetEnvironmentVariable("PULUMI_MONITOR") is { Length: > 0 }
                 ? throw new RunException($"this Pulumi CLI is too old. Install version {MinimumVersion} or later: {Download} [pulumi-too-old]", e)
                 : Directory.GetCurrentDirectory();
         }

@@ -7,64 +7,71 @@ namespace RedisInfra.Components;
 /// <summary>A Redis deployment: one topology on one platform. All outputs resolve only after the deployment has been bootstrapped.</summary>
 public sealed class Redis : ComponentResource
 {
-    /// <summary>Registers the deployment's resources.</summary>
+    private readonly RedisSetup _setup;
+
+    /// <summary>Registers the deployment's resources. The guards, and the rules on a reference that is an output, run in the background before any of them.</summary>
     /// <exception cref="RunException">The settings are invalid. The message lists every error with its path.</exception>
     public Redis(string name, RedisArgs args, ComponentResourceOptions? options = null)
-        : this(name, options, ValidateAndPlan(name, args, options))
+        : this(name, new RedisSetup(name, args, options))
     {
     }
 
-    private Redis(string name, ComponentResourceOptions? options, RedisArgs args)
-        : base("redisinfra:index:Redis", name, args, ReplaceableChildren.Unprotect(args.Platform, options))
+    private Redis(string name, RedisSetup setup)
+        : base("redisinfra:index:Redis", name, setup.Args, setup.Options)
     {
-        Args = args;
-        ComponentUpdate.Begin(this);
-        var deployed = args.Platform.Deploy(new PlatformRequest(name, this, args));
-        Plan = deployed.Plan;
-        CertificatesEnd = deployed.CertificatesEnd;
-        Network = deployed.Network;
-        Revision = deployed.Revision;
-        LastResource = deployed.LastResource;
-        Record = deployed.Record;
-        PlatformOutputs = Output.Create(deployed.Outputs);
+        _setup = setup;
+        var args = setup.Args;
+        Plan = args.Plan!;
         HasPassword = args.Platform.GivesPassword(args.Settings);
+        Registered = setup.Deploy(this);
+        var deployed = Registered.Apply(d => Args.References!.Mark(d));
+        var running = deployed.Apply(d => d.Running);
+        var target = deployed.Apply(d => d.Clients);
+        var bootstrapped = deployed.Apply(d => d.Bootstrapped.Apply(_ => d));
+        PlatformOutputs = deployed.Apply(d => d.Outputs);
+        CertificatesEnd = Registered.Apply(d => d.CertificatesEnd);
+        Revision = Registered.Apply(d => d.Revision ?? Output.Create(""));
         var stack = Deployment.Instance.StackName;
-        Running = Output.CreateSecret(deployed.Running.Apply(r => r with { Stack = stack, IsProduction = args.Production ? true : r.IsProduction }));
-        Nodes = deployed.Bootstrapped.Apply(_ => deployed.Nodes.Select(NodeView.Of).ToImmutableArray());
-        Endpoints = deployed.Clients.Apply(c => c.Endpoints.ToImmutableDictionary(
+        Running = Output.CreateSecret(running.Apply(r => r with { Stack = stack, IsProduction = args.Production ? true : r.IsProduction }));
+        Nodes = bootstrapped.Apply(d => d.Nodes.Select(NodeView.Of).ToImmutableArray());
+        Endpoints = target.Apply(c => c.Endpoints.ToImmutableDictionary(
             e => e.Key, e => e.Value.Select(a => a.ToString()).ToImmutableArray(), StringComparer.Ordinal));
-        SentinelMaster = deployed.Bootstrapped.Apply(_ => deployed.Plan.SentinelMaster);
-        Exporter = deployed.Bootstrapped.Apply(_ => deployed.Plan.Exporter?.ToString());
-        Password = Output.CreateSecret(deployed.Running.Apply(r => r.Password));
-        PrimaryKey = deployed.Keys?.Primary;
-        SecondaryKey = deployed.Keys?.Secondary;
+        SentinelMaster = bootstrapped.Apply(d => d.Plan.SentinelMaster);
+        Exporter = bootstrapped.Apply(d => d.Plan.Exporter?.ToString());
+        Password = Output.CreateSecret(running.Apply(r => r.Password));
+        if (HasPassword && args.Platform.HasAccessKeys)
+        {
+            PrimaryKey = deployed.Apply(d => d.Keys!.Value.Primary);
+            SecondaryKey = deployed.Apply(d => d.Keys!.Value.Secondary);
+        }
 
         var tls = args.Settings.Tls;
         if (args.Platform is NodePlatform && tls is { Enabled: true, Issuer: TlsIssuer.SelfSigned or TlsIssuer.Files })
         {
-            CertificateAuthority = Output.Unsecret(deployed.Running.Apply(r => r.Certificates!.Authority));
+            CertificateAuthority = Output.Unsecret(running.Apply(r => r.Certificates!.Authority));
             if (tls.ClientCertificates != ClientCertificates.None)
             {
-                ClientCertificate = Output.CreateSecret(deployed.Running.Apply(r => r.Certificates!.Certificate));
-                ClientKey = Output.CreateSecret(deployed.Running.Apply(r => r.Certificates!.Key));
+                ClientCertificate = Output.CreateSecret(running.Apply(r => r.Certificates!.Certificate));
+                ClientKey = Output.CreateSecret(running.Apply(r => r.Certificates!.Key));
             }
         }
 
-        var clients = new ClientView(deployed.Clients, HasPassword, Plan.SentinelMaster is not null, user: null, Password, CertificateAuthority);
+        ClientView ViewOf(string? user, Output<string?> password) => new(target, HasPassword, Plan.SentinelMaster is not null, user, password, CertificateAuthority);
+
+        var clients = ViewOf(user: null, Password);
         ConnectionString = clients.ConnectionString;
         Uri = clients.Uri;
         Variables = clients.Variables;
         Environment = Output.All(Variables.Values.Select(v => (Input<string>)v)).Apply(
             values => Variables.Keys.Zip(values).ToImmutableDictionary(v => v.First, v => v.Second, StringComparer.Ordinal));
-        Users = args.Settings.Auth.Users.Keys.ToImmutableSortedDictionary(
-            user => user, user => new RedisUser(deployed, HasPassword, user, CertificateAuthority), StringComparer.Ordinal);
-        PartialError = Output.Create(PartialUpdate.FindErrorAsync(args.Checked, deployed));
-        if (args.Checked?.Own is { } own)
+        Users = args.Settings.Auth.Users.Keys.ToImmutableSortedDictionary(user => user, user => new RedisUser(running, user, ViewOf), StringComparer.Ordinal);
+        PartialError = Registered.Apply(d => PartialUpdate.FindErrorAsync(Args.Checked, d));
+        _ = Registered.Apply(d =>
         {
-            _ = new DeletionGuard(this, deployed.Bootstrapped, options);
-            ComponentUpdate.FinishWhenRunning(own.Sequence, [this], args.Settings.Verification);
-        }
-
+            if (Args.Checked?.Own is { } own)
+                ComponentUpdate.FinishWhenRunning(own, [this], args.Settings.Verification);
+            return d;
+        });
         RegisterOutputs();
     }
 
@@ -128,7 +135,7 @@ public sealed class Redis : ComponentResource
     [Output("nodes")]
     public Output<ImmutableArray<ImmutableDictionary<string, object>>> Nodes { get; private set; }
 
-    /// <summary>The deployment's plan.</summary>
+    /// <summary>The deployment's plan. An address has the text <c>unknown-until-update</c> in place of a reference that is an output, so use <see cref="Endpoints"/> then.</summary>
     public RedisPlan Plan { get; }
 
     /// <summary>Whether <see cref="Password"/> will have a value.</summary>
@@ -139,17 +146,16 @@ public sealed class Redis : ComponentResource
 
     internal Output<DateTimeOffset?> CertificatesEnd { get; }
 
-    /// <inheritdoc cref="DeployedNodes.Network"/>
-    internal Output<string>? Network { get; }
+    /// <summary>The platform's <see cref="DeployedNodes.Revision"/>. Empty if it has none.</summary>
+    internal Output<string> Revision { get; }
 
-    /// <inheritdoc cref="DeployedNodes.Revision"/>
-    internal Output<string>? Revision { get; }
+    /// <summary>Resolves once the children are registered. From then on <see cref="Args"/> and <see cref="Deployed"/> are final.</summary>
+    internal Output<PlatformDeployment> Registered { get; }
 
-    /// <inheritdoc cref="PlatformDeployment.Record"/>
-    internal ServiceRecord? Record { get; }
+    internal PlatformDeployment Deployed => _setup.Deployed!;
 
-    /// <inheritdoc cref="DeployedNodes.LastResource"/>
-    internal Resource? LastResource { get; }
+    /// <inheritdoc cref="RedisSetup.HasOutputs"/>
+    internal bool HasOutputArgs => _setup.HasOutputs;
 
     /// <summary>The error of a <see cref="PartialUpdate"/> that cannot be verified. Null for any other update.</summary>
     internal Output<string?> PartialError { get; }
@@ -157,44 +163,10 @@ public sealed class Redis : ComponentResource
     /// <inheritdoc cref="PlatformDeployment.Outputs"/>
     internal Output<PlatformOutputs?> PlatformOutputs { get; }
 
-    /// <summary>The validated arguments, with the plan.</summary>
-    internal RedisArgs Args { get; }
+    /// <inheritdoc cref="RedisSetup.Args"/>
+    internal RedisArgs Args => _setup.Args;
 
     /// <summary>Returns the error for a program that asks for the outputs of another platform.</summary>
     internal InvalidOperationException NotOn(string platform) =>
         new($"{GetResourceName()}.platform.kind: {Args.Platform.Kind}: this deployment has no {platform} outputs, because it is on another platform");
-
-    private static RedisArgs ValidateAndPlan(string name, RedisArgs given, ComponentResourceOptions? options)
-    {
-        void Refuse(IEnumerable<SettingError> errors) => DeploymentRules.ThrowIfErrors(name ?? nameof(name), errors);
-
-        Refuse(ArgumentRules.Validate(given));
-        var args = given.With(given.Platform with { Stack = given.Platform.Stack ?? Deployment.Instance.StackName });
-        if (HostInspection.IsEnabled)
-            args = args.With(args.Platform.OnThisMachine(name ?? "", options));
-        Refuse(args.Platform.CheckOptions(options));
-        Refuse(DeploymentRules.Validate(name, args.Topology, args.Platform, args.Settings, args.Password is not null, [.. args.UserPasswords.Keys]));
-        if (args.Production)
-        {
-            var productionErrors = ProductionRules.Validate(args.Topology, args.Platform, args.Settings, args.Confirm);
-            var drillErrors = DrillRules.ValidateForProduction("verification.drills", args.Settings.Verification.Drills);
-            Refuse(productionErrors.Concat(drillErrors));
-        }
-
-        var plan = args.Platform.Plan(name!, args);
-        Refuse([.. args.Platform.Check(plan, args.Settings), .. DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(options))]);
-        if (args.Advise)
-        {
-            foreach (var advice in args.Platform.Advise(args.Topology, args.Settings))
-                AdviceLog.Write(advice with { Path = $"{name}.{advice.Path}" });
-        }
-
-        return ComponentUpdate.Guard(args, plan, options);
-    }
-
-    // The parent is included, because it may pass on providers that cannot be read here.
-    private static string ProvidersOf(ComponentResourceOptions? options) => string.Join(
-        ' ', from resource in (IEnumerable<Resource?>)[options?.Parent, options?.Provider, .. options?.Providers ?? []]
-             where resource is not null
-             select resource.GetResourceName());
 }

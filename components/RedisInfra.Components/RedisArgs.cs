@@ -50,7 +50,13 @@ public sealed class RedisArgs : ResourceArgs
 
     /// <summary>A fingerprint of the plan, so that the component counts as updated when any node's plan changes.</summary>
     [Input("plan")]
-    internal Input<string>? Fingerprint => field ??= Plan is null ? null : (Input<string>)Plan.Fingerprint;
+    internal Input<string>? Fingerprint => field ??= ResolvedFingerprint ?? (Plan is null ? null : (Input<string>)(References ?? ResolvedReferences.None).Mark(Plan.Fingerprint));
+
+    /// <summary>The fingerprint, if it must wait for references. <see cref="Plan"/> then has placeholders.</summary>
+    internal Input<string>? ResolvedFingerprint { private get; set; }
+
+    /// <summary>The values that have replaced the outputs in the settings. Null if the component must still resolve them, and run its own guards.</summary>
+    internal ResolvedReferences? References { get; private init; }
 
     /// <summary>The plan that was computed from the other arguments. Null before planning.</summary>
     internal RedisPlan? Plan { get; private init; }
@@ -62,11 +68,23 @@ public sealed class RedisArgs : ResourceArgs
     internal SecretReuse? Secrets { get; private init; }
 
     /// <summary>Returns a changed copy, because the caller may reuse the same arguments for another deployment.</summary>
-    internal RedisArgs With(RedisPlatform platform, RedisPlan? plan = null, CheckedUpdate? passed = null, SecretReuse? secrets = null) => new()
+    internal RedisArgs With(RedisPlatform platform, RedisPlan? plan = null, CheckedUpdate? passed = null, SecretReuse? secrets = null) =>
+        Copy(platform, Settings, References, plan, passed, secrets);
+
+    /// <summary>Returns a copy for settings to which these values have been applied already.</summary>
+    internal RedisArgs WithApplied(ResolvedReferences references) => Copy(Platform, Settings, references);
+
+    /// <summary>Returns a copy without a plan, in which these values have replaced the outputs.</summary>
+    internal RedisArgs With(ResolvedReferences references) =>
+        Copy(references.ApplyTo("platform", Platform), references.ApplyTo("", Settings), references);
+
+    private RedisArgs Copy(
+        RedisPlatform platform, RedisSettings settings, ResolvedReferences? references, RedisPlan? plan = null, CheckedUpdate? passed = null, SecretReuse? secrets = null) => new()
     {
         Topology = Topology,
         Platform = platform,
-        Settings = Settings,
+        Settings = settings,
+        References = references,
         Password = Password,
         UserPasswords = UserPasswords,
         Confirm = Confirm,

@@ -7,10 +7,10 @@ namespace RedisInfra.Components;
 /// <summary>The connection details for an application that has its own ACL user.</summary>
 public sealed class RedisUser
 {
-    internal RedisUser(PlatformDeployment deployed, bool hasPassword, string name, Output<string>? authority)
+    internal RedisUser(Output<RunningDeployment> running, string name, Func<string, Output<string?>, ClientView> viewOf)
     {
-        Password = Output.CreateSecret(deployed.Running.Apply(r => r.Users![name].Password));
-        var clients = new ClientView(deployed.Clients, hasPassword, deployed.Plan.SentinelMaster is not null, name, Password, authority);
+        Password = Output.CreateSecret(running.Apply(r => r.Users![name].Password));
+        var clients = viewOf(name, Password);
         ConnectionString = clients.ConnectionString;
         Uri = clients.Uri;
         Variables = clients.Variables;

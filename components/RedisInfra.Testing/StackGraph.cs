@@ -16,7 +16,7 @@ public sealed record StackGraph(RedisDeployments Redis, RecordingMocks Mocks)
 
     /// <summary>Runs a program against mocks with the configuration of a stack file. Nothing is deployed.</summary>
     /// <param name="stack">The stack's name. Its file is searched for in the test's directory and then in the parent directories.</param>
-    /// <param name="define"><see cref="RedisDeployments.OfStack"/>, or the program's own method that calls it.</param>
+    /// <param name="define"><see cref="RedisDeployments.OfStack()"/>, or the program's own method that calls it.</param>
     /// <exception cref="FileNotFoundException">The stack has no file.</exception>
     /// <exception cref="RunException">The settings are invalid. The message lists every error with its path.</exception>
     public static async Task<StackGraph> OfAsync(string stack, Func<RedisDeployments> define)

@@ -1,14 +1,15 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Components;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>The deployments that a stack file describes. Use this class in a program that adds its own resources.</summary>
 public sealed class RedisDeployments
 {
-    private RedisDeployments(ImmutableSortedDictionary<string, Redis> deployments, IDictionary<string, object?> outputs) =>
-        (ByName, Outputs) = (deployments, outputs);
+    private RedisDeployments(ImmutableSortedDictionary<string, Redis> deployments, IDictionary<string, object?> outputs, StackConfig config, StackUpdate? update) =>
+        (ByName, Outputs, Config, Update) = (deployments, outputs, config, update);
 
     /// <summary>The deployments by their names in the stack file.</summary>
     public ImmutableSortedDictionary<string, Redis> ByName { get; }
@@ -20,42 +21,78 @@ public sealed class RedisDeployments
     /// </summary>
     public IDictionary<string, object?> Outputs { get; }
 
+    internal StackConfig Config { get; }
+
+    /// <summary>Null under the embedded engine, and under mocks without <see cref="StackProgram"/>.</summary>
+    internal StackUpdate? Update { get; }
+
     /// <summary>Registers the deployments in the current stack's configuration.</summary>
     /// <exception cref="RunException">The configuration is invalid. The message lists every error with its path.</exception>
-    public static RedisDeployments OfStack() => Register(DeploymentEngine.Pulumi);
+    public static RedisDeployments OfStack() => OfStack(options: null, references: null);
 
-    /// <inheritdoc cref="OfStack"/>
+    /// <inheritdoc cref="OfStack()"/>
+    /// <param name="options">The options of every component that the stack file creates, such as its parent or its Azure provider.</param>
+    public static RedisDeployments OfStack(ComponentResourceOptions? options) => OfStack(options, references: null);
+
+    /// <summary>Registers the deployments in the current stack's configuration, with references from the program. It blocks until those have resolved.</summary>
+    /// <param name="options">The options of every component that the stack file creates, such as its parent or its Azure provider.</param>
+    /// <param name="references">Called once for each deployment. It returns a copy in which properties such as <see cref="AzureNetwork.SubnetFrom"/> are set.</param>
+    /// <exception cref="RunException">The configuration is invalid. The message lists every error with its path.</exception>
+    public static RedisDeployments OfStack(ComponentResourceOptions? options, Func<StackDeployment, StackDeployment>? references) =>
+        ReportErrors(() => Register(DeploymentEngine.Pulumi, options, references is null ? null : new(references, options?.Parent)));
+
+    /// <inheritdoc cref="OfStack()"/>
     /// <param name="secrets">The secrets that rendered deployments already have, by deployment.</param>
     internal static RedisDeployments OfStackForEmbeddedEngine(IReadOnlyDictionary<string, SecretReuse>? secrets = null) =>
-        Register(DeploymentEngine.Embedded, secrets);
+        ReportErrors(() => Register(DeploymentEngine.Embedded, shared: null, references: null, secrets));
 
-    private static RedisDeployments Register(DeploymentEngine engine, IReadOnlyDictionary<string, SecretReuse>? secrets = null)
+    // Pulumi prints only the message of a RunException, but adds a stack trace to any other exception.
+    private static RedisDeployments ReportErrors(Func<RedisDeployments> register)
     {
-        var config = StackProgram.Load(engine);
+        try
+        {
+            return register();
+        }
+        catch (Exception e) when (e is SettingsException or RunException)
+        {
+            throw SecretTexts.Hide(e as RunException ?? new RunException(e.Message, e));
+        }
+    }
+
+    private static RedisDeployments Register(
+        DeploymentEngine engine, ComponentResourceOptions? shared, ProgramReferences? references, IReadOnlyDictionary<string, SecretReuse>? secrets = null)
+    {
+        var config = StackProgram.Load(engine, references);
+        StackConfig.ThrowIfAny(StackCluster.ValidateOptions(shared));
+        var isUnderPulumi = engine == DeploymentEngine.Pulumi;
+        var isProgram = isUnderPulumi && StackProgram.IsRunning;
+        if (isProgram)
+        {
+            config.CheckCluster();
+        }
+
+        var update = isProgram || (isUnderPulumi && HostInspection.IsEnabled) ? StackUpdate.Guard(config, checksHosts: isProgram) : null;
+        references?.Remember();
         foreach (var advice in config.Advice)
         {
             AdviceLog.Write(advice);
         }
 
-        var isUnderPulumi = engine == DeploymentEngine.Pulumi;
-        var ownUpdate = isUnderPulumi && HostInspection.IsEnabled && StackProgram.CurrentUpdate is null ? StackUpdate.Guard(config, checkHosts: () => { }) : null;
-        var update = ownUpdate ?? (isUnderPulumi ? StackProgram.CurrentUpdate : null);
-        update?.Sequence.Begin();
-        var cluster = new ClusterResources(config.Cluster, config.Deployments, isUnderPulumi ? AksCustomResources.MissingOnNewCluster(config) : []);
+        var cluster = new ClusterResources(config.Cluster, config.Deployments, isUnderPulumi ? AksCustomResources.MissingOnNewCluster(config) : [], shared);
         var dockerProviders = new DockerProviders(config.Deployments);
         var deployments = config.Deployments.Select(d =>
         {
             var options = cluster.OptionsFor(d);
             dockerProviders.AddTo(options, d);
             var platform = StackCluster.AfterUpdate(d.Platform with { Engine = engine }, config.Cluster, cluster.Kubeconfig);
-            var passed = HostInspection.IsEnabled ? update?.Checked[d.Name] : null;
-            var args = d.ToArgs().With(platform, passed: passed, secrets: secrets?.GetValueOrDefault(d.Name));
-            return (d.Name, Redis: new Redis(d.Name, args, options));
+            var passed = HostInspection.IsEnabled ? update?.Checked.GetValueOrDefault(d.Name) : null;
+            var args = d.ToArgs().WithApplied(d.References).With(platform, passed: passed, secrets: secrets?.GetValueOrDefault(d.Name));
+            return (d.Name, Redis: new Redis(d.Name, args, ComponentResourceOptions.Merge(shared, options)));
         }).ToList();
         var byName = deployments.ToImmutableSortedDictionary(d => d.Name, d => d.Redis, StringComparer.Ordinal);
-        if (ownUpdate is not null)
+        if (update is not null && !isProgram)
         {
-            ComponentUpdate.FinishWhenRunning(ownUpdate.Sequence, byName.Values, config.Verification.ToSettings());
+            ComponentUpdate.FinishWhenRunning(update.Sequence, byName.Values, config.Verification.ToSettings());
         }
 
         foreach (var deployment in new AzureScraping(config.Cluster, config.Deployments).Alerted)
@@ -63,7 +100,8 @@ public sealed class RedisDeployments
             cluster.AddAlerts(byName[deployment.Name]);
         }
 
-        return new(byName, OutputsOf(config, byName, cluster, new StackPrometheus(config.Deployments).Register(byName, dockerProviders)));
+        var prometheus = new StackPrometheus(config.Deployments).Register(byName, dockerProviders, shared);
+        return new(byName, OutputsOf(config, byName, cluster, prometheus), config, update);
     }
 
     private static Dictionary<string, object?> OutputsOf(

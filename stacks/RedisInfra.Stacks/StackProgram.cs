@@ -10,14 +10,14 @@ namespace RedisInfra.Stacks;
 /// <summary>The Pulumi program that <c>pulumi up</c> runs for a stack file.</summary>
 public static class StackProgram
 {
-    // The update of each running program, because one process may run several.
-    private static readonly ConditionalWeakTable<DeploymentInstance, StackUpdate> s_updates = [];
+    // The programs that Run has started, because one process may run several.
+    private static readonly ConditionalWeakTable<DeploymentInstance, object> s_started = [];
 
     /// <summary>
-    /// Runs the preflight, checks the hosts, registers the resources of <paramref name="define"/>, and verifies the deployments. A deployment that changed also gets the
+    /// Calls <paramref name="define"/>, whose <c>OfStack</c> then also checks the hosts, and verifies the deployments. A deployment that changed also gets the
     /// configured drills and workloads. A failure fails the update. The outputs <c>verification</c> and <c>verifiedDrills</c> hold the results.
     /// </summary>
-    /// <param name="define"><see cref="RedisDeployments.OfStack"/>, or a method that calls it and adds its own resources.</param>
+    /// <param name="define"><see cref="RedisDeployments.OfStack()"/>, or a method that calls it and adds its own resources.</param>
     /// <returns>The process exit code.</returns>
     public static Task<int> RunAsync(Func<RedisDeployments> define) => Deployment.RunAsync(() => Run(define));
 
@@ -26,12 +26,9 @@ public static class StackProgram
     /// <exception cref="RunException">The configuration is invalid, a guard refuses the change, or a host lacks a prerequisite.</exception>
     public static IDictionary<string, object?> Run(Func<RedisDeployments> define)
     {
-        var config = Load();
-        ReportSettingErrors(config.CheckCluster);
-        var update = StackUpdate.Guard(config, () => ReportSettingErrors(config.CheckHosts));
-        s_updates.AddOrUpdate(Deployment.Instance, update);
+        s_started.AddOrUpdate(Deployment.Instance, define);
         var stack = define();
-        new VerificationOutputs(config, update).AddTo(stack);
+        new VerificationOutputs(stack.Config, stack.Update!).AddTo(stack);
         LongOutputs.Collapse(stack.Outputs);
         return stack.Outputs;
     }
@@ -43,34 +40,20 @@ public static class StackProgram
         return [.. jsonByName.Values.Select(json => RunningDeployment.FromJson(json ?? "null") ?? throw new JsonException("a deployment is null"))];
     }
 
-    /// <summary>The update that <see cref="Run"/> has started. Null if the program registers its deployments without that method.</summary>
-    internal static StackUpdate? CurrentUpdate => s_updates.TryGetValue(Deployment.Instance, out var update) ? update : null;
+    /// <summary>Whether <see cref="Run"/> has started the program, and will finish its update.</summary>
+    internal static bool IsRunning => s_started.TryGetValue(Deployment.Instance, out _);
 
     /// <summary>Reads and validates the configuration of the stack that is being deployed.</summary>
-    internal static StackConfig Load(DeploymentEngine engine = DeploymentEngine.Pulumi)
+    /// <exception cref="SettingsException">The configuration is invalid.</exception>
+    internal static StackConfig Load(DeploymentEngine engine, ProgramReferences? references)
     {
         var (directory, stack) = (PulumiCli.ProjectDirectory(), Deployment.Instance.StackName);
-        StackConfig? read = null;
         if (HostInspection.IsEnabled)
         {
-            ReportSettingErrors(() => StackFileLayout.CheckUnderPulumi(directory, stack));
+            StackFileLayout.CheckUnderPulumi(directory, stack);
         }
 
         var asksMachine = HostInspection.IsEnabled || engine == DeploymentEngine.Embedded;
-        ReportSettingErrors(() => read = new StackConfigReader(directory, stack, asksMachine).Read(ProgramConfig.Read()));
-        return read!;
-    }
-
-    // Pulumi prints only the message of a RunException, but adds a stack trace to any other exception.
-    private static void ReportSettingErrors(Action action)
-    {
-        try
-        {
-            action();
-        }
-        catch (SettingsException e)
-        {
-            throw new RunException(e.Message, e);
-        }
+        return new StackConfigReader(directory, stack, asksMachine, references).Read(ProgramConfig.Read());
     }
 }

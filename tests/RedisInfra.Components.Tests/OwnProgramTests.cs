@@ -103,7 +103,7 @@ public sealed class OwnProgramTests
     public void A_null_property_is_reported_with_its_path(string record)
     {
         var type = new[] { typeof(RedisTopology), typeof(RedisPlatform) }.SelectMany(t => t.Assembly.GetTypes()).Single(t => t.Name == record);
-        foreach (var property in type.GetProperties().Where(p => p.SetMethod is { IsPublic: true } && !p.PropertyType.IsPrimitive))
+        foreach (var property in type.GetProperties().Where(p => p.SetMethod is { IsPublic: true } && !p.PropertyType.IsPrimitive && !p.Name.EndsWith("From", StringComparison.Ordinal)))
         {
             var value = Activator.CreateInstance(type)!;
             var mayBeNull = property.GetValue(value) is null || !property.PropertyType.IsClass;

@@ -11,6 +11,7 @@ return await Deployment.RunAsync(() => new Config().Require("scenario") switch
     "logged-error" => Scenarios.LoggedError(),
     "redis" => BareComponent.Define(),
     "kubernetes" => ComponentOnKubernetes.Define(),
+    "references" => ComponentWithReferences.Define(),
     "settings" => ComponentWithSettings.Define(),
     "azure" => ComponentOnAzure.Define(),
     var other => throw new RunException($"unknown scenario {other}"),

@@ -79,20 +79,65 @@ public sealed class StackProgramTests
     [Isolated]
     public async Task A_Pulumi_CLI_that_names_no_root_directory_is_refused_as_too_old()
     {
-        var args = new RedisArgs { Topology = new StandaloneTopology(), Platform = new LocalPlatform { Directory = Path.GetTempPath() } };
         Environment.SetEnvironmentVariable("PULUMI_MONITOR", "unused");
         try
         {
-            foreach (var program in new Action[] { () => StackProgram.Run(RedisDeployments.OfStack), () => _ = new Redis("cache", args) })
-            {
-                var error = await Assert.ThrowsAsync<RunException>(() => Deployment.TestAsync(new Mocks(), new TestOptions(), program));
-                Assert.EndsWith("[pulumi-too-old]", error.Message, StringComparison.Ordinal);
-            }
+            var error = await Assert.ThrowsAsync<RunException>(() => Deployment.TestAsync(new Mocks(), new TestOptions(), () => StackProgram.Run(RedisDeployments.OfStack)));
+            Assert.EndsWith("[pulumi-too-old]", error.Message, StringComparison.Ordinal);
         }
         finally
         {
             Environment.SetEnvironmentVariable("PULUMI_MONITOR", null);
         }
+    }
+
+    [Fact]
+    public async Task A_program_supplies_references_and_options_for_the_stack_files_deployments()
+    {
+        var mocks = new Mocks();
+        var parents = new ConcurrentBag<string?>();
+        ResourceTransformationResult? Record(ResourceTransformationArgs args)
+        {
+            if (args.Resource is Redis)
+                parents.Add(args.Options.Parent?.GetResourceName());
+            return null;
+        }
+
+        await Run("""{ "a": { "topology": { "kind": "standalone" }, "platform": { "kind": "kubernetes" } } }""", mocks, define: () => RedisDeployments.OfStack(
+            new() { Parent = new ComponentResource("test:index:Shop", "shop"), ResourceTransformations = { Record } },
+            d => d with
+            {
+                Platform = (KubernetesPlatform)d.Platform with { NamespaceFrom = Output.Create("generated") },
+                Settings = d.Settings with { Auth = d.Settings.Auth with { ExistingSecretFrom = Output.Create("own-passwords") } },
+            }));
+
+        Assert.Equal("shop", Assert.Single(parents));
+        var set = JsonSerializer.Serialize(Assert.Single(mocks.Resources, r => r.Type == "kubernetes:apps/v1:StatefulSet").Inputs);
+        Assert.Contains("\"namespace\":\"generated\"", set, StringComparison.Ordinal);
+        Assert.Contains("own-passwords", set, StringComparison.Ordinal);
+        Assert.DoesNotContain(mocks.Resources, r => r.Type == "kubernetes:core/v1:Namespace");
+    }
+
+    [Fact]
+    public async Task A_preview_accepts_a_stack_file_whose_required_subnet_is_an_unknown_output()
+    {
+        var mocks = new Mocks();
+        const string Deployments = """{ "a": { "topology": { "kind": "replication", "replicas": 1 }, "platform": { "kind": "azure-managed-redis", "location": "westeurope" } } }""";
+
+        await Run(Deployments, mocks, preview: true, define: () => RedisDeployments.OfStack(
+            options: null, d => d with { Platform = (AzurePlatform)d.Platform with { Network = new() { SubnetFrom = OutputUtilities.CreateUnknown("") } } }));
+
+        Assert.DoesNotContain("subnet", Assert.Single(mocks.Resources, r => r.Name == "a-endpoint").Inputs.Keys);
+    }
+
+    [Fact]
+    public async Task The_references_callback_cannot_change_a_plain_setting()
+    {
+        var error = await Assert.ThrowsAsync<RunException>(() => Run(
+            """{ "a": { "topology": { "kind": "standalone" } } }""",
+            define: () => RedisDeployments.OfStack(options: null, d => d with { Settings = d.Settings with { Tls = new() { Enabled = true } } })));
+
+        MessageAssert.Contains("redisinfra:deployments.a.tls.enabled: ... [not-a-reference]", error.Message);
     }
 
     /// <summary>The output as Pulumi prints it.</summary>
@@ -109,7 +154,8 @@ public sealed class StackProgramTests
         return JsonSerializer.Serialize(texts);
     }
 
-    private static async Task<IDictionary<string, object?>> Run(string deployments, Mocks? mocks = null, string cluster = "{}")
+    private static async Task<IDictionary<string, object?>> Run(
+        string deployments, Mocks? mocks = null, string cluster = "{}", bool preview = false, Func<RedisDeployments>? define = null)
     {
         Environment.SetEnvironmentVariable("PULUMI_CONFIG", JsonSerializer.Serialize(new Dictionary<string, string>
         {
@@ -121,8 +167,8 @@ public sealed class StackProgramTests
         {
             var (_, outputs) = await Deployment.TestAsync(
                 mocks ?? new Mocks(),
-                new TestOptions { IsPreview = false, ProjectName = "redisinfra", StackName = "test" },
-                () => RedisDeployments.OfStack().Outputs);
+                new TestOptions { IsPreview = preview, ProjectName = "redisinfra", StackName = "test" },
+                () => (define ?? RedisDeployments.OfStack)().Outputs);
             return outputs;
         }
         finally

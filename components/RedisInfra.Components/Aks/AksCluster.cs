@@ -22,18 +22,29 @@ public sealed class AksCluster : ComponentResource
     private const string NetworkContributor = "4d97b98b-1d4f-4787-a291-c67834d212e7";
 
     private readonly string _name;
-    private readonly AksSettings _settings;
+    private readonly ChildRegistration _children;
+
+    // Resolves once the children are registered. Until then the next two fields have placeholders for references that are outputs.
+    private readonly Output<Output<string>> _registered;
+    private AksSettings _settings;
+    private ResolvedReferences _references;
     private ManagedPrometheus? _prometheus;
     private AksFacts? _created;
 
     /// <summary>Registers the cluster's resources.</summary>
     /// <exception cref="RunException">The settings are invalid. The message lists every error with its path.</exception>
     public AksCluster(string name, AksClusterArgs args, ComponentResourceOptions? options = null)
-        : base("redisinfra:index:AksCluster", name, Validated(name, args), options)
+        : this(name, args, options, ValidatedReferences(name, args), new ChildRegistration())
     {
-        _name = name;
-        _settings = args.Settings;
-        var ready = _settings.Existing ? Output.Create(_settings.Name) : Register(args.ErrorsIfNew);
+    }
+
+    private AksCluster(string name, AksClusterArgs args, ComponentResourceOptions? options, ReferenceSet references, ChildRegistration children)
+        : base("redisinfra:index:AksCluster", name, args, children.AddTo(options))
+    {
+        (_name, _children, _references) = (name, children, references.Placeholders);
+        _settings = _references.ApplyTo("", args.Settings);
+        _registered = references.HasOutputs ? children.Defer(this, () => RegisterLaterAsync(args, references)) : Output.Create(RegisterUnlessExisting(args));
+        var ready = _registered.Apply(cluster => _references.PostponesGuards ? _references.Mark("") : cluster);
         var credentials = ready.Apply(_ => ListManagedClusterUserCredentials.Invoke(
             new ListManagedClusterUserCredentialsInvokeArgs { ResourceGroupName = _settings.GroupName, ResourceName = _settings.Name },
             new InvokeOptions { Parent = this }));
@@ -50,14 +61,19 @@ public sealed class AksCluster : ComponentResource
     /// A value for the Kubernetes provider's <c>clusterIdentifier</c>. Without it, a kubeconfig that is unknown in a preview replaces the provider and all
     /// its objects.
     /// </summary>
+    /// <exception cref="InvalidOperationException">The resource group is an output.</exception>
+    public string ClusterIdentifier => _references.Has("resourceGroup")
+        ? throw new InvalidOperationException($"{_name}.resourceGroup: the identifier is not a plain value, because `ResourceGroupFrom` is set; use the cluster's `Provider`")
+        : Identifier;
+
     // Changing this text replaces every object. It has no region, because the settings of an existing cluster have none.
-    public string ClusterIdentifier => $"aks/{_settings.GroupName}/{_settings.Name}".ToLowerInvariant();
+    private string Identifier => $"aks/{_settings.GroupName}/{_settings.Name}".ToLowerInvariant();
 
     /// <summary>A Kubernetes provider for the cluster, with the settings that <see cref="Redis"/> needs. It is registered when you first use it.</summary>
     public Pulumi.Kubernetes.Provider Provider => field ??= new($"{_name}-provider", new()
     {
         KubeConfig = Kubeconfig,
-        ClusterIdentifier = ClusterIdentifier,
+        ClusterIdentifier = _registered.Apply(_ => _references.Mark(Identifier, [Identifier])),
         EnableServerSideApply = true,
         EnableConfigMapMutable = true,
         EnableSecretMutable = true,
@@ -73,34 +89,65 @@ public sealed class AksCluster : ComponentResource
     public Output<AksIdentity> KubeletIdentity => Require(facts => facts.KubeletIdentity, "kubelet identity", "--enable-managed-identity");
 
     // An existing cluster is read only on request, because its credentials need other permissions than its properties.
-    private Output<AksFacts> Facts => field ??= Output.Create(_created ?? AksFacts.Of(GetManagedCluster.Invoke(
-        new GetManagedClusterInvokeArgs { ResourceGroupName = _settings.GroupName, ResourceName = _settings.Name }, new InvokeOptions { Parent = this })));
+    private Output<AksFacts> Facts => field ??= _registered.Apply(_ => _created ?? AksFacts.Of(GetManagedCluster.Invoke(
+        new GetManagedClusterInvokeArgs { ResourceGroupName = _references.Mark(_settings.GroupName), ResourceName = _settings.Name }, new InvokeOptions { Parent = this })));
 
     /// <summary>Registers a deployment's alerts with the cluster's managed Prometheus.</summary>
     /// <exception cref="InvalidOperationException"><see cref="AksSettings.Prometheus"/> is not enabled.</exception>
     public void AddAlerts(Redis deployment)
     {
         ArgumentNullException.ThrowIfNull(deployment);
-        var prometheus = _prometheus ?? throw new InvalidOperationException(
-            $"{_name}.prometheus.enabled: false: alerts need the managed Prometheus; set it to true");
+        if (_settings.Existing || !_settings.Prometheus.Enabled)
+        {
+            throw new InvalidOperationException($"{_name}.prometheus.enabled: false: alerts need the managed Prometheus; set it to true");
+        }
+
         var certificatesEnd = deployment.CertificateAuthority is null ? null : deployment.CertificatesEnd;
-        prometheus.AddAlerts(new(deployment.Args.Platform.Stack!, deployment.Plan, deployment.Args.Settings), certificatesEnd);
+
+        // This output is known in every preview, so the preview lists the rule groups.
+        _ = _registered.Apply(_ => _children.Register(_references, () =>
+        {
+            _prometheus!.AddAlerts(new(deployment.Args.Platform.Stack!, deployment.Plan, deployment.Args.Settings), certificatesEnd);
+            return true;
+        }));
     }
 
-    private static AksClusterArgs Validated(string name, AksClusterArgs args)
+    private static ReferenceSet ValidatedReferences(string name, AksClusterArgs args)
     {
         DeploymentRules.ThrowIfErrors(name, ArgumentRules.Validate(args));
-        DeploymentRules.ThrowIfErrors(name, AksClusterArgs.Errors(args.Settings));
-        return args;
+        var references = new ReferenceSet(("", args.Settings));
+        _ = Validated(name, args.Settings, references.Placeholders);
+        return references;
     }
 
     private Output<T> Require<T>(Func<AksFacts, Output<T?>> select, string what, string flag)
         where T : class => Facts.Apply(select).Apply(value => OutputGuard.RunAsync(() => Task.FromResult(
             value ?? throw new RunException($"{_name}: the cluster has no {what}. Run `az aks update {flag}` on it [cluster-feature-missing]"))));
 
+    private static AksSettings Validated(string name, AksSettings given, ResolvedReferences references)
+    {
+        var settings = references.ApplyTo("", given);
+        DeploymentRules.ThrowIfErrors(name, references.Checkable(AksClusterArgs.Errors(settings)));
+        return settings;
+    }
+
+    private async Task<Output<string>> RegisterLaterAsync(AksClusterArgs args, ReferenceSet references)
+    {
+        var memory = await HostInspection.HasEngine ? new ReferenceMemory(_name, this) : null;
+        _references = await references.ResolveAsync(_name, memory);
+        _settings = Validated(_name, args.Settings, _references);
+        references.Remember(_references, memory);
+        return RegisterUnlessExisting(args);
+    }
+
+    private Output<string> RegisterUnlessExisting(AksClusterArgs args) =>
+        _settings.Existing ? Output.Create(_settings.Name) : _children.Register(_references, () => Register(args.ErrorsIfNew));
+
     private Output<string> Register(IEnumerable<SettingError> errorsIfNew)
     {
-        var checkedGroup = Output.Create(OutputGuard.RunAsync(() => AksChangeGuard.CheckAsync(_name, _settings, errorsIfNew, this)));
+        var checkedGroup = _references.PostponesGuards
+            ? Output.Create(_settings.GroupName)
+            : Output.Create(OutputGuard.RunAsync(() => AksChangeGuard.CheckAsync(_name, _settings, errorsIfNew, this)));
 
         // Deleting the group deletes the cluster in it, whether or not the cluster is protected.
         var groupOptions = Child();

@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Pulumi;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
@@ -9,13 +12,23 @@ public sealed record AksSettings
     public string Name { get; init; } = "redis";
 
     /// <summary>The resource group. Default: one named after the cluster.</summary>
+    [Reference(IsGuarded = true)]
     public string? ResourceGroup { get; init; }
+
+    /// <summary><see cref="ResourceGroup"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ResourceGroupFrom { get; init; }
 
     /// <summary>Whether to use an existing cluster. Only its kubeconfig is fetched, so only its name and resource group are needed.</summary>
     public bool Existing { get; init; }
 
     /// <summary>The region, such as <c>westeurope</c>, with three availability zones.</summary>
+    [Reference(IsGuarded = true)]
     public string Location { get; init; } = "";
+
+    /// <summary><see cref="Location"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? LocationFrom { get; init; }
 
     /// <summary>
     /// The Kubernetes version, such as <c>1.34</c>. The <see cref="AksUpgrades.Patch"/> channel installs its patches. A patch version, such as <c>1.34.2</c>,
@@ -36,13 +49,28 @@ public sealed record AksSettings
     public AksPool? Retiring { get; init; }
 
     /// <summary>Resource id of a subnet for the nodes. Default: AKS creates a network.</summary>
+    [Reference(Placeholder = ReferenceAttribute.UnknownSubnet, IsGuarded = true)]
     public string? Subnet { get; init; }
 
+    /// <summary><see cref="Subnet"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? SubnetFrom { get; init; }
+
     /// <summary>IP addresses or CIDR blocks that may reach the API server. Default: all.</summary>
+    [Reference]
     public ImmutableArray<string> AuthorizedRanges { get; init; } = [];
 
+    /// <summary>More <see cref="AuthorizedRanges"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputList<string> AuthorizedRangesFrom { get => field ??= []; init; }
+
     /// <summary>Object ids of Entra groups that administer the cluster; kubeconfigs then need <c>kubelogin</c>. Default: none.</summary>
+    [Reference]
     public ImmutableArray<string> AdminGroups { get; init; } = [];
+
+    /// <summary>More <see cref="AdminGroups"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputList<string> AdminGroupsFrom { get => field ??= []; init; }
 
     /// <summary>Whether the cluster accepts its own certificates, which bypass Entra. Default: off with <see cref="AdminGroups"/>, and on without.</summary>
     public bool? LocalAccounts { get; init; }
@@ -51,7 +79,12 @@ public sealed record AksSettings
     public AksPrometheus Prometheus { get; init; } = new();
 
     /// <summary>Resource id of a Log Analytics workspace, in the cluster's region, for container and control plane logs. Default: none.</summary>
+    [Reference]
     public string? Workspace { get; init; }
+
+    /// <summary><see cref="Workspace"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? WorkspaceFrom { get; init; }
 
     /// <summary>The weekly window in which AKS may upgrade the cluster. Default: Sunday from 02:00 UTC, 4 hours.</summary>
     public MaintenanceWindow Maintenance { get; init; } = new() { Day = DayOfWeek.Sunday, StartHour = 2, Hours = 4 };
@@ -60,7 +93,12 @@ public sealed record AksSettings
     public AksUpgrades Upgrades { get; init; }
 
     /// <summary>Tags for all resources.</summary>
+    [Reference]
     public ImmutableSortedDictionary<string, string> Tags { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>More <see cref="Tags"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputMap<string> TagsFrom { get => field ??= []; init; }
 
     /// <summary>
     /// Whether Pulumi refuses to delete or replace the cluster, its resource group and the Redis pool. Azure deletes the disks of all volumes with the

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Pulumi;
+using Pulumi.Utilities;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
@@ -14,15 +15,30 @@ public sealed class PrometheusServer : ComponentResource
     /// <summary>Registers the server's resources.</summary>
     /// <exception cref="RunException">The server cannot monitor the deployments. The message lists every error with its path.</exception>
     public PrometheusServer(string name, PrometheusServerArgs args, ComponentResourceOptions? options = null)
-        : base("redisinfra:index:PrometheusServer", name, Checked(name, args, options), options)
+        : this(name, Checked(name, args, options), options, new ChildRegistration())
+    {
+    }
+
+    private PrometheusServer(string name, PrometheusServerArgs args, ComponentResourceOptions? options, ChildRegistration children)
+        : base("redisinfra:index:PrometheusServer", name, args, children.AddTo(options))
     {
         var stack = Deployment.Instance.StackName;
         var certificateEnds = Output.All(args.Deployments.Select(d => (Input<DateTimeOffset?>)d.CertificatesEnd));
-        var ready = args.Deployments[0].Args.Platform.RunPrometheus(new(name, this, args.Port)
+        Output<string> Register() => children.Register(args.Deployments[0].Args.References!, () => args.Deployments[0].Args.Platform.RunPrometheus(new(name, this, args.Port)
         {
             Deployments = args.Deployments,
             Files = certificateEnds.Apply(ends => FilesOf(stack, args.Deployments, ends)),
-        });
+        }));
+
+        // The server takes its image and its daemon from the first deployment.
+        async Task<Output<string>> RegisterLaterAsync()
+        {
+            await OutputUtilities.GetValueAsync(Output.All(args.Deployments.Select(d => d.Registered)));
+            DeploymentRules.ThrowIfErrors(name, ErrorsOf(args, options));
+            return Register();
+        }
+
+        var ready = args.Deployments.Any(d => d.HasOutputArgs) ? children.Defer(this, RegisterLaterAsync).Apply(server => server) : Register();
         Address = ready.Apply(_ => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{args.Port}"));
         Dashboard = Address.Apply(address => $"{address}/consoles/{DashboardPage.Name}");
         RegisterOutputs();
@@ -56,18 +72,23 @@ public sealed class PrometheusServer : ComponentResource
             DeploymentRules.ThrowIfErrors(name, [new("deployments", Found: null, "must contain at least one deployment") { Code = "missing" }]);
         }
 
-        var first = args.Deployments[0];
-        var errors = first.Args.Platform.CheckOptions(options).ToList();
+        DeploymentRules.ThrowIfErrors(name, [.. ErrorsOf(args, options), .. DeploymentSet.OfProgram.Add(name, args.Port)]);
+        return args;
+    }
+
+    private static List<SettingError> ErrorsOf(PrometheusServerArgs args, ComponentResourceOptions? options)
+    {
+        var (first, firstName) = (args.Deployments[0].Args, args.Deployments[0].Plan.Deployment);
+        var errors = first.References!.Checkable(first.Platform.CheckOptions(options)).ToList();
         foreach (var deployment in args.Deployments)
         {
             var platform = deployment.Args.Platform;
+            var isComparable = !Placeholder.IsIn(platform.Daemon) && !Placeholder.IsIn(first.Platform.Daemon);
             var found = PrometheusValidation.Validate(platform, deployment.Args.Settings.Monitoring, args.Port)
-                .Concat(PrometheusValidation.Validate(platform, first.Plan.Deployment, first.Args.Platform));
+                .Concat(isComparable ? PrometheusValidation.Validate(platform, firstName, first.Platform) : []);
             errors.AddRange(found.Select(error => error.Under(deployment.Plan.Deployment)));
         }
 
-        errors.AddRange(DeploymentSet.OfProgram.Add(name, args.Port));
-        DeploymentRules.ThrowIfErrors(name, errors);
-        return args;
+        return errors;
     }
 }

@@ -155,6 +155,9 @@ public abstract record RedisPlatform
     /// <summary>What a new stack file needs for this platform.</summary>
     internal virtual StarterSettings Starter => new();
 
+    /// <summary>Whether the password is one of two <see cref="ServiceEndpoint.Keys"/>.</summary>
+    internal virtual bool HasAccessKeys => false;
+
     /// <summary>Whether the nodes listen on one host, so that each needs its own port.</summary>
     internal virtual bool SharesHostPorts => false;
 

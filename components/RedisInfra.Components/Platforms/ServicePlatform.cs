@@ -35,7 +35,7 @@ public abstract record ServicePlatform : RedisPlatform
     internal sealed override PlatformDeployment Deploy(PlatformRequest request)
     {
         var plan = request.Args.Plan!;
-        var isUnderPulumi = HostInspection.IsEnabled && request.Args.Checked is not null;
+        var isUnderPulumi = HostInspection.IsEnabled;
         var timeout = isUnderPulumi && request.Args.Verify ? EndpointWait.ReadTimeout() : TimeSpan.Zero;
         var record = isUnderPulumi ? new ServiceRecord(request.Parent) : null;
         var endpoint = Order(request);

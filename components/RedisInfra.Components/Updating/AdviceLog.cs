@@ -10,11 +10,11 @@ internal static class AdviceLog
     {
         if (advice.IsWarning)
         {
-            Log.Warn(advice.ToString());
+            Log.Warn(SecretTexts.Hide(advice.ToString()));
         }
         else
         {
-            Log.Info(advice.ToString());
+            Log.Info(SecretTexts.Hide(advice.ToString()));
         }
     }
 }

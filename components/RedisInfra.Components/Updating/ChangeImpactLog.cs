@@ -98,5 +98,5 @@ internal sealed class ChangeImpactLog(PreflightRequest request)
     }
 
     // One message, because the SDK does not keep separate ones in order.
-    private static void Warn(List<string> lines) => Log.Warn(string.Join('\n', lines));
+    private static void Warn(List<string> lines) => Log.Warn(SecretTexts.Hide(string.Join('\n', lines)));
 }

@@ -8,33 +8,19 @@ namespace RedisInfra.Components;
 /// <summary>Keeps a component's name, stack and folder in Pulumi's state, for a program that has no stack outputs to compare with.</summary>
 internal sealed class ComponentIdentity(Redis redis) : StoredOutputs("redisinfra:index:Identity", redis, "identity")
 {
-    // The registration waits for the component's dependencies. A preview does not create them, so it always gets an answer.
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
-
     private readonly RecordOwner _owner = PulumiUpdate.Owner;
 
     /// <summary>Refuses an update after a rename, or in another folder. Otherwise stores the identity for the next update.</summary>
     /// <param name="otherErrors">Further errors, which a rename or a copy would explain, and which are therefore checked afterwards.</param>
     /// <exception cref="RunException">A guard refuses the update.</exception>
-    public void Guard(PlannedDeployment next, PreviousDeployment? previous, IEnumerable<SettingError> otherErrors)
+    public async Task GuardAsync(PlannedDeployment next, PreviousDeployment? previous, IEnumerable<SettingError> otherErrors)
     {
-        var reading = Task.Run(() => ReadStoredAsync("cannot read the previous name and folder, so a rename or a copy would not be noticed"));
-        async Task<bool> CheckAsync()
-        {
-            var stored = await reading;
-            if (stored is not null)
-                DeploymentRules.ThrowIfErrors(next.Name, stored.IsEmpty ? RenameRules.ValidateProject(previous, _owner) : Compare(stored, next));
-            DeploymentRules.ThrowIfErrors(next.Name, otherErrors);
-            if (stored is not null)
-                Store(next);
-            return true;
-        }
-
-        // A slow dependency must not hold up the rest of the program. The check then runs when the component is registered, and still fails the update.
-        if (Task.WaitAny([reading], s_timeout) == 0)
-            CheckAsync().GetAwaiter().GetResult();
-        else
-            _ = Output.Create(OutputGuard.RunAsync(CheckAsync));
+        var stored = await ReadStoredAsync("cannot read the previous name and folder, so a rename or a copy would not be noticed");
+        if (stored is not null)
+            DeploymentRules.ThrowIfErrors(next.Name, stored.IsEmpty ? RenameRules.ValidateProject(previous, _owner) : Compare(stored, next));
+        DeploymentRules.ThrowIfErrors(next.Name, otherErrors);
+        if (stored is not null)
+            Store(next);
     }
 
     private void Store(PlannedDeployment next)

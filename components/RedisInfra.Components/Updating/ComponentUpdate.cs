@@ -6,20 +6,18 @@ namespace RedisInfra.Components;
 /// <summary>Supplies the update sequence with what it needs for a <see cref="Redis"/> in a user's own program, which has no stack outputs to compare with.</summary>
 internal static class ComponentUpdate
 {
-    /// <summary>Runs the guards unless the stack program has. Does nothing under mocks or the embedded engine.</summary>
-    /// <returns>The arguments with the plan and the guards' result.</returns>
+    /// <summary>Runs the guards and begins the update. The component is registered, and none of its platform's resources may exist yet.</summary>
+    /// <param name="args">The validated arguments, with the plan and with plain references.</param>
+    /// <param name="identity">The component's child that has its previous name.</param>
+    /// <returns>The arguments with the guards' result.</returns>
     /// <exception cref="RunException">A guard refuses the update.</exception>
-    public static RedisArgs Guard(RedisArgs args, RedisPlan plan, ComponentResourceOptions? options)
+    public static async Task<RedisArgs> BeginAsync(RedisArgs args, ComponentIdentity identity, ComponentResourceOptions? options)
     {
-        if (!HostInspection.IsEnabled || args.Checked is not null)
-            return args.With(args.Platform, plan);
+        var plan = args.Plan!;
         DeploymentRules.ThrowIfErrors(plan.Deployment, OwnershipRules.Validate(args.Platform, plan));
-        if (args.Platform.Engine != DeploymentEngine.Pulumi)
-            return args.With(args.Platform, plan);
-
         _ = PulumiCli.ProjectDirectory(); // refuses an old CLI in the preview too, which takes no lock
         UpdateLock.Hold();
-        var platform = OutputGuard.Wait(Task.Run(() => args.Platform.LocateAsync(options)));
+        var platform = await args.Platform.LocateAsync(options);
         var arguments = ArgumentSettings.Of(args.Topology, args.Platform.Kind, args.Platform, args.Settings);
         var planned = platform.Describe(args.Topology, args.Settings, plan) with { Arguments = ArgumentSettings.ToRecord(arguments) };
         var request = PulumiUpdate.Request([planned]) with
@@ -28,25 +26,17 @@ internal static class ComponentUpdate
             OtherLocations = new KnownPlatforms(Directory.GetCurrentDirectory(), platform.Stack ?? "").LocationsOf,
         };
         var sequence = new PulumiUpdate(request, Instructions);
-        var update = sequence.Guard(_ => PortErrors(platform, plan, "port-of-other-node").Select(error => error.Under(plan.Deployment))).Single();
+        var update = (await sequence.GuardAsync(_ => PortErrors(platform, plan, "port-of-other-node").Select(error => error.Under(plan.Deployment)))).Single();
         string? impact = null;
         if (update.Previous is { } previous)
         {
             var changes = SettingChange.Between(ArgumentSettings.FromRecord(previous.Applied.Arguments), arguments);
-            impact = new ChangeImpactLog(request).PrepareUpdateAsync(update, changes).GetAwaiter().GetResult();
+            impact = await new ChangeImpactLog(request).PrepareUpdateAsync(update, changes);
         }
 
-        return args.With(platform, plan, new(update) { Impact = impact, Own = (sequence, planned) });
-    }
-
-    /// <summary>Runs the guards that need the registered component, and begins the update. No child resource may exist yet.</summary>
-    /// <exception cref="RunException">A guard refuses the update.</exception>
-    public static void Begin(Redis redis)
-    {
-        if (redis.Args is not { Checked: { Own: var (sequence, planned) } passed } args)
-            return;
-        new ComponentIdentity(redis).Guard(planned, passed.Update.Previous, PortErrors(args.Platform, planned.Plan, "port-of-other-deployment"));
-        sequence.Begin();
+        await identity.GuardAsync(planned, update.Previous, PortErrors(platform, plan, "port-of-other-deployment"));
+        await sequence.BeginAsync();
+        return args.With(platform, plan, new(update) { Impact = impact, Own = sequence });
     }
 
     /// <summary>Verifies the components once they run. The SDK waits for every output, so a failure fails the update.</summary>
@@ -57,21 +47,21 @@ internal static class ComponentUpdate
         _ = Output.All(components.Select(redis => Resolve(redis, verification))).Apply(deployed => OutputGuard.RunAsync(async () =>
         {
             foreach (var redis in deployed.Select(each => each.Redis))
-                redis.Args.Platform.RememberLocation(redis.Plan);
+                redis.Args.Platform.RememberLocation(redis.Args.Plan!);
             return (await sequence.FinishAsync(deployed, new(verification.Drills) { Budgets = verification.Budgets })).Passed;
         }));
     }
 
     // The record holds the revision that last passed its drills. A managed service has no revision of its own, so its arguments stand in.
     private static Output<DeployedComponent> Resolve(Redis redis, VerificationSettings verification) =>
-        Output.Tuple(redis.Running, redis.Revision ?? Output.Create(ArgumentsOf(redis)), redis.PartialError).Apply(async values =>
+        Output.Tuple(redis.Running, redis.Revision, redis.PartialError).Apply(async values =>
         {
             var (running, ofResources, partialError) = values;
-            var revision = Digest.Of(string.Join('\n', [ofResources, running.ToJson(), .. verification.Drills.Select(WireName.Of)]));
-            var drilled = redis.Record is { } record ? await record.ReadDrilledRevisionAsync() : redis.Args.Checked!.Update.Previous?.Record.DrilledRevision;
+            var revision = Digest.Of(string.Join('\n', [ofResources.Length > 0 ? ofResources : ArgumentsOf(redis), running.ToJson(), .. verification.Drills.Select(WireName.Of)]));
+            var drilled = redis.Deployed.Record is { } record ? await record.ReadDrilledRevisionAsync() : redis.Args.Checked!.Update.Previous?.Record.DrilledRevision;
             var applied = new AppliedDeployment(running, HasChanged: revision != drilled)
             {
-                IsVerified = redis.Args.Verify && IsReachable(redis.Args.Platform, redis.Plan),
+                IsVerified = redis.Args.Verify && IsReachable(redis.Args.Platform, redis.Args.Plan!),
                 Revision = PulumiUpdate.SkipsDrills && drilled is null ? null : revision,
             };
             return new DeployedComponent(redis, applied, partialError);

@@ -27,7 +27,7 @@ internal static class OutputGuard
         }
         catch (Exception e) when (e is RunException or CommandException)
         {
-            var refusal = e as RunException ?? new RunException(e.Message, e);
+            var refusal = SecretTexts.Hide(e as RunException ?? new RunException(e.Message, e));
             _ = Output.Create(Task.FromException<T>(refusal));
             FirstRefusal.TrySetResult(refusal);
             await Task.Delay(s_holdTime, TimeProvider.System);

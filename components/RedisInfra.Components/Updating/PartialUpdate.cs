@@ -22,7 +22,7 @@ internal static class PartialUpdate
         if (leftOut.Count == 0)
         {
             if (passed.Impact is { } impact)
-                Log.Info(impact);
+                Log.Info(SecretTexts.Hide(impact));
             return null;
         }
 

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Runs the <see cref="UpdateSequence"/> under the Pulumi engine, for a stack file or for one component. That engine applies each resource as the program
-/// registers it, so the sequence and the program take turns: the program calls <see cref="Guard"/> and <see cref="Begin"/>, registers the resources, and
+/// registers it, so the sequence and the program take turns: the program calls <see cref="GuardAsync"/> and <see cref="BeginAsync"/>, registers the resources, and
 /// calls <see cref="FinishAsync"/> once their outputs are known.
 /// </summary>
 /// <param name="instructions">Builds the text that tells the user how to confirm a change in this program.</param>
@@ -35,12 +35,12 @@ internal sealed class PulumiUpdate(PreflightRequest request, Func<IEnumerable<Co
         IsPreview = Deployment.Instance.IsDryRun,
     };
 
-    /// <summary>Blocks until the guards have passed, and prints their advice.</summary>
+    /// <summary>Waits until the guards have passed, and prints their advice.</summary>
     /// <param name="checkHosts">Returns the errors of the host checks. Its argument is true if the guards found no error.</param>
     /// <exception cref="RunException">There are errors, or a change lacks consent.</exception>
-    public ImmutableArray<DeploymentUpdate> Guard(Func<bool, IEnumerable<SettingError>> checkHosts)
+    public async Task<ImmutableArray<DeploymentUpdate>> GuardAsync(Func<bool, IEnumerable<SettingError>> checkHosts)
     {
-        var verdict = WaitFor(_verdict.Task);
+        var verdict = await WaitForAsync(_verdict.Task);
         List<string> refusals =
         [
             .. verdict.Errors.Concat(checkHosts(verdict.Errors.IsEmpty)).Select(error => error.Describe()),
@@ -55,12 +55,12 @@ internal sealed class PulumiUpdate(PreflightRequest request, Func<IEnumerable<Co
         return verdict.Updates;
     }
 
-    /// <summary>Blocks until the records say that the update has begun. No resource of a deployment may be registered before that.</summary>
+    /// <summary>Waits until the records say that the update has begun. No resource of a deployment may be registered before that.</summary>
     /// <exception cref="RunException">The platform refuses a change.</exception>
-    public void Begin()
+    public Task BeginAsync()
     {
         _mayBegin.TrySetResult();
-        WaitFor(_begun.Task);
+        return WaitForAsync(_begun.Task);
     }
 
     /// <summary>Verifies the deployments and records the results. A preview must not call it.</summary>
@@ -81,7 +81,7 @@ internal sealed class PulumiUpdate(PreflightRequest request, Func<IEnumerable<Co
         if (!report.Passed)
             throw new RunException(DescribeFailure(report, (await _begun.Task).KeyLossesIn(report)));
         foreach (var (component, deployment) in deployed.Zip(applied))
-            component.Redis.Record?.Save(deployment.DrilledRevisionAfter(report));
+            component.Redis.Deployed.Record?.Save(deployment.DrilledRevisionAfter(report));
         return report;
     }
 
@@ -109,12 +109,12 @@ internal sealed class PulumiUpdate(PreflightRequest request, Func<IEnumerable<Co
     }
 
     // The sequence ends before a step only by throwing.
-    private T WaitFor<T>(Task<T> step)
+    private async Task<T> WaitForAsync<T>(Task<T> step)
     {
         try
         {
-            Task.WhenAny(step, Sequence).Unwrap().GetAwaiter().GetResult();
-            return step.GetAwaiter().GetResult();
+            await Task.WhenAny(step, Sequence).Unwrap();
+            return await step;
         }
         catch (CommandException e)
         {

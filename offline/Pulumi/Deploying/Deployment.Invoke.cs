@@ -53,6 +53,10 @@ public sealed partial class Deployment
     private async Task<OutputData<T>> CallMocksAsync<T>(
         string token, Dictionary<string, WireValue> args, ImmutableHashSet<Resource> resources, ProviderResource? provider)
     {
+        // As in the official package, the user's mocks never see a request for a resource that was not registered.
+        if (token == "pulumi:pulumi:getResource" && args["urn"].Value is string urn && !IsRegistered(urn))
+            throw new InvalidOperationException($"Unknown resource {urn}");
+
         var result = await _mocks.CallAsync(new()
         {
             Token = token,

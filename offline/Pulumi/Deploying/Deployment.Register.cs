@@ -93,6 +93,12 @@ public sealed partial class Deployment
             throw new RunException($"Duplicate resource URN '{UrnOf(registration)}'; try giving it a unique name");
     }
 
+    private bool IsRegistered(string urn)
+    {
+        lock (_resources)
+            return _resources.Exists(resource => urn.EndsWith($"{resource.GetResourceType()}::{resource.GetResourceName()}", StringComparison.Ordinal));
+    }
+
     private string UrnOf(Registration registration)
     {
         var root = registration.Parent is null ? "" : "pulumi:pulumi:Stack$";

@@ -15,6 +15,9 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
     /// <summary>The values that the stack file sets for this deployment, including those under <c>redisinfra:defaults</c>, by path.</summary>
     public ImmutableSortedDictionary<string, WrittenSetting> Written { get; init; } = ImmutableSortedDictionary<string, WrittenSetting>.Empty;
 
+    /// <summary>The references that the program has supplied. <see cref="Platform"/> and <see cref="Settings"/> have their values.</summary>
+    internal ResolvedReferences References { get; init; } = ResolvedReferences.None;
+
     /// <summary>The deployment's path in the stack file, such as <c>redisinfra:deployments.cache</c>.</summary>
     internal string StackFilePath => $"{StackPreflight.Path}.{Name}";
 

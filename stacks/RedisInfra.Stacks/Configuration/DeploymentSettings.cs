@@ -47,5 +47,9 @@ public sealed record DeploymentSettings
     public DeploymentSettings In(string rootDirectory) =>
         Tls.Files is { } files ? this with { Tls = Tls with { Files = files.In(rootDirectory) } } : this;
 
+    /// <summary>Returns a copy that has the references of these settings.</summary>
+    internal DeploymentSettings WithReferencesOf(RedisSettings settings) =>
+        this with { Auth = Auth with { ExistingSecret = settings.Auth.ExistingSecret }, Tls = settings.Tls, Backup = settings.Backup };
+
     public RedisSettings ToRedisSettings() => Included with { Auth = Auth.ToSettings(), Monitoring = Monitoring };
 }

@@ -9,7 +9,8 @@ namespace RedisInfra.Stacks;
 /// <param name="rootDirectory">The project's directory.</param>
 /// <param name="stack">The stack's name.</param>
 /// <param name="asksMachine">Whether platforms may ask this machine about the choices that their settings leave open.</param>
-internal sealed class StackConfigReader(string rootDirectory, string stack, bool asksMachine = false)
+/// <param name="program">Null if no program supplies references.</param>
+internal sealed class StackConfigReader(string rootDirectory, string stack, bool asksMachine = false, ProgramReferences? program = null)
 {
     private const string Prefix = StackConfig.KeyPrefix;
 
@@ -123,9 +124,16 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
         var settings = _binder.Bind<DeploymentSettings>(node, "topology", "platform").In(rootDirectory);
         var topology = _binder.BindKind<RedisTopology>(node["topology"], $"{path}.topology");
         var platform = _binder.BindKind<RedisPlatform>(node["platform"], $"{path}.platform");
-        if (asksMachine && platform is not null)
+        var references = ResolvedReferences.None;
+        if (program is not null && platform is not null)
+        {
+            (var supplied, references) = program.Resolve(new(name, platform, settings.ToRedisSettings()));
+            (platform, settings) = (supplied.Platform, settings.WithReferencesOf(supplied.Settings));
+        }
+
+        if (asksMachine && platform is not null && !references.PostponesGuards)
             platform = (platform with { Stack = stack }).OnThisMachine(name, options: null);
-        var errors = ValidateSettings(name, topology, platform, settings);
+        var errors = references.Checkable(ValidateSettings(name, topology, platform, settings)).ToList();
 
         DeploymentConfig? deployment = null;
         if (errors.Count == 0 && topology is not null && platform is not null)
@@ -133,8 +141,9 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
             deployment = new DeploymentConfig(name, topology, platform.In(rootDirectory, stack), settings)
             {
                 Written = WrittenSettings.Of(node, _binder),
+                References = references,
             };
-            errors.AddRange(deployment.Platform.Check(deployment.Plan(), settings.ToRedisSettings()));
+            errors.AddRange(references.Checkable(deployment.Platform.Check(deployment.Plan(), settings.ToRedisSettings())));
         }
 
         _binder.Add(errors.Select(error => WithStackFilePath(error, node, path)));

@@ -11,9 +11,16 @@ internal sealed partial class DockerProviders
 
     public DockerProviders(IEnumerable<DeploymentConfig> deployments)
     {
-        foreach (var host in deployments.Select(HostOf).OfType<string>().Distinct(StringComparer.Ordinal))
+        foreach (var deployment in deployments)
         {
-            _providers[host] = new Provider($"docker-{InvalidNameCharacters().Replace(host, "-")}", new ProviderArgs { Host = host });
+            if (HostOf(deployment) is not { } host || _providers.ContainsKey(host))
+            {
+                continue;
+            }
+
+            // A resource's name can be neither unknown nor secret.
+            var name = deployment.References.Has("platform.host") ? $"of-{deployment.Name}" : InvalidNameCharacters().Replace(host, "-");
+            _providers[host] = new Provider($"docker-{name}", new ProviderArgs { Host = deployment.References.Mark(host, [host]) });
         }
     }
 

@@ -14,18 +14,21 @@ internal sealed class ClusterResources
     private readonly Dictionary<string, Namespace> _namespaces = new(StringComparer.Ordinal);
 
     /// <param name="errorsOnNewCluster">The errors that stop the update if it would create the AKS cluster.</param>
-    public ClusterResources(ClusterConfig cluster, IEnumerable<DeploymentConfig> deployments, IEnumerable<SettingError> errorsOnNewCluster)
+    /// <param name="shared">The options that the program gives to every component.</param>
+    public ClusterResources(ClusterConfig cluster, IEnumerable<DeploymentConfig> deployments, IEnumerable<SettingError> errorsOnNewCluster, ComponentResourceOptions? shared)
     {
-        _aks = cluster.Aks is { } aks ? new AksCluster("aks", new AksClusterArgs { Settings = aks, ErrorsIfNew = errorsOnNewCluster }) : null;
+        _aks = cluster.Aks is { } aks ? new AksCluster("aks", new AksClusterArgs { Settings = aks, ErrorsIfNew = errorsOnNewCluster }, shared) : null;
         Kubeconfig = _aks?.Kubeconfig ?? KubeconfigOf(cluster);
-        var platforms = deployments.Select(d => d.Platform).OfType<KubernetesPlatform>().ToList();
-        if (platforms.Count == 0)
+        if (!StackCluster.IsUsedBy(deployments))
         {
             return;
         }
 
         // Update ConfigMaps and Secrets in place so that running pods get the changes. A replacement would briefly remove them.
         _provider = ProviderFor("cluster", cluster, new() { EnableConfigMapMutable = true, EnableSecretMutable = true });
+
+        // A namespace that the program supplies belongs to another resource.
+        var platforms = deployments.Where(d => !d.References.Has("platform.namespace")).Select(d => d.Platform).OfType<KubernetesPlatform>();
         var names = platforms.Where(p => p.CreateNamespace).Select(p => p.Namespace).Distinct(StringComparer.Ordinal).ToList();
         if (names.Count == 0)
         {

@@ -15,6 +15,12 @@ internal sealed class StackCluster(KubernetesCluster? cluster)
     /// <summary>Returns whether any of the deployments runs in the stack's cluster.</summary>
     public static bool IsUsedBy(IEnumerable<DeploymentConfig> deployments) => deployments.Any(deployment => deployment.Platform is KubernetesPlatform);
 
+    /// <summary>Refuses a program's own Kubernetes provider, because the guards and the CLI would read another cluster than it deploys to.</summary>
+    public static IEnumerable<SettingError> ValidateOptions(ComponentResourceOptions? options) =>
+        from provider in (options?.Providers ?? []).Append(options?.Provider).OfType<Pulumi.Kubernetes.Provider>()
+        select new SettingError("options.providers", provider.GetResourceName(), "a stack file's deployments use the cluster in `redisinfra:cluster`; name it there, and remove this provider")
+        { Code = "conflicting-settings" };
+
     /// <summary>Returns a platform that verifies its deployment in the cluster that this update deploys to.</summary>
     /// <param name="kubeconfig">The provider's kubeconfig. Null to use this machine's kubeconfig.</param>
     public static RedisPlatform AfterUpdate(RedisPlatform platform, ClusterConfig settings, Output<string>? kubeconfig)

@@ -41,7 +41,7 @@ internal sealed class StackPrometheus(IEnumerable<DeploymentConfig> deployments)
         _scraped.IsEmpty ? [] : _scraped[0].Platform.CheckPrometheus(Name, Port).Select(error => (_scraped[0], error));
 
     /// <summary>Registers Prometheus. Returns null if no deployment enables it.</summary>
-    public PrometheusServer? Register(IReadOnlyDictionary<string, Redis> components, DockerProviders dockerProviders)
+    public PrometheusServer? Register(IReadOnlyDictionary<string, Redis> components, DockerProviders dockerProviders, ComponentResourceOptions? shared)
     {
         if (_scraped.IsEmpty)
         {
@@ -50,7 +50,7 @@ internal sealed class StackPrometheus(IEnumerable<DeploymentConfig> deployments)
 
         var options = new ComponentResourceOptions();
         dockerProviders.AddTo(options, _scraped[0]);
-        return new PrometheusServer(Name, new() { Deployments = [.. _scraped.Select(d => components[d.Name])], Port = Port }, options);
+        return new PrometheusServer(Name, new() { Deployments = [.. _scraped.Select(d => components[d.Name])], Port = Port }, ComponentResourceOptions.Merge(shared, options));
     }
 
     private IEnumerable<SettingError> ValidateSamePort(int port)

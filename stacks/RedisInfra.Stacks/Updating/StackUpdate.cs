@@ -7,25 +7,32 @@ namespace RedisInfra.Stacks;
 /// <param name="Checked">The guards' result for each component, by deployment name.</param>
 internal sealed record StackUpdate(PulumiUpdate Sequence, PreviousUpdate Previous, ImmutableDictionary<string, CheckedUpdate> Checked)
 {
-    /// <summary>Checks all deployments, reports all errors together, and describes the impact of the update. Blocks until then.</summary>
-    /// <param name="checkHosts">Runs only if the guards find no error, because it would report a moved deployment's own ports as in use.</param>
+    /// <summary>Checks all deployments, reports all errors together, describes the impact of the update, and begins it. Blocks until then.</summary>
+    /// <param name="checksHosts">Whether to check the hosts too. That runs only if the guards find no error, because it would report a moved deployment's own ports as in use.</param>
     /// <exception cref="Pulumi.RunException">A guard refuses the update.</exception>
-    public static StackUpdate Guard(StackConfig config, Action checkHosts)
+    /// <exception cref="Topology.SettingsException">A host is not ready.</exception>
+    public static StackUpdate Guard(StackConfig config, bool checksHosts)
     {
         UpdateLock.Hold();
         var previous = Task.Run(PreviousUpdate.ReadAsync).GetAwaiter().GetResult();
+
+        // A preview leaves out a deployment whose place is not known yet. It must not look like a removal.
+        var postponed = config.Deployments.Where(d => d.References.PostponesGuards).Select(d => d.Name).ToHashSet(StringComparer.Ordinal);
+        config = config with { Deployments = config.Deployments.RemoveAll(d => postponed.Contains(d.Name)), Confirm = config.Confirm.RemoveRange(postponed) };
+        previous = previous with { Deployments = previous.Deployments.RemoveAll(running => postponed.Contains(running.Name)) };
         var request = Task.Run(() => RequestAsync(config, previous)).GetAwaiter().GetResult();
         var deletion = new ClusterDeletion(config.Cluster, config.ClusterConsent);
         request = deletion.AddTo(request, previous.OwnedCluster);
         var sequence = new PulumiUpdate(request, confirmations => StackPreflight.Instructions(request.Owner.Stack, confirmations));
-        var updates = sequence.Guard(hasPassed =>
+        var updates = Task.Run(() => sequence.GuardAsync(hasPassed =>
         {
-            if (hasPassed)
-                checkHosts();
+            if (hasPassed && checksHosts)
+                config.CheckHosts();
             var ownership = request.InspectsHosts ? StackRules.OwnedByOtherEngine(config.Deployments, DeploymentEngine.Pulumi) : [];
             return deletion.ValidateUpdate(previous.OwnedCluster).Concat(ownership);
-        });
+        })).GetAwaiter().GetResult();
         var impacts = PrepareImpactsAsync(new(request), config, previous, updates).GetAwaiter().GetResult();
+        Task.Run(sequence.BeginAsync).GetAwaiter().GetResult();
         return new(sequence, previous, updates.ToImmutableDictionary(
             update => update.Name, update => new CheckedUpdate(update) { Impact = impacts.GetValueOrDefault(update.Name) }, StringComparer.Ordinal));
     }

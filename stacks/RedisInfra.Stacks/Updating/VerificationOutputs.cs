@@ -34,7 +34,7 @@ internal sealed class VerificationOutputs(StackConfig config, StackUpdate update
 
     // The target's revision is a hash of everything whose change makes the drills and workloads run again.
     private static Output<Target> TargetOf(DeploymentConfig deployment, Redis redis, VerificationConfig verification) =>
-        Output.Tuple(redis.Running, redis.Revision ?? Output.Create(""), redis.PartialError).Apply(values =>
+        Output.Tuple(redis.Running, redis.Revision, redis.PartialError).Apply(values =>
         {
             var (running, revision, partialError) = values;
             string[] inputs =

@@ -16,7 +16,7 @@ internal static class StackRules
             .. from found in new StackPrometheus(deployments).Validate(set)
                select found.Error.Under(found.Deployment.StackFilePath),
             .. from deployment in deployments
-               from error in set.Add(deployment.Platform, deployment.Plan())
+               from error in deployment.References.Checkable(set.Add(deployment.Platform, deployment.Plan()))
                select error.Under(deployment.StackFilePath),
         ];
     }
@@ -61,6 +61,6 @@ internal static class StackRules
     /// <summary>Returns warnings and notes about settings that are valid.</summary>
     public static IEnumerable<SettingAdvice> Advice(IEnumerable<DeploymentConfig> deployments) =>
         from deployment in deployments
-        from advice in deployment.Platform.Advise(deployment.Topology, deployment.ToArgs().Settings)
+        from advice in deployment.References.Checkable(deployment.Platform.Advise(deployment.Topology, deployment.ToArgs().Settings))
         select advice with { Path = $"{deployment.StackFilePath}.{advice.Path}" };
 }

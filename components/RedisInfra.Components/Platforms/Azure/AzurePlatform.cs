@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using System.Text.Json.Serialization;
+using Pulumi;
 using RedisInfra.Components.Azure;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -11,11 +13,21 @@ public abstract record AzurePlatform : ServicePlatform
 {
     /// <summary>The region, such as <c>westeurope</c>.</summary>
     /// <example>westeurope</example>
+    [Reference(IsGuarded = true)]
     public string Location { get; init; } = "";
+
+    /// <summary><see cref="Location"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? LocationFrom { get; init; }
 
     /// <summary>An existing resource group. Default: a new group for the deployment.</summary>
     /// <example>shop</example>
+    [Reference(IsGuarded = true)]
     public string? ResourceGroup { get; init; }
+
+    /// <summary><see cref="ResourceGroup"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ResourceGroupFrom { get; init; }
 
     /// <summary>The service's globally unique name. Default: the deployment's name, followed by a hash that differs per stack.</summary>
     /// <example>shop-redis</example>
@@ -27,7 +39,12 @@ public abstract record AzurePlatform : ServicePlatform
 
     /// <summary>Extra tags for all resources. Tags for the deployment, topology and stack are always set.</summary>
     /// <example>{ "team": "shop" }</example>
+    [Reference]
     public ImmutableSortedDictionary<string, string> Tags { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>More <see cref="Tags"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputMap<string> TagsFrom { get => field ??= []; init; }
 
     /// <summary>Network access to the service. Public access is off by default.</summary>
     public AzureNetwork Network { get; init; } = new();
@@ -36,13 +53,23 @@ public abstract record AzurePlatform : ServicePlatform
     public AzureAccess Access { get; init; } = new();
 
     /// <summary>Resource ids of user-assigned identities to attach to the service.</summary>
+    [Reference]
     public ImmutableArray<string> Identities { get; init; } = [];
+
+    /// <summary>More <see cref="Identities"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputList<string> IdentitiesFrom { get => field ??= []; init; }
 
     /// <summary>Where logs and metrics are sent. Default: nowhere.</summary>
     public AzureDiagnostics Diagnostics { get; init; } = new();
 
     /// <summary>Resource ids of action groups that the alerts of <c>monitoring.enabled</c> notify.</summary>
+    [Reference]
     public ImmutableArray<string> ActionGroups { get; init; } = [];
+
+    /// <summary>More <see cref="ActionGroups"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputList<string> ActionGroupsFrom { get => field ??= []; init; }
 
     /// <summary>Whether a management lock prevents deletion of the service and of its parts, such as Entra assignments. Default: off.</summary>
     public bool Lock { get; init; }
@@ -72,6 +99,8 @@ public abstract record AzurePlatform : ServicePlatform
     internal override bool NeedsPulumi => true;
 
     internal override bool HasProtectSetting => true;
+
+    internal override bool HasAccessKeys => true;
 
     public override bool GivesPassword(RedisSettings settings) => settings.Auth.Enabled && Access.Keys;
 

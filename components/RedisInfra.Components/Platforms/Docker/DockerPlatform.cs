@@ -3,6 +3,7 @@ using System.ComponentModel;
 using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Pulumi;
 using Pulumi.Docker;
 using RedisInfra.Components.Docker;
@@ -23,18 +24,38 @@ public sealed record DockerPlatform : NodePlatform
     /// The image of Redis 7.0 or later, or Valkey. It must contain sh, coreutils and redis-cli (or valkey-cli), as the official Debian and Alpine images
     /// do. Default <c>redis:8.8.3</c>.
     /// </summary>
+    [Reference]
     public string Image { get; init; } = "redis:8.8.3";
 
+    /// <summary><see cref="Image"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ImageFrom { get; init; }
+
     /// <summary>The metrics exporter's image, with the exporter as its entry point. Default <c>oliver006/redis_exporter:v1.91.1</c>.</summary>
+    [Reference]
     public string ExporterImage { get; init; } = "oliver006/redis_exporter:v1.91.1";
 
+    /// <summary><see cref="ExporterImage"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ExporterImageFrom { get; init; }
+
     /// <summary>The Prometheus image. It must contain sh and promtool, as the official image does. Default <c>prom/prometheus:v3.5.0</c>.</summary>
+    [Reference]
     public string PrometheusImage { get; init; } = "prom/prometheus:v3.5.0";
+
+    /// <summary><see cref="PrometheusImage"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? PrometheusImageFrom { get; init; }
 
     /// <summary>
     /// The image of the web UI. It must contain node, and redis-commander in /redis-commander. Default <c>ghcr.io/joeferner/redis-commander:0.9.1</c>.
     /// </summary>
+    [Reference]
     public string UiImage { get; init; } = "ghcr.io/joeferner/redis-commander:0.9.1";
+
+    /// <summary><see cref="UiImage"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? UiImageFrom { get; init; }
 
     /// <summary>The IPv4 range, /8 to /24. Each deployment gets a /24 from it, derived from the deployment's name. Default <c>10.192.0.0/10</c>.</summary>
     public string Subnet { get; init; } = "10.192.0.0/10";
@@ -70,7 +91,12 @@ public sealed record DockerPlatform : NodePlatform
     /// <c>Pulumi.Docker.Provider</c> for the same host in the component's options.
     /// </summary>
     /// <example>ssh://deploy@redis-1</example>
+    [Reference(IsGuarded = true)]
     public string? Host { get; init; }
+
+    /// <summary><see cref="Host"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? HostFrom { get; init; }
 
     public DockerLogging Logging { get; init; } = new();
 

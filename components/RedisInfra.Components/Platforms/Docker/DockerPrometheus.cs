@@ -59,7 +59,7 @@ internal sealed class DockerPrometheus(PrometheusRequest request, DockerPlatform
     private static ContainerNetworksAdvancedArgs EndpointIn(Redis deployment)
     {
         var subnet = ((DockerPlatform)deployment.Args.Platform).SubnetOf(deployment.Plan.Deployment);
-        return new() { Name = deployment.Network!, Ipv4Address = subnet.Prometheus };
+        return new() { Name = deployment.Registered.Apply(deployed => deployed.Network!), Ipv4Address = subnet.Prometheus };
     }
 
     // SIGHUP makes Prometheus reload its targets and rules. `docker kill` would mark the container as manually stopped, so it would not start after a reboot

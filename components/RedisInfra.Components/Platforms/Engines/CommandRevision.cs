@@ -23,6 +23,11 @@ internal static class CommandRevision
     public static Output<string> Of(Output<string> inputs, string readApplied, string probe) => Output.Unsecret(inputs.Apply(text =>
     {
         var digest = Digest.Of(text);
+        if (Placeholder.IsIn(text + readApplied))
+        {
+            return New(digest);
+        }
+
         return HostInspection.IsEnabled
             ? Output.Create(FindValidRevisionAsync(digest, readApplied, probe)).Apply(stored => stored is null ? New(digest) : Output.Create(stored))
             : Output.Create(digest);

@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using Pulumi;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Components;
@@ -5,8 +8,16 @@ namespace RedisInfra.Components;
 /// <summary>Lets the program read the state of a platform, which the Pulumi engine cannot do for a Command.</summary>
 internal static class HostInspection
 {
-    /// <summary>Whether the Pulumi CLI started this program. A unit test with mocks must not touch any host.</summary>
-    public static bool IsEnabled => Environment.GetEnvironmentVariable("PULUMI_MONITOR") is { Length: > 0 };
+    private static readonly ConditionalWeakTable<DeploymentInstance, Task<bool>> s_hasEngine = [];
+
+    /// <summary>Whether a real Pulumi engine runs this program. A unit test with mocks must not touch any host. The first use waits for the engine's answer.</summary>
+    public static bool IsEnabled => HasEngine.GetAwaiter().GetResult();
+
+    /// <summary>Whether the program is known to run against mocks, which answer at once. It never waits.</summary>
+    public static bool IsKnownToBeMocked => HasEngine is { IsCompleted: true, Result: false };
+
+    /// <inheritdoc cref="IsEnabled"/>
+    public static Task<bool> HasEngine => s_hasEngine.GetValue(Deployment.Instance, AskEngineAsync);
 
     /// <summary>Runs a shell command. Returns its trimmed standard output if it succeeds, and its error output if it fails.</summary>
     public static Task<(bool Succeeded, string Text)> RunAsync(string command) => RunAsync(ProcessRequest.Of(command));
@@ -16,5 +27,21 @@ internal static class HostInspection
     {
         var result = await ProcessRunner.CaptureAsync(request);
         return (result.Succeeded, (result.Succeeded ? result.Output : result.Error).Trim());
+    }
+
+    // The SDK does not say whether it is mocked, and the environment says nothing in an inline program or a component provider. But the SDK's mock
+    // monitor answers this function itself, with an error that no engine gives. Any other answer turns the guards on.
+    private static async Task<bool> AskEngineAsync(DeploymentInstance deployment)
+    {
+        var urn = $"urn:pulumi:{deployment.StackName}::{deployment.ProjectName}::redisinfra:index:Probe::no-such-resource";
+        try
+        {
+            await deployment.InvokeAsync("pulumi:pulumi:getResource", new DictionaryInvokeArgs(ImmutableDictionary<string, object?>.Empty.Add("urn", urn)));
+            return true;
+        }
+        catch (Exception e)
+        {
+            return !(e is InvalidOperationException && e.Message.StartsWith("Unknown resource", StringComparison.Ordinal));
+        }
     }
 }

@@ -14,7 +14,12 @@ namespace RedisInfra.Components;
 public sealed record KubernetesPlatform : NodePlatform
 {
     /// <summary>The namespace. Default <c>redis</c>.</summary>
+    [Reference(IsGuarded = true)]
     public string Namespace { get; init; } = "redis";
+
+    /// <summary><see cref="Namespace"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? NamespaceFrom { get; init; }
 
     /// <summary>Whether the stack creates the namespace, with the restricted Pod Security Standard enforced. Default: yes.</summary>
     /// <remarks>
@@ -32,17 +37,32 @@ public sealed record KubernetesPlatform : NodePlatform
     /// The image of Redis 7 or later, or Valkey, with a digest or a tag other than <c>latest</c>. The image's default user does not matter, because the
     /// pods set their own.
     /// </summary>
+    [Reference]
     public string Image { get; init; } = "docker.io/library/redis:8.8.3";
 
+    /// <summary><see cref="Image"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ImageFrom { get; init; }
+
     /// <summary>The image of oliver006's redis_exporter.</summary>
+    [Reference]
     public string ExporterImage { get; init; } = "docker.io/oliver006/redis_exporter:v1.91.1";
+
+    /// <summary><see cref="ExporterImage"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ExporterImageFrom { get; init; }
 
     /// <summary>
     /// The verifier image, built from components/RedisInfra.Verification/Dockerfile. With it, a Job runs the checks and drills inside the cluster. Scheduled
     /// backups need it. Default: none, so <c>pulumi up</c> runs the checks and drills through the API server.
     /// </summary>
     /// <example>registry.example.com/redis-verifier:1.0.0</example>
+    [Reference]
     public string? VerificationImage { get; init; }
+
+    /// <summary><see cref="VerificationImage"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? VerificationImageFrom { get; init; }
 
     /// <summary>
     /// Whether verification also runs a switchover while a client writes, and fails if a write is lost or writes are interrupted for too long. Default:
@@ -58,7 +78,12 @@ public sealed record KubernetesPlatform : NodePlatform
 
     /// <summary>The names of the Secrets used to pull images.</summary>
     /// <example>["registry"]</example>
+    [Reference]
     public ImmutableArray<string> ImagePullSecrets { get; init; } = [];
+
+    /// <summary>More <see cref="ImagePullSecrets"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputList<string> ImagePullSecretsFrom { get => field ??= []; init; }
 
     /// <summary>When Kubernetes pulls images. Default: only if the image is not already present.</summary>
     public PullPolicy ImagePullPolicy { get; init; } = PullPolicy.IfNotPresent;
@@ -111,7 +136,12 @@ public sealed record KubernetesPlatform : NodePlatform
 
     /// <summary>The pods' priority class. Default: the cluster's.</summary>
     /// <example>high</example>
+    [Reference]
     public string? PriorityClass { get; init; }
+
+    /// <summary><see cref="PriorityClass"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? PriorityClassFrom { get; init; }
 
     /// <summary>Labels that a Kubernetes node must have to run the pods.</summary>
     /// <example>{ "pool": "redis" }</example>
@@ -123,11 +153,21 @@ public sealed record KubernetesPlatform : NodePlatform
 
     /// <summary>Additional labels for every resource and pod.</summary>
     /// <example>{ "team": "shop" }</example>
+    [Reference]
     public ImmutableSortedDictionary<string, string> Labels { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>More <see cref="Labels"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputMap<string> LabelsFrom { get => field ??= []; init; }
 
     /// <summary>Additional annotations for every resource and pod.</summary>
     /// <example>{ "example.com/owner": "shop" }</example>
+    [Reference]
     public ImmutableSortedDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>More <see cref="Annotations"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputMap<string> AnnotationsFrom { get => field ??= []; init; }
 
     /// <summary>
     /// The number of removed shards that keep running while their slots move to the remaining shards. It is needed only if the program cannot read the

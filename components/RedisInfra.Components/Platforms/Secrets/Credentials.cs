@@ -87,7 +87,7 @@ internal sealed class Credentials
 
     // The HMAC key is a generated password, because a plain hash would allow guessing a password that the user chose.
     private static string Fingerprint(string key, string text) =>
-        Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(text)))[..16];
+        Placeholder.OrHash(text, known => Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(known)))[..16]);
 
     // The password is validated only when it resolves, because it may be the output of another resource.
     private static Output<ImmutableArray<string>>? ValidatedPassword(string deployment, string path, Input<string>? password) =>

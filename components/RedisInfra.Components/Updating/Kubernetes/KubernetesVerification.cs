@@ -17,7 +17,7 @@ internal static class KubernetesVerification
         if (redis.Args.Checked?.Update is not { } update)
             return target;
         var name = target.Running.Name;
-        var cluster = platform.ClusterAfterUpdate is { } ofStack ? await ofStack() : await ProviderCluster.OfResourceAsync(redis.LastResource!, platform.Cluster);
+        var cluster = platform.ClusterAfterUpdate is { } ofStack ? await ofStack() : await ProviderCluster.OfResourceAsync(redis.Deployed.LastResource!, platform.Cluster);
         var access = cluster is null ? null : new KubernetesAccess(cluster, platform.Namespace, name);
         update.Access = access;
         if (!redis.Args.Verify)

@@ -28,5 +28,5 @@ internal sealed record SettingEntry(string Path, object? Value, SettingProperty?
     public IEnumerable<SettingEntry> Walk(Func<SettingEntry, bool>? enters = null) =>
         enters?.Invoke(this) == false ? [this] : Children.SelectMany(child => child.Walk(enters)).Prepend(this);
 
-    private string Below(string key) => Path.Length == 0 ? key : $"{Path}.{key}";
+    public string Below(string key) => Path.Length == 0 ? key : $"{Path}.{key}";
 }

@@ -16,6 +16,16 @@ internal sealed record SettingProperty(PropertyInfo Property)
 
     public bool IsSecret => Has<SecretAttribute>();
 
+    public ReferenceAttribute? Reference { get; } = Property.GetCustomAttribute<ReferenceAttribute>();
+
+    /// <summary>
+    /// The property that takes this reference as an output: <c>NAMEFrom</c>. This assembly cannot name Pulumi's types, so its records have an internal
+    /// <c>NAMEInput</c> instead, behind an extension property. Null for any other setting.
+    /// </summary>
+    public PropertyInfo? Input => Reference is null
+        ? null
+        : Property.DeclaringType!.GetProperty($"{Property.Name}From") ?? Property.DeclaringType.GetProperty($"{Property.Name}Input", BindingFlags.Instance | BindingFlags.NonPublic);
+
     public bool MayBeNull => _mayBeNull.Value;
 
     /// <summary>The group's property that includes this setting (<see cref="IncludeSettingsAttribute"/>). Null if the group declares the setting.</summary>

@@ -48,7 +48,7 @@ internal sealed class SettingsModel
     /// <summary>Returns an instance that has the defaults.</summary>
     public object CreateDefault() => Activator.CreateInstance(Type)!;
 
-    // A setting is a public property with a public setter.
+    // A setting is a public property with a public setter, other than the one that takes a reference as an output.
     private static ImmutableArray<SettingProperty> SettingsOf(Type group)
     {
         var properties = group.GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance);
@@ -68,6 +68,8 @@ internal sealed class SettingsModel
                let setting = new SettingProperty(property)
                select setting with { Limits = setting.Limits ?? included.Find(hidden => hidden.Key == setting.Key)?.Limits },
         ];
+        var inputs = own.Select(setting => setting.Input?.Name).ToHashSet(StringComparer.Ordinal);
+        own.RemoveAll(setting => inputs.Contains(setting.Property.Name));
         return [.. own.UnionBy(included, setting => setting.Key, StringComparer.Ordinal)];
     }
 }

@@ -13,7 +13,10 @@ public sealed record AuthSettings
     /// <see cref="Users"/> under <c>redis-password-NAME</c>. Default: none, so passwords are generated or set in the stack file.
     /// </summary>
     /// <example>redis-passwords</example>
+    [Reference]
     public string? ExistingSecret { get; init; }
+
+    internal object? ExistingSecretInput { get; set; }
 
     /// <summary>ACL users for applications, by user name. Default: none, so all applications share the user <see cref="AclUsers.Application"/>.</summary>
     /// <example>{ "shop": { "keys": ["shop:*"], "commands": "readwrite" } }</example>

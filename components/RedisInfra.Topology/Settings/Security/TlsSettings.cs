@@ -18,7 +18,10 @@ public sealed record TlsSettings
     /// <see cref="TlsIssuer.CertManager"/>, the ClusterIssuer that signs the certificates. Not allowed with other issuers.
     /// </summary>
     /// <example>redis-tls</example>
+    [Reference]
     public string? Source { get; init; }
+
+    internal object? SourceInput { get; set; }
 
     /// <summary>For <see cref="TlsIssuer.Files"/>, the paths of the PEM files. Not allowed with other issuers.</summary>
     /// <example>{ "certificate": "tls/tls.crt", "key": "tls/tls.key", "authority": "tls/ca.crt" }</example>

@@ -11,30 +11,48 @@ public sealed record BackupTarget
 
     /// <summary>A PersistentVolumeClaim in the deployment's namespace. Kubernetes only.</summary>
     /// <example>backups</example>
+    [Reference]
     public string? Pvc { get; init; }
+
+    internal object? PvcInput { get; set; }
 
     /// <summary>An S3 or S3-compatible bucket with an optional path: <c>bucket/path</c>.</summary>
     /// <example>backups/redis</example>
+    [Reference]
     public string? S3 { get; init; }
+
+    internal object? S3Input { get; set; }
 
     /// <summary>The URL of an Azure Blob container with an optional path: <c>https://ACCOUNT.blob.core.windows.net/CONTAINER/path</c>.</summary>
     /// <example>https://shop.blob.core.windows.net/backups</example>
+    [Reference(Placeholder = ReferenceAttribute.UnknownUrl)]
     public string? AzureBlob { get; init; }
+
+    internal object? AzureBlobInput { get; set; }
 
     /// <summary>The bucket's region. Default: taken from the environment.</summary>
     /// <example>eu-central-1</example>
+    [Reference]
     public string? Region { get; init; }
+
+    internal object? RegionInput { get; set; }
 
     /// <summary>The endpoint URL of an S3-compatible service. Leave it unset for Amazon S3.</summary>
     /// <example>https://minio.example.com</example>
+    [Reference(Placeholder = ReferenceAttribute.UnknownUrl)]
     public string? Endpoint { get; init; }
+
+    internal object? EndpointInput { get; set; }
 
     /// <summary>
     /// A file that holds an AWS <c>[default]</c> profile or a storage account's connection string. On Kubernetes, a Secret with that content under the
     /// key <c>credentials</c>. Default: the identity of the process that takes the backup.
     /// </summary>
     /// <example>backup-credentials</example>
+    [Reference]
     public string? Credentials { get; init; }
+
+    internal object? CredentialsInput { get; set; }
 
     /// <summary>Returns this target with its relative paths resolved against a directory.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -41,7 +41,7 @@ internal abstract record AzurePlan(string Deployment, RedisTopology Topology, Re
     [
         .. Platform.Access.Entra.Select(identity => $"access-{identity.Name}"),
         .. Platform.Diagnostics.IsSet ? ["diagnostics"] : Array.Empty<string>(),
-        .. Platform.Network.Subnet is { } subnet ? [$"endpoint-{Digest.Of(subnet)[..6]}"] : Array.Empty<string>(),
+        .. Platform.Network.Subnet is { } subnet ? [$"endpoint-{Placeholder.OrHash(subnet, text => Digest.Of(text)[..6])}"] : Array.Empty<string>(),
     ];
 
     /// <summary>
@@ -87,7 +87,7 @@ internal abstract record AzurePlan(string Deployment, RedisTopology Topology, Re
     private string DerivedName()
     {
         var seed = string.Join('/', Platform.Stack, Platform.ResourceGroup, Platform.Location, Deployment);
-        var hash = Digest.Of(seed)[..8];
+        var hash = Placeholder.OrHash(seed, text => Digest.Of(text)[..8]);
         var name = string.Join('-', Deployment.Split('-', StringSplitOptions.RemoveEmptyEntries)); // no two hyphens in a row
         return $"{name[..Math.Min(name.Length, 40)].TrimEnd('-')}-{hash}";
     }

@@ -58,6 +58,11 @@ internal abstract class AzureResources(PlatformRequest request, AzurePlan plan)
 
     private async Task<string> GuardAsync()
     {
+        if (request.Args.References!.PostponesGuards)
+        {
+            return plan.ServiceName;
+        }
+
         // Skip the move guard for an update that starts empty, such as a change of platform, because the user has already confirmed it.
         var previous = request.Args.Checked?.Update is { StartsEmpty: false } update ? update.Previous?.Remembered : null;
         await ServiceMoveGuard.CheckAsync(plan, previous, Reader);

@@ -1,3 +1,7 @@
+using System.Text.Json.Serialization;
+using Pulumi;
+using RedisInfra.Topology;
+
 namespace RedisInfra.Components;
 
 /// <summary>Network access to the service.</summary>
@@ -8,8 +12,18 @@ public sealed record AzureNetwork
 
     /// <summary>Resource id of the subnet for a private endpoint. Required unless you use public access or subnet injection.</summary>
     /// <example>/subscriptions/00000000-0000-0000-0000-000000000000/resourceGroups/network/providers/Microsoft.Network/virtualNetworks/hub/subnets/redis</example>
+    [Reference(Placeholder = ReferenceAttribute.UnknownSubnet, IsGuarded = true)]
     public string? Subnet { get; init; }
 
+    /// <summary><see cref="Subnet"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? SubnetFrom { get; init; }
+
     /// <summary>Resource id of an existing private DNS zone. Default: a new zone, linked to the subnet's virtual network.</summary>
+    [Reference]
     public string? DnsZone { get; init; }
+
+    /// <summary><see cref="DnsZone"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? DnsZoneFrom { get; init; }
 }

@@ -1,3 +1,7 @@
+using System.Text.Json.Serialization;
+using Pulumi;
+using RedisInfra.Topology;
+
 namespace RedisInfra.Components;
 
 /// <summary>An Entra identity that may connect.</summary>
@@ -7,7 +11,12 @@ public sealed record EntraAssignment
     public string Name { get; init; } = "";
 
     /// <summary>The object id of the user, service principal or managed identity.</summary>
+    [Reference]
     public string ObjectId { get; init; } = "";
+
+    /// <summary><see cref="ObjectId"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ObjectIdFrom { get; init; }
 
     /// <summary>
     /// The access policy. On Azure Cache for Redis: <c>Data Owner</c>, <c>Data Contributor</c> (default), <c>Data Reader</c> or a policy of your

@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Pulumi;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
@@ -9,5 +12,10 @@ public sealed record ManagedGeo
     public string Group { get; init; } = "";
 
     /// <summary>Resource ids of the other members' databases (<c>…/redisEnterprise/NAME/databases/default</c>).</summary>
+    [Reference(IsGuarded = true)]
     public ImmutableArray<string> Members { get; init; } = [];
+
+    /// <summary>More <see cref="Members"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputList<string> MembersFrom { get => field ??= []; init; }
 }

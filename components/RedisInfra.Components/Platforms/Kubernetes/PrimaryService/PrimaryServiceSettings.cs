@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+using Pulumi;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
@@ -16,5 +18,10 @@ public sealed record PrimaryServiceSettings
     public int Replicas { get; init; } = 2;
 
     /// <summary>The image of HAProxy 3.0 or later, with Lua and <c>sh</c>, as the official images have.</summary>
+    [Reference]
     public string Image { get; init; } = "docker.io/library/haproxy:3.0.25";
+
+    /// <summary><see cref="Image"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ImageFrom { get; init; }
 }

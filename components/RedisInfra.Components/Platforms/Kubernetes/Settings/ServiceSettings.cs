@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Pulumi;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
@@ -25,5 +28,10 @@ public sealed record ServiceSettings
 
     /// <summary>Service annotations, such as those for the load balancer controller or external-dns.</summary>
     /// <example>{ "service.beta.kubernetes.io/azure-load-balancer-internal": "true" }</example>
+    [Reference]
     public ImmutableSortedDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>More <see cref="Annotations"/>, from other resources' outputs.</summary>
+    [JsonIgnore]
+    public InputMap<string> AnnotationsFrom { get => field ??= []; init; }
 }

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Pulumi;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
@@ -15,7 +17,12 @@ public sealed record Sidecar
 
     /// <summary>The image, with a tag other than <c>latest</c>, or a digest.</summary>
     /// <example>docker.io/fluent/fluent-bit:4.0.1</example>
+    [Reference]
     public required string Image { get; init; }
+
+    /// <summary><see cref="Image"/> from another resource's output. It replaces that value, which may then be empty.</summary>
+    [JsonIgnore]
+    public Input<string>? ImageFrom { get; init; }
 
     /// <summary>The command to run. Default: the image's entry point.</summary>
     /// <example>["fluent-bit", "-c", "/etc/logs/fluent-bit.conf"]</example>

@@ -1,0 +1,105 @@
+using Pulumi;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// Takes a <see cref="Redis"/> from its arguments to its children. It validates at once, with placeholders for outputs. Whatever must wait for an output or
+/// for the network runs in the background.
+/// </summary>
+internal sealed class RedisSetup
+{
+    private readonly string _name;
+    private readonly RedisArgs _given;
+    private readonly ComponentResourceOptions? _options;
+    private readonly ReferenceSet _references;
+    private readonly ChildRegistration _children = new();
+
+    /// <exception cref="RunException">The settings are invalid.</exception>
+    public RedisSetup(string name, RedisArgs args, ComponentResourceOptions? options)
+    {
+        (_name, _options) = (name, options);
+        Refuse(ArgumentRules.Validate(args));
+        _given = args.With(args.Platform with { Stack = args.Platform.Stack ?? Deployment.Instance.StackName });
+        _references = new(("platform", _given.Platform), ("", _given.Settings));
+        Args = ValidateAndPlan(_given.References is null ? _given.With(_references.Placeholders) : _given, isFinal: !HasOutputs);
+        if (HasOutputs)
+            Args.ResolvedFingerprint = Output.Create(_references.ReadAsync()).Apply(FingerprintWith);
+
+        // A stack file's program has resolved the references and run the guards already.
+        IsDeferred = _given.References is null && (HasOutputs || !HostInspection.IsKnownToBeMocked);
+    }
+
+    /// <summary>The validated arguments, with the plan. They have placeholders until the children are registered.</summary>
+    public RedisArgs Args { get; private set; }
+
+    /// <summary>Null until the children are registered.</summary>
+    public PlatformDeployment? Deployed { get; private set; }
+
+    /// <summary>Whether <see cref="Args"/> may still change, because a reference is an output.</summary>
+    public bool HasOutputs => _references.HasOutputs;
+
+    public ComponentResourceOptions Options => _children.AddTo(ReplaceableChildren.Unprotect(Args.Platform, _options));
+
+    private bool IsDeferred { get; }
+
+    /// <summary>Registers the children, now or in the background. The result is known in every preview.</summary>
+    public Output<PlatformDeployment> Deploy(Redis redis) => IsDeferred ? _children.Defer(redis, () => DeployAsync(redis)) : Output.Create(Register(redis));
+
+    private async Task<PlatformDeployment> DeployAsync(Redis redis)
+    {
+        var hasEngine = await HostInspection.HasEngine;
+        var memory = hasEngine ? new ReferenceMemory(_name, redis) : null;
+        var identity = hasEngine ? new ComponentIdentity(redis) : null;
+        var references = await _references.ResolveAsync(_name, memory);
+        var args = HasOutputs ? ValidateAndPlan(_given.With(references), isFinal: true) : Args;
+        Args = identity is null || references.PostponesGuards ? args : await ComponentUpdate.BeginAsync(args, identity, _options);
+        _references.Remember(references, memory);
+        var deployed = Register(redis);
+        if (hasEngine)
+            _ = new DeletionGuard(redis, deployed.Bootstrapped, _options);
+        return deployed;
+    }
+
+    private PlatformDeployment Register(Redis redis) => Deployed = _children.Register(Args.References!, () => Args.Platform.Deploy(new(_name, redis, Args)));
+
+    private Output<string> FingerprintWith(ResolvedReferences references)
+    {
+        var args = _given.With(references);
+        return references.Mark(args.Platform.Plan(_name, args).Fingerprint);
+    }
+
+    /// <param name="isFinal">False if it runs again with the references' values, so that nothing is claimed or printed twice.</param>
+    private RedisArgs ValidateAndPlan(RedisArgs args, bool isFinal)
+    {
+        var references = args.References!;
+        void Check(IEnumerable<SettingError> errors) => Refuse(references.Checkable(errors));
+
+        Check(args.Platform.CheckOptions(_options));
+        Check(DeploymentRules.Validate(_name, args.Topology, args.Platform, args.Settings, args.Password is not null, [.. args.UserPasswords.Keys]));
+        if (args.Production)
+        {
+            var productionErrors = ProductionRules.Validate(args.Topology, args.Platform, args.Settings, args.Confirm);
+            var drillErrors = DrillRules.ValidateForProduction("verification.drills", args.Settings.Verification.Drills);
+            Check(productionErrors.Concat(drillErrors));
+        }
+
+        var plan = args.Platform.Plan(_name, args);
+        Check([.. args.Platform.Check(plan, args.Settings), .. isFinal ? DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(_options)) : []]);
+        if (args.Advise && isFinal)
+        {
+            foreach (var advice in references.Checkable(args.Platform.Advise(args.Topology, args.Settings)))
+                AdviceLog.Write(advice with { Path = $"{_name}.{advice.Path}" });
+        }
+
+        return args.With(args.Platform, plan);
+    }
+
+    private void Refuse(IEnumerable<SettingError> errors) => DeploymentRules.ThrowIfErrors(_name ?? "name", errors);
+
+    // The parent is included, because it may pass on providers that cannot be read here.
+    private static string ProvidersOf(ComponentResourceOptions? options) => string.Join(
+        ' ', from resource in (IEnumerable<Resource?>)[options?.Parent, options?.Provider, .. options?.Providers ?? []]
+             where resource is not null
+             select resource.GetResourceName());
+}

@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// Registers a component's children from plain settings, and gives them the dependencies and the secrecy of its references. It can wait for those and for the
+/// guards first. Unlike code in <c>Apply</c>, it also runs in a preview that lacks a value, so the preview lists every child (ADR 11).
+/// </summary>
+internal sealed class ChildRegistration
+{
+    private readonly Lock _lock = new();
+    private ImmutableArray<Resource> _children = [];
+
+    // Null unless this thread is inside Register. The program goes on in another thread, and may give the component children of its own.
+    private ResolvedReferences? Running { get => _lock.IsHeldByCurrentThread ? field : null; set; }
+
+    /// <summary>Returns the component's options with the transformation that sees its children.</summary>
+    public ComponentResourceOptions AddTo(ComponentResourceOptions? options) =>
+        ComponentResourceOptions.Merge(options, new() { ResourceTransformations = { Transform } });
+
+    /// <summary>Runs the code that constructs the children.</summary>
+    public T Register<T>(ResolvedReferences references, Func<T> construct)
+    {
+        lock (_lock)
+        {
+            Running = references;
+            return construct();
+        }
+    }
+
+    /// <summary>Runs steps that end with <see cref="Register"/> in the background. If one of them refuses the update, no child is registered.</summary>
+    public Output<T> Defer<T>(Resource component, Func<Task<T>> steps)
+    {
+        var result = Output.Create(OutputGuard.RunAsync(() => Task.Run(steps)));
+
+        // `DependsOn = component` waits only for the custom resources that exist by then, so this one exists at once and depends on the others.
+        // It is a provider of the engine's built-in package, which needs no plugin and does nothing.
+        _ = new ProviderResource("pulumi", $"{component.GetResourceName()}-ready", ResourceArgs.Empty, new()
+        {
+            Parent = component,
+            Protect = false,
+            DependsOn = result.Apply(_ => _children),
+        });
+        return result;
+    }
+
+    private ResourceTransformationResult? Transform(ResourceTransformationArgs child)
+    {
+        if (Running is not { } references)
+            return null;
+        _children = _children.Add(child.Resource);
+        if (child.Resource is not CustomResource || references.Values.IsEmpty)
+            return null;
+        child.Options.DependsOn = child.Options.DependsOn.Concat(references.Values.SelectMany(value => value.Dependencies).Distinct().ToArray());
+        return new(references.HasMarks ? new ChildInputs(references).Mark(child.Args) : child.Args, child.Options);
+    }
+}

@@ -1,0 +1,94 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Pulumi;
+using Pulumi.Utilities;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Components;
+
+/// <summary>The references in a component's settings. It waits for those that are outputs (ADR 11).</summary>
+internal sealed class ReferenceSet
+{
+    private readonly ImmutableArray<Reference> _all;
+    private readonly Task<ReferenceValue[]> _values;
+
+    /// <param name="sections">The settings records, each with its path.</param>
+    public ReferenceSet(params IEnumerable<(string Path, object Section)> sections)
+    {
+        _all = [.. sections.SelectMany(each => Reference.In(each.Path, each.Section))];
+        var outputs = _all.Where(reference => reference.Input is not null).ToList();
+        Placeholders = new([.. outputs.Select(reference => new ReferenceValue(reference, reference.PlaceholderJson) { IsPlaceholder = true })]);
+        _values = Task.WhenAll(outputs.Select(ReadAsync));
+    }
+
+    public bool HasOutputs => !Placeholders.Values.IsEmpty;
+
+    /// <summary>A placeholder for each output, for the validation and the plan that cannot wait.</summary>
+    public ResolvedReferences Placeholders { get; }
+
+    /// <summary>Waits for the outputs. One that is unknown or null stays a placeholder.</summary>
+    public async Task<ResolvedReferences> ReadAsync() =>
+        new([.. (await _values).Select(value => HasNull(value) ? value with { Json = value.Reference.PlaceholderJson, IsPlaceholder = true } : value)]);
+
+    /// <summary>
+    /// Waits for the outputs. A preview takes the last update's value for one that is unknown, because Pulumi would otherwise plan to replace whatever uses it.
+    /// </summary>
+    /// <param name="memory">Null under mocks.</param>
+    /// <exception cref="RunException">An output has no value, or is unknown in an update.</exception>
+    public async Task<ResolvedReferences> ResolveAsync(string component, ReferenceMemory? memory)
+    {
+        var values = await _values;
+        DeploymentRules.ThrowIfErrors(component, values.Select(ErrorOf).OfType<SettingError>());
+        var unknown = values.Where(value => value.IsPlaceholder).Select(value => value.Reference.Path).ToList();
+        var previous = unknown.Count > 0 && memory is not null ? await memory.ReadAsync() : [];
+        var resolved = new ResolvedReferences(
+        [
+            .. values.Select(value => value.IsPlaceholder && previous.TryGetValue(value.Reference.Path, out var last)
+                ? value with { Json = last.Json, IsSecret = value.IsSecret || last.IsSecret, IsPlaceholder = false }
+                : value),
+        ]);
+        SecretTexts.Add(resolved.Values.SelectMany(value => value.SecretTexts));
+
+        if (unknown.Where(previous.ContainsKey).ToList() is [_, ..] assumed)
+            Log.Warn($"{component}: this preview does not know {string.Join(", ", assumed)} yet, and assumes no change. The update checks and applies the real value [reference-assumed]");
+        if (unknown.Except(previous.Keys, StringComparer.Ordinal).ToList() is [_, ..] postponed)
+            Log.Info($"{component}: this preview does not know {string.Join(", ", postponed)} yet. The update runs the remaining checks before it changes the deployment [reference-unknown]");
+        return resolved;
+    }
+
+    /// <summary>Stores the values for the next preview. Call it once the guards have passed.</summary>
+    public void Remember(ResolvedReferences resolved, ReferenceMemory? memory)
+    {
+        // The plain values are stored too, for the preview that turns one into an output.
+        var plain = from reference in _all
+                    where reference is { Input: null, Plain: string }
+                    select new ReferenceValue(reference, JsonSerializer.Serialize(reference.Plain));
+        if (!Deployment.Instance.IsDryRun)
+            memory?.Save([.. plain, .. resolved.Values]);
+    }
+
+    private static async Task<ReferenceValue> ReadAsync(Reference reference)
+    {
+        var output = reference.ReadInput();
+        var isKnown = await OutputUtilities.GetIsKnownAsync(output);
+        return new(reference, isKnown ? await OutputUtilities.GetValueAsync(output) : reference.PlaceholderJson)
+        {
+            IsPlaceholder = !isKnown,
+            IsSecret = await Output.IsSecretAsync(output),
+            Dependencies = await OutputUtilities.GetDependenciesAsync(output),
+        };
+    }
+
+    private static bool HasNull(ReferenceValue value) => Reference.TextsIn(value.Json).Any(text => text is null);
+
+    // Whether a reference is set decides which resources exist, so an output cannot unset it.
+    private static SettingError? ErrorOf(ReferenceValue value)
+    {
+        var (path, property) = (value.Reference.Path, $"{value.Reference.Setting.Property.Name}From");
+        if (HasNull(value))
+            return new(path, Found: null, $"the output in `{property}` is null; pass an output that has a value, or remove it") { Code = "null-argument" };
+        return value.IsPlaceholder && !Deployment.Instance.IsDryRun
+            ? new(path, Found: null, $"the output in `{property}` is unknown, because its resource was not created; fix that resource, or add it to `--target`") { Code = "reference-unknown" }
+            : null;
+    }
+}

@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using Pulumi;
+using Pulumi.Utilities;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Components;
+
+/// <summary>The values of the references that a component got as outputs.</summary>
+internal sealed record ResolvedReferences(ImmutableArray<ReferenceValue> Values)
+{
+    public static ResolvedReferences None { get; } = new([]);
+
+    /// <summary>Whether this is a preview that lacks a value that the guards need.</summary>
+    public bool PostponesGuards => Values.Any(value => value.IsPlaceholder && value.Reference.Setting.Reference!.IsGuarded);
+
+    /// <summary>Whether an input that uses a value may have to be unknown or secret.</summary>
+    public bool HasMarks => Values.Any(value => value.IsPlaceholder || value.IsSecret);
+
+    public bool Has(string path) => Values.Any(value => value.Reference.Path == path);
+
+    /// <summary>Returns a settings record in which the values are plain, as if the user had written them.</summary>
+    public T ApplyTo<T>(string path, T section)
+        where T : class => Values.IsEmpty ? section : (T)Rewrite(new(path, section))!;
+
+    /// <summary>Leaves out the errors that a placeholder may have caused. The update checks the real value.</summary>
+    public IEnumerable<SettingError> Checkable(IEnumerable<SettingError> errors) =>
+        errors.Where(error => error.Code == "unsupported-on-platform" || !IsAboutPlaceholder(error.Path, error.ToString()));
+
+    /// <inheritdoc cref="Checkable(IEnumerable{SettingError})"/>
+    public IEnumerable<SettingAdvice> Checkable(IEnumerable<SettingAdvice> advice) => advice.Where(each => !IsAboutPlaceholder(each.Path, each.Message));
+
+    /// <summary>Returns a value that may derive from any reference. It is unknown or secret if one of them is.</summary>
+    public Output<T> Mark<T>(T value) => Mark(value, Values.Any(each => each.IsPlaceholder), Values.Any(each => each.IsSecret));
+
+    /// <summary>Returns a value that is unknown if its texts contain a placeholder, and secret if they contain a secret reference.</summary>
+    public Output<T> Mark<T>(T value, IReadOnlyCollection<string> texts) =>
+        Mark(value, texts.Any(Placeholder.IsIn), Values.SelectMany(each => each.SecretTexts).Any(secret => texts.Any(text => Reveals(text, secret))));
+
+    private static Output<T> Mark<T>(T value, bool isUnknown, bool isSecret)
+    {
+        var output = isUnknown ? OutputUtilities.CreateUnknown(value) : Output.Create(value);
+        return isSecret ? Output.CreateSecret(output) : output;
+    }
+
+    // A virtual network's id is the beginning of its subnet's.
+    private static bool Reveals(string text, string secret) =>
+        text.Contains(secret, StringComparison.OrdinalIgnoreCase) || (text.Length > 0 && secret.StartsWith($"{text}/", StringComparison.OrdinalIgnoreCase));
+
+    private bool IsAboutPlaceholder(string path, string text) =>
+        Values.Any(value => value.IsPlaceholder && (Placeholder.IsIn(text) || value.Reference.Path == path));
+
+    private object? Rewrite(SettingEntry entry)
+    {
+        if (!Values.Any(value => value.Reference.Path.StartsWith(entry.Path, StringComparison.Ordinal)))
+            return entry.Value;
+        return entry.Shape switch
+        {
+            SettingShape.Group => RewriteGroup(entry),
+            SettingShape.List => entry.Children.Index().Aggregate(
+                entry.Value!, (list, item) => list.GetType().GetMethod(nameof(ImmutableArray<>.SetItem))!.Invoke(list, [item.Index, Rewrite(item.Item)])!),
+            _ => entry.Value,
+        };
+    }
+
+    private object RewriteGroup(SettingEntry group)
+    {
+        var copy = ShallowCopy.Of(group.Value!);
+        foreach (var child in group.Children)
+        {
+            var value = Values.FirstOrDefault(each => each.Reference.Path == child.Path);
+            if (value is not null)
+                child.Setting!.Input!.SetValue(copy, value: null);
+            child.Setting!.SetValue(copy, (value is null ? Rewrite(child) : value.Reference.Combine(value.Json))!);
+        }
+
+        return copy;
+    }
+}
