@@ -53,7 +53,14 @@ internal sealed class RedisSetup
         var identity = hasEngine ? new ComponentIdentity(redis) : null;
         var references = await _references.ResolveAsync(_name, memory);
         var args = HasOutputs ? ValidateAndPlan(_given.With(references), isFinal: true) : Args;
-        Args = identity is null || references.PostponesGuards ? args : await ComponentUpdate.BeginAsync(args, identity, _options);
+        if (identity is not null)
+        {
+            var previous = new ComponentMemory(redis);
+            var located = args.With(await _children.Register(references, () => args.Platform.LocateAsync(new(_name, redis, args), _options)), args.Plan);
+            args = references.PostponesGuards ? args : await ComponentUpdate.BeginAsync(located, identity, previous);
+        }
+
+        Args = args;
         _references.Remember(references, memory);
         var deployed = Register(redis);
         if (hasEngine)

@@ -15,7 +15,7 @@ internal static class ComponentOnAzure
         var cache = new Redis("cache", new RedisArgs
         {
             Topology = new ReplicationTopology { Replicas = 1 },
-            Platform = new CachePlatform { AcknowledgeRetirement = true, Name = "shop", Location = "westeurope", Network = new() { Subnet = Subnet } },
+            Platform = new CachePlatform { AcknowledgeRetirement = true, Name = new Config().Get("name") ?? "shop", Location = "westeurope", Network = new() { Subnet = Subnet } },
             Settings = new() { Persistence = new() { Mode = PersistenceMode.None }, Verification = new() { Drills = [DrillKind.Crash] } },
         });
         if (new Config().GetBoolean("application") != false)

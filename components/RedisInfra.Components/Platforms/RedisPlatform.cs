@@ -178,7 +178,10 @@ public abstract record RedisPlatform
         new(Kind, topology, settings, plan);
 
     /// <summary>Returns a copy that knows the place to which a component's provider deploys, so that the guards can read it.</summary>
-    internal virtual Task<RedisPlatform> LocateAsync(ComponentResourceOptions? options) => Task.FromResult(this);
+    internal virtual Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options) => Task.FromResult(this);
+
+    /// <summary>Returns the access to a deployment of an earlier update, which may be in another place or on another platform.</summary>
+    internal virtual PlatformAccess? AccessOf(RunningDeployment running) => PlatformAccess.Of(running);
 
     /// <summary>Lists the places in which these settings would find a deployment whose own settings have changed since its last update.</summary>
     internal virtual IEnumerable<PlatformAccess> LocationsOf(RedisPlan plan) => [];

@@ -8,4 +8,7 @@ internal sealed record CheckedUpdate(DeploymentUpdate Update)
 
     /// <summary>The update that the component runs by itself. Null for a stack file, which has one update for all its deployments.</summary>
     public PulumiUpdate? Own { get; init; }
+
+    /// <summary>Where the component stores the deployment after that update. Null for a stack file, which has its outputs.</summary>
+    public ComponentMemory? Memory { get; init; }
 }

@@ -7,22 +7,24 @@ namespace RedisInfra.Components;
 internal static class ComponentUpdate
 {
     /// <summary>Runs the guards and begins the update. The component is registered, and none of its platform's resources may exist yet.</summary>
-    /// <param name="args">The validated arguments, with the plan and with plain references.</param>
+    /// <param name="args">The validated arguments, with the plan, with plain references and with the located platform.</param>
     /// <param name="identity">The component's child that has its previous name.</param>
     /// <returns>The arguments with the guards' result.</returns>
     /// <exception cref="RunException">A guard refuses the update.</exception>
-    public static async Task<RedisArgs> BeginAsync(RedisArgs args, ComponentIdentity identity, ComponentResourceOptions? options)
+    public static async Task<RedisArgs> BeginAsync(RedisArgs args, ComponentIdentity identity, ComponentMemory memory)
     {
         var plan = args.Plan!;
         DeploymentRules.ThrowIfErrors(plan.Deployment, OwnershipRules.Validate(args.Platform, plan));
         _ = PulumiCli.ProjectDirectory(); // refuses an old CLI in the preview too, which takes no lock
         UpdateLock.Hold();
-        var platform = await args.Platform.LocateAsync(options);
+        var platform = args.Platform;
         var arguments = ArgumentSettings.Of(args.Topology, args.Platform.Kind, args.Platform, args.Settings);
         var planned = platform.Describe(args.Topology, args.Settings, plan) with { Arguments = ArgumentSettings.ToRecord(arguments) };
         var request = PulumiUpdate.Request([planned]) with
         {
             Confirmed = args.Confirm is null ? [] : new Dictionary<string, string>(StringComparer.Ordinal) { [plan.Deployment] = args.Confirm },
+            Memory = await memory.ReadAsync(plan.Deployment),
+            AccessOf = platform.AccessOf,
             OtherLocations = new KnownPlatforms(Directory.GetCurrentDirectory(), platform.Stack ?? "").LocationsOf,
         };
         var sequence = new PulumiUpdate(request, Instructions);
@@ -36,7 +38,7 @@ internal static class ComponentUpdate
 
         await identity.GuardAsync(planned, update.Previous, PortErrors(platform, plan, "port-of-other-deployment"));
         await sequence.BeginAsync();
-        return args.With(platform, plan, new(update) { Impact = impact, Own = sequence });
+        return args.With(platform, plan, new(update) { Impact = impact, Own = sequence, Memory = memory });
     }
 
     /// <summary>Verifies the components once they run. The SDK waits for every output, so a failure fails the update.</summary>
@@ -48,7 +50,10 @@ internal static class ComponentUpdate
         {
             foreach (var redis in deployed.Select(each => each.Redis))
                 redis.Args.Platform.RememberLocation(redis.Args.Plan!);
-            return (await sequence.FinishAsync(deployed, new(verification.Drills) { Budgets = verification.Budgets })).Passed;
+            var report = await sequence.FinishAsync(deployed, new(verification.Drills) { Budgets = verification.Budgets });
+            foreach (var each in deployed)
+                each.Redis.Args.Checked!.Memory?.Save(each.Applied.Running);
+            return report.Passed;
         }));
     }
 

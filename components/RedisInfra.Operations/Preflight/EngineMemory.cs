@@ -11,6 +11,9 @@ namespace RedisInfra.Operations;
 internal sealed record EngineMemory(
     ImmutableArray<RunningDeployment> Deployments, ImmutableDictionary<string, ImmutableDictionary<string, string>> Settings)
 {
+    /// <summary>False for the memory of one component in a user's program, which knows nothing else about its stack.</summary>
+    public bool IsOfStack { get; init; } = true;
+
     /// <summary>The embedded engine's copy of the key counts, which outlives the nodes' directories.</summary>
     public ImmutableDictionary<string, KeyCensus> Keys { get; init; } = ImmutableDictionary<string, KeyCensus>.Empty;
 

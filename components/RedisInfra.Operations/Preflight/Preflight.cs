@@ -90,7 +90,7 @@ internal sealed class Preflight
     {
         if (previous is { IsElsewhere: true } && next.Rules.RefuseMove(previous.Access, next.Access) is { } move)
             return new() { Errors = [move] };
-        if (_request.Memory is not null && RenameRules.ValidateProject(previous, _request.Owner).FirstOrDefault() is { } otherProject)
+        if (_request.KnowsIdentity && RenameRules.ValidateProject(previous, _request.Owner).FirstOrDefault() is { } otherProject)
             return new() { Errors = [otherProject] };
         var update = new DeploymentUpdate(_request.Owner, spec, _request.InspectsHosts ? next.Access : null, previous, _request.Warn)
         {

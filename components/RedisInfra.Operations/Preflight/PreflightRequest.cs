@@ -7,7 +7,7 @@ namespace RedisInfra.Operations;
 /// <summary>The input of the preflight: the planned deployments of an update or preview, and where to find their previous state.</summary>
 internal sealed record PreflightRequest(RecordOwner Owner, ImmutableArray<PlannedDeployment> Deployments)
 {
-    /// <summary>Null for a component in a user's program, which cannot see its engine's state, and for a rendering.</summary>
+    /// <summary>Null for a rendering, and for a component in a user's program that remembers nothing.</summary>
     public EngineMemory? Memory { get; init; }
 
     /// <inheritdoc cref="DeploymentRecord.StateDirectory"/>
@@ -46,7 +46,7 @@ internal sealed record PreflightRequest(RecordOwner Owner, ImmutableArray<Planne
     public bool InspectsHosts => Count is not null;
 
     /// <summary>Whether the nodes are known to be this stack's before the guards run. A component in a user's program learns of a copy or a rename only when it is registered.</summary>
-    public bool KnowsIdentity => Memory is not null;
+    public bool KnowsIdentity => Memory is { IsOfStack: true };
 
     /// <summary>Whether <see cref="Memory"/> lists every deployment. Pulumi has no outputs from a failed update, or from a program that exports none.</summary>
     public bool HasCompleteMemory => Memory is not null && Owner.Engine == RecordOwner.Embedded;

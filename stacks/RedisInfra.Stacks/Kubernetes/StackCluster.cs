@@ -38,8 +38,7 @@ internal sealed class StackCluster(KubernetesCluster? cluster)
     };
 
     /// <summary>Returns the access to a deployment in the stack's outputs, which do not name a cluster.</summary>
-    public PlatformAccess? AccessOf(RunningDeployment running) =>
-        cluster is not null && running.Platform == DeploymentSpec.Kubernetes ? KubernetesAccess.Of(cluster, running) : PlatformAccess.Of(running);
+    public PlatformAccess? AccessOf(RunningDeployment running) => new KubernetesPlatform { Cluster = cluster }.AccessOf(running);
 
     private static async Task<KubernetesCluster?> FindAsync(StackConfig config, PreviousUpdate previous)
     {

@@ -20,6 +20,11 @@ public sealed class BareComponentVerificationTests
             Assert.Equal("OK", await ns.RedisCliAsync(Pod, "SET", "order", "1"));
             await data.UpAsync(stack, "--expect-no-changes");
 
+            data.WriteStack(stack.Replace("$NAMESPACE", "absent", StringComparison.Ordinal));
+            var moved = (await data.Pulumi.Fails("preview")).Output;
+            Assert.Contains("[namespace-not-created]", moved);
+            Assert.Contains("Confirm = \"move-", moved);
+
             await ns.KubectlAsync("delete", "pvc", $"data-{Pod}", "--wait=false");
             await ns.KubectlAsync("delete", "pod", Pod);
             await ns.UntilAsync(() => ns.RedisCliAsync(Pod, "DBSIZE"), keys => keys == "0");

@@ -46,6 +46,10 @@ public sealed class PrivateEndpointTests
         Assert.True(run.ExitCode == 0 && azure.Reboots == 1, run.ToString());
         await stack.Up("--expect-no-changes");
         Assert.Equal(1, azure.Reboots);
+
+        // The component remembers its service, so another name is refused like in a stack file.
+        stack.WriteStack($"{Component}\n  redisinfra:name: other");
+        MessageAssert.Contains("cache.platform.name ... [service-replacement]", (await stack.Fails("preview")).Output);
     }
 
     [PulumiFact(NeedsBridge = true)]

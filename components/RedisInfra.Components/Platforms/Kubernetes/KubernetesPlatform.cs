@@ -23,7 +23,7 @@ public sealed record KubernetesPlatform : NodePlatform
 
     /// <summary>Whether the stack creates the namespace, with the restricted Pod Security Standard enforced. Default: yes.</summary>
     /// <remarks>
-    /// Only a stack file uses this setting. Deployments can share a namespace, so the <see cref="Redis"/> component never creates one, and your own program must.
+    /// Only a stack file uses this setting. Deployments can share a namespace, so the <see cref="Redis"/> component never creates one. It warns if the namespace is missing.
     /// </remarks>
     public bool CreateNamespace { get; init; } = true;
 
@@ -269,7 +269,16 @@ public sealed record KubernetesPlatform : NodePlatform
         },
     };
 
-    internal override async Task<RedisPlatform> LocateAsync(ComponentResourceOptions? options) => this with { Cluster = await ProviderCluster.OfOptionsAsync(options) };
+    internal override async Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options)
+    {
+        var cluster = await ProviderCluster.OfComponentAsync(request, Namespace, options);
+        if (CreateNamespace && !request.Args.References!.Has("platform.namespace") && await MissingNamespace.AdviseAsync(request.Name, Namespace, cluster) is { } advice)
+            AdviceLog.Write(advice);
+        return this with { Cluster = cluster };
+    }
+
+    internal override PlatformAccess? AccessOf(RunningDeployment running) =>
+        Cluster is not null && running.Platform == Kind ? KubernetesAccess.Of(Cluster, running) : base.AccessOf(running);
 
     internal override Task<AppliedDeployment> PrepareVerificationAsync(Redis redis, AppliedDeployment applied) => KubernetesVerification.PrepareAsync(this, redis, applied);
 

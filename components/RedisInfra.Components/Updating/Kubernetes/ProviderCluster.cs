@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
-using System.Reflection;
 using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using Pulumi.Utilities;
 
 namespace RedisInfra.Components;
@@ -13,20 +15,20 @@ internal static class ProviderCluster
 {
     private const string ProviderType = "pulumi:providers:kubernetes";
 
-    /// <summary>Returns the cluster for a component that is about to be registered. Waits until its provider has been registered.</summary>
-    public static async Task<KubernetesCluster?> OfOptionsAsync(ComponentResourceOptions? options)
+    /// <summary>Returns the cluster of a component that has none of its platform's resources yet. Waits until its provider has been registered.</summary>
+    public static async Task<KubernetesCluster?> OfComponentAsync(ChildRequest component, string ns, ComponentResourceOptions? options)
     {
-        var provider = (options?.Providers ?? []).Append(options?.Provider).FirstOrDefault(own => own?.GetResourceType() == ProviderType);
-        if (provider is null && options?.Parent is { } parent)
-        {
-            // Reflection is needed, because the SDK has no public way to ask which provider a parent passes on.
-            var flags = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
-            if (typeof(Resource).GetMethod("GetProvider", flags, [typeof(string)]) is not { } inherited)
-                return null;
-            provider = inherited.Invoke(parent, ["kubernetes:core/v1:Service"]) as ProviderResource;
-        }
+        if ((options?.Providers ?? []).Append(options?.Provider).FirstOrDefault(own => own?.GetResourceType() == ProviderType) is { } provider)
+            return await OfProviderAsync(await OutputUtilities.GetValueAsync(provider.Urn));
+        if (options?.Parent is null)
+            return OfSettings(new Config("kubernetes").Get);
 
-        return provider is null ? OfSettings(new Config("kubernetes").Get) : await OfProviderAsync(await OutputUtilities.GetValueAsync(provider.Urn));
+        // The SDK does not say which provider a parent passes on, but the engine names the provider of any resource. This one is empty and has a
+        // generated name, so it can be created or replaced before the guards have run.
+        var probeOptions = component.Child();
+        (probeOptions.Protect, probeOptions.RetainOnDelete) = (false, false);
+        var probe = new ConfigMap($"{component.Name}-provider-probe", new ConfigMapArgs { Metadata = new ObjectMetaArgs { Namespace = ns } }, probeOptions);
+        return await OfResourceAsync(probe, expected: null);
     }
 
     /// <summary>Returns the cluster in which a resource was created, even if a transform chose its provider.</summary>

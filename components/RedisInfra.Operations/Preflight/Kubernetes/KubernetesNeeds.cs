@@ -34,7 +34,7 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
     public override async Task<PreflightResult> CheckAsync(PreflightRequest request, DeploymentUpdate update, KeyCensus? counted)
     {
         // Without a stack's outputs, the update is a user's program or a rendering. Either may be applied together with a missing CustomResourceDefinition.
-        var needs = request.Memory is null ? WithOptionalKinds() : this;
+        var needs = request.Memory is { IsOfStack: true } ? this : WithOptionalKinds();
         var access = update.Access as KubernetesAccess;
         var result = Earlier is null
             ? await new KubernetesPreflight(request, update, needs).RunAsync(access, counted)

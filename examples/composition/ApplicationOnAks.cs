@@ -1,0 +1,48 @@
+using Pulumi.Kubernetes.Apps.V1;
+using Pulumi.Kubernetes.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using RedisInfra.Components;
+using RedisInfra.Topology;
+
+namespace Composition;
+
+/// <summary>An AKS cluster, Sentinel with TLS in a generated namespace, and an application that reads its settings from a Secret.</summary>
+public static class ApplicationOnAks
+{
+    public static IDictionary<string, object?> Define()
+    {
+        var aks = new AksCluster("aks", new() { Settings = new() { Name = "shop", Location = "westeurope" } });
+        var shop = new Namespace("shop", new(), new() { Provider = aks.Provider });
+
+        var sessions = new Redis("sessions", new RedisArgs
+        {
+            Topology = new SentinelTopology(),
+            Platform = new KubernetesPlatform { NamespaceFrom = shop.Metadata.Apply(metadata => metadata.Name) },
+            Settings = new() { Tls = new() { Enabled = true } },
+        }, new() { Providers = { aks.Provider } }).OnKubernetes();
+
+        // The Secret holds SENTINEL_ADDRS, REDIS_PASSWORD, REDIS_CA and the other variables. The pods start after Redis is ready.
+        var container = new ContainerArgs
+        {
+            Name = "web",
+            Image = "registry.example.com/shop/web:1.0.0",
+            EnvFrom = { new EnvFromSourceArgs { SecretRef = new SecretEnvSourceArgs { Name = sessions.AddConnectionSecret("web") } } },
+        };
+
+        // The client labels let the pods through Redis's NetworkPolicy.
+        var labels = sessions.ClientLabels.Apply(client => client.Add("app", "web"));
+        _ = new Deployment("web", new()
+        {
+            Metadata = new ObjectMetaArgs { Namespace = sessions.Namespace },
+            Spec = new DeploymentSpecArgs
+            {
+                Selector = new LabelSelectorArgs { MatchLabels = { ["app"] = "web" } },
+                Template = new PodTemplateSpecArgs { Metadata = new ObjectMetaArgs { Labels = labels }, Spec = new PodSpecArgs { Containers = { container } } },
+            },
+        }, new() { Provider = aks.Provider });
+
+        return new Dictionary<string, object?> { ["namespace"] = sessions.Namespace, ["oidcIssuer"] = aks.OidcIssuerUrl };
+    }
+}

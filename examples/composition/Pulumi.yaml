@@ -1,0 +1,3 @@
+name: composition
+description: The Redis component among a program's own resources
+runtime: dotnet
