@@ -135,7 +135,10 @@ public sealed class Redis : ComponentResource
     [Output("nodes")]
     public Output<ImmutableArray<ImmutableDictionary<string, object>>> Nodes { get; private set; }
 
-    /// <summary>The deployment's plan. An address has the text <c>unknown-until-update</c> in place of a reference that is an output, so use <see cref="Endpoints"/> then.</summary>
+    /// <summary>
+    /// The deployment's plan, as far as the constructor knows it. Take addresses from <see cref="Endpoints"/>: here they lack a reference that is an output,
+    /// and the choice of <see cref="DockerPlatform.Loopback"/> if that is left open.
+    /// </summary>
     public RedisPlan Plan { get; }
 
     /// <summary>Whether <see cref="Password"/> will have a value.</summary>

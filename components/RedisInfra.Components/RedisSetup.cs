@@ -22,12 +22,14 @@ internal sealed class RedisSetup
         Refuse(ArgumentRules.Validate(args));
         _given = args.With(args.Platform with { Stack = args.Platform.Stack ?? Deployment.Instance.StackName });
         _references = new(("platform", _given.Platform), ("", _given.Settings));
-        Args = ValidateAndPlan(_given.References is null ? _given.With(_references.Placeholders) : _given, isFinal: !HasOutputs);
-        if (HasOutputs)
-            Args.ResolvedFingerprint = Output.Create(_references.ReadAsync()).Apply(FingerprintWith);
 
         // A stack file's program has resolved the references and run the guards already.
-        IsDeferred = _given.References is null && (HasOutputs || !HostInspection.IsKnownToBeMocked);
+        var isOfStack = _given.References is not null;
+        IsDeferred = !isOfStack && (HasOutputs || !HostInspection.IsKnownToBeMocked);
+        var first = isOfStack ? OnThisMachine(_given, HostInspection.IsEnabled) : _given.With(_references.Placeholders);
+        Args = ValidateAndPlan(first, isFinal: !PlansAgain);
+        if (HasOutputs)
+            Args.ResolvedFingerprint = Output.Create(_references.ReadAsync()).Apply(FingerprintWith);
     }
 
     /// <summary>The validated arguments, with the plan. They have placeholders until the children are registered.</summary>
@@ -43,6 +45,8 @@ internal sealed class RedisSetup
 
     private bool IsDeferred { get; }
 
+    private bool PlansAgain => HasOutputs || (IsDeferred && _given.Platform.AsksMachine);
+
     /// <summary>Registers the children, now or in the background. The result is known in every preview.</summary>
     public Output<PlatformDeployment> Deploy(Redis redis) => IsDeferred ? _children.Defer(redis, () => DeployAsync(redis)) : Output.Create(Register(redis));
 
@@ -52,7 +56,7 @@ internal sealed class RedisSetup
         var memory = hasEngine ? new ReferenceMemory(_name, redis) : null;
         var identity = hasEngine ? new ComponentIdentity(redis) : null;
         var references = await _references.ResolveAsync(_name, memory);
-        var args = HasOutputs ? ValidateAndPlan(_given.With(references), isFinal: true) : Args;
+        var args = PlansAgain ? ValidateAndPlan(OnThisMachine(_given.With(references), hasEngine), isFinal: true) : Args;
         if (identity is not null)
         {
             var previous = new ComponentMemory(redis);
@@ -69,6 +73,9 @@ internal sealed class RedisSetup
     }
 
     private PlatformDeployment Register(Redis redis) => Deployed = _children.Register(Args.References!, () => Args.Platform.Deploy(new(_name, redis, Args)));
+
+    private RedisArgs OnThisMachine(RedisArgs args, bool hasEngine) =>
+        hasEngine && !args.References!.PostponesGuards ? args.With(args.Platform.OnThisMachine(_name ?? "", _options)) : args;
 
     private Output<string> FingerprintWith(ResolvedReferences references)
     {

@@ -137,6 +137,9 @@ public abstract record RedisPlatform
     /// <summary>Returns a copy that has asked this machine about the choices that the settings leave open. Mocks and offline validation do not call it.</summary>
     internal virtual RedisPlatform OnThisMachine(string deployment, ComponentResourceOptions? options) => this;
 
+    /// <summary>Whether <see cref="OnThisMachine"/> waits for an answer, and can change the plan.</summary>
+    internal virtual bool AsksMachine => false;
+
     /// <summary>The name of the stack. If it is null, the component uses the name of its program's stack.</summary>
     internal string? Stack { get; init; }
 

@@ -115,6 +115,8 @@ public sealed record DockerPlatform : NodePlatform
 
     internal bool UsesLoopback => HostAddress is null && (Loopback ?? Site is { UsesLoopback: true });
 
+    internal override bool AsksMachine => true;
+
     private bool HasGivenProvider { get; init; }
 
     internal override RedisPlatform OnThisMachine(string deployment, ComponentResourceOptions? options) =>
