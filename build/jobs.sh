@@ -32,6 +32,7 @@ prepare() {
   job images '' 'sh tests/images/build.sh redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42 haproxy:3.0'
   [ "$(id -u)" -ne 0 ] || job kubernetes-programs '' 'sh tests/cluster/cluster.sh install'
   job released '' "sh build/released.sh ${THOROUGH:+all}"
+  job windows build 'sh build/windows.sh'
   job pulumi build 'sh build/pulumi.sh true'
   job bridge cli "dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts -o ${bridge%/*} -v quiet --nologo \
 --use-current-runtime --no-self-contained -p:PublishReadyToRun=true"

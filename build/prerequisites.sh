@@ -19,6 +19,7 @@ for program in $missing; do
     nft) packages="$packages nftables" ;;
     ps) packages="$packages procps" ;;
     sidekiq) packages="$packages ruby-sidekiq" ;;
+    wine) packages="$packages wine wine64" ;;
     *) packages="$packages $program" ;;
   esac
 done
@@ -39,6 +40,6 @@ if command -v apt-get >/dev/null && $sudo true 2>/dev/null; then
   [ "$status" -eq 0 ] || { tail -n 5 "$log" >&2; echo "redisinfra: apt-get failed; install$packages and try again" >&2; exit 1; }
   rm -f "$log"
 else
-  echo "redisinfra: install$packages (Debian, Ubuntu: apt-get install$packages; macOS: brew install redis) and try again" >&2
+  echo "redisinfra: install$packages (Debian, Ubuntu: apt-get install$packages) and try again" >&2
   exit 1
 fi

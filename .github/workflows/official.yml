@@ -31,6 +31,10 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
+      - name: Install micromamba, which installs Kubernetes and the newer servers
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: Install the Pulumi CLI and its .NET language host
         uses: pulumi/actions@v6
         with:
@@ -50,3 +54,26 @@ jobs:
       # The tests create network namespaces, which Ubuntu restricts for other users than root.
       - name: Build and test
         run: sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/run
+
+  portable:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      # The default shell is PowerShell on Windows, where this name starts redisinfra.cmd.
+      - name: Build the CLI with the launcher, and render a stack
+        run: ./redisinfra render --stack staging --with-secrets --out artifacts/staging
+      # With CI set, a missing program would fail a test instead of skipping it.
+      - name: Run the tests that need no Linux
+        shell: bash
+        run: env -u CI dotnet test RedisInfra.sln

@@ -53,7 +53,11 @@ internal sealed class Application
         policy.CustomTrustStore.ImportFromPem(caPem);
         var options = new SslClientAuthenticationOptions { TargetHost = host, CertificateChainPolicy = policy };
         if ((string?)outputs["clientKey"] is { } key)
-            options.ClientCertificates = [X509Certificate2.CreateFromPem((string)outputs["clientCertificate"]!, key)];
+        {
+            using var pem = X509Certificate2.CreateFromPem((string)outputs["clientCertificate"]!, key);
+            options.ClientCertificates = [X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null)];
+        }
+
         return options;
     }
 
