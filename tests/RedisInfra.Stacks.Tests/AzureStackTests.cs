@@ -85,7 +85,7 @@ public sealed class AzureStackTests
             {
                 ["redisinfra:cluster"] = """{ "stack": "o/p/s", "aks": { "name": "-", "location": "westeurope" } }""",
                 ["redisinfra:deployments"] = """{ "a": { "topology": { "kind": "standalone" }, "platform": { "kind": "local" } } }""",
-            }, "/", "test"));
+            }, FileSystem.Root, "test"));
         MessageAssert.Verify("redisinfra:cluster.aks: -: ... [conflicting-settings]", error.Message);
         MessageAssert.Verify("redisinfra:cluster.aks.name: -: ... (K1)", error.Message);
     }
@@ -154,7 +154,7 @@ public sealed class AzureStackTests
         {
             ["redisinfra:defaults"] = defaults,
             ["redisinfra:deployments"] = deployments,
-        }, "/", "test");
+        }, FileSystem.Root, "test");
 
     private static async Task<IDictionary<string, object?>> Run(Dictionary<string, string> config, string highAvailability = "Enabled")
     {
@@ -163,7 +163,7 @@ public sealed class AzureStackTests
         {
             var (_, outputs) = await Deployment.TestAsync(
                 new AzureMocks(highAvailability),
-                new TestOptions { IsPreview = false, ProjectName = "redisinfra", RootDirectory = "/", StackName = "test" },
+                new TestOptions { IsPreview = false, ProjectName = "redisinfra", RootDirectory = FileSystem.Root, StackName = "test" },
                 () => StackProgram.Run(RedisDeployments.OfStack));
             return outputs;
         }

@@ -42,7 +42,7 @@ public sealed class BackupTests
             StackConfig.Read(new Dictionary<string, string>(StringComparer.Ordinal)
             {
                 ["redisinfra:deployments"] = $$"""{ "cache": { "topology": { "kind": "standalone" }, "platform": { {{platform}} }, "backup": {{backup}} } }""",
-            }, "/", "test");
+            }, FileSystem.Root, "test");
             return [];
         }
         catch (SettingsException e)

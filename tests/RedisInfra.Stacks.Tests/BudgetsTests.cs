@@ -34,7 +34,7 @@ public sealed class BudgetsTests
     [Fact]
     public void Stack_budgets_reach_each_deployments_settings() => Assert.Equal(
         TimeSpan.FromSeconds(4),
-        SchemaCheckedConfig.Read(Config("""{ "writeGap": "4s" }"""), "/", "test").Deployments[0].ToArgs().Settings.Verification.Budgets.All.WriteGap);
+        SchemaCheckedConfig.Read(Config("""{ "writeGap": "4s" }"""), FileSystem.Root, "test").Deployments[0].ToArgs().Settings.Verification.Budgets.All.WriteGap);
 
     public static TheoryData<DrillKind> Drills { get; } = [.. Enum.GetValues<DrillKind>()];
 
@@ -68,7 +68,7 @@ public sealed class BudgetsTests
         Errors("""{ "writeGap": "0s", "readGap": "soon", "crush": {}, "crash": { "staleReads": -2 } }""")
             .Select(e => e.Path["redisinfra:verification.budgets.".Length..]).Order(StringComparer.Ordinal));
 
-    private static DrillBudgets Read(string budgets) => SchemaCheckedConfig.Read(Config(budgets), "/", "test").Verification.Budgets;
+    private static DrillBudgets Read(string budgets) => SchemaCheckedConfig.Read(Config(budgets), FileSystem.Root, "test").Verification.Budgets;
 
     private static ImmutableArray<SettingError> Errors(string budgets) =>
         [.. Assert.Throws<SettingsException>(() => Read(budgets)).Errors];

@@ -89,6 +89,6 @@ public sealed class ChangeAdviceTests
             ["redisinfra:defaults"] = """{ "topology": { "kind": "replication" }, "platform": { "kind": "local" } }""",
             ["redisinfra:deployments"] = JsonSerializer.Serialize(new { cache = JsonSerializer.Deserialize<JsonElement>(deployment) }),
         },
-        "/",
+        FileSystem.Root,
         "test");
 }

@@ -22,7 +22,7 @@ public sealed class ClusterDeletionTests
     [InlineData("""{ "aksCluster": "unprotect" }""")]
     public void Production_keeps_the_cluster_protected_until_the_loss_of_its_data_is_confirmed(string confirm)
     {
-        var error = Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(Values(Unprotected, confirm), "/", "prod"));
+        var error = Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(Values(Unprotected, confirm), FileSystem.Root, "prod"));
 
         MessageAssert.Contains("redisinfra:cluster.aks.protect: false ... all Redis data ... aksCluster: delete-all-data ... [production-rule]", error.Message);
     }
@@ -35,7 +35,7 @@ public sealed class ClusterDeletionTests
     [InlineData("prod", """{ "aks": { "existing": true, "resourceGroup": "shared", "protect": false } }""", "{}", Cache, "")]
     public void Each_step_towards_a_destroy_warns_of_the_loss(string stack, string cluster, string confirm, string deployments, string codes)
     {
-        var config = SchemaCheckedConfig.Read(Values(cluster, confirm, deployments), "/", stack);
+        var config = SchemaCheckedConfig.Read(Values(cluster, confirm, deployments), FileSystem.Root, stack);
 
         var warnings = config.Advice.Where(advice => advice.IsWarning && MessageAssert.Has("all Redis data", advice.Message));
         Assert.Equal(codes, string.Join(' ', warnings.Select(advice => advice.Message.Split('[')[^1].TrimEnd(']'))));
@@ -87,7 +87,7 @@ public sealed class ClusterDeletionTests
         {
             var (_, outputs) = await Deployment.TestAsync(
                 new ClusterMocks(previous ?? []),
-                new TestOptions { IsPreview = false, ProjectName = "redisinfra", RootDirectory = "/", StackName = "test" },
+                new TestOptions { IsPreview = false, ProjectName = "redisinfra", RootDirectory = FileSystem.Root, StackName = "test" },
                 () => StackProgram.Run(RedisDeployments.OfStack));
             var targets = JsonSerializer.Deserialize<Dictionary<string, string>>(await StackProgramTests.TargetsAsync(outputs))!;
             var saved = Map("targets", targets.ToImmutableDictionary(target => target.Key, target => (object)target.Value, StringComparer.Ordinal));

@@ -97,7 +97,7 @@ public sealed class EnvironmentRulesTests
             ["redisinfra:defaults"] = ProductionDefaults,
             ["redisinfra:deployments"] = """{ "cache": { "topology": { "kind": "standalone" } } }""",
         };
-        var error = Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(values, "/", "test"));
+        var error = Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(values, FileSystem.Root, "test"));
         Assert.Contains("redisinfra:cluster.stack", error.Message);
     }
 
@@ -123,7 +123,7 @@ public sealed class EnvironmentRulesTests
             values["redisinfra:environment"] = environment;
         }
 
-        return SchemaCheckedConfig.Read(values, "/", stack);
+        return SchemaCheckedConfig.Read(values, FileSystem.Root, stack);
     }
 
     private static string WithDefaultTopology(string deployment)

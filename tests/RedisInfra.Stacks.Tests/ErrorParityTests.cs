@@ -103,7 +103,7 @@ public sealed class ErrorParityTests
             ["redisinfra:defaults"] = defaults,
             ["redisinfra:deployments"] = deployments,
         };
-        return Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(config, "/", "test")).Errors;
+        return Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(config, FileSystem.Root, "test")).Errors;
     }
 
     private sealed class Mocks : IMocks

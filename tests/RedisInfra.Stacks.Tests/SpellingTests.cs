@@ -127,6 +127,6 @@ public sealed class SpellingTests
     private static StackConfig Read(string deployment, params (string Key, string Value)[] more) => SchemaCheckedConfig.Read(
         more.Append((Key: "redisinfra:defaults", Value: Defaults)).Append((Key: "redisinfra:deployments", Value: $$"""{ "x": {{deployment}} }"""))
             .ToDictionary(pair => pair.Key, pair => pair.Value, StringComparer.Ordinal),
-        "/",
+        FileSystem.Root,
         "test");
 }

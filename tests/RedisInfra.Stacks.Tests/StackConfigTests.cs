@@ -213,7 +213,7 @@ public sealed class StackConfigTests
     public void An_unknown_top_level_key_is_refused_with_a_suggestion()
     {
         var config = new Dictionary<string, string> { ["redisinfra:deploymets"] = "{}" };
-        var errors = Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(config, "/", "test")).Errors;
+        var errors = Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(config, FileSystem.Root, "test")).Errors;
         Assert.Contains(errors, e => e.Path == "redisinfra:deploymets" && e.Message.Contains("`deployments`"));
     }
 
@@ -226,6 +226,6 @@ public sealed class StackConfigTests
             ["redisinfra:defaults"] = defaults,
             ["redisinfra:deployments"] = deployments,
         },
-        "/",
+        FileSystem.Root,
         "test");
 }

@@ -85,7 +85,7 @@ public sealed class StackSettingsTests
                 ["redisinfra:cluster"] = """{ "aks": { "location": "westeurope", "system": { "min": 4 } } }""",
                 ["redisinfra:deployments"] = """{ "x": { "topology": { "kind": "standalone" }, "platform": { "kind": "local" } } }""",
             },
-            "/", "test");
+            FileSystem.Root, "test");
         Assert.Equal(("Standard_D2ds_v5", 4, 5), (config.Cluster.Aks!.System.VmSize, config.Cluster.Aks.System.Min, config.Cluster.Aks.System.Max));
     }
 }

@@ -47,5 +47,5 @@ public sealed class UsersTests
             ["redisinfra:defaults"] = $$"""{ "platform": { "kind": "local" }, "auth": { "users": {{defaults}} } }""",
             ["redisinfra:deployments"] = $$"""{ "x": { "topology": { "kind": "standalone" }, "auth": { "users": {{users}} } } }""",
         },
-        "/", "test").Deployments);
+        FileSystem.Root, "test").Deployments);
 }

@@ -39,6 +39,6 @@ public sealed class WorkloadConfigTests
             ["redisinfra:deployments"] = """{ "cache": { "topology": { "kind": "standalone" }, "platform": { "kind": "local" } } }""",
             ["redisinfra:verification"] = $$"""{ "workloads": {{workloads}} }""",
         },
-        "/",
+        FileSystem.Root,
         "test").Verification.Workloads;
 }

@@ -86,7 +86,7 @@ public sealed class WrongValueTypeTests
     {
         try
         {
-            StackConfig.Read(config, "/", "test");
+            StackConfig.Read(config, FileSystem.Root, "test");
             return null;
         }
         catch (SettingsException e)

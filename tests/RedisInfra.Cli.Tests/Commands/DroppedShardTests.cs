@@ -27,7 +27,7 @@ public sealed class DroppedShardTests
         var deployments = string.Create(CultureInfo.InvariantCulture, $$"""
             { "cache": { "topology": { "kind": "cluster", "shards": {{shards}} }, "platform": { "kind": "docker" }, "{{setting}}": { "enabled": {{enabled}} } } }
             """);
-        var config = StackConfig.Read(new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = deployments }, "/", "test");
+        var config = StackConfig.Read(new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = deployments }, FileSystem.Root, "test");
 
         var found = new DockerChangeRules(PublishesPorts: false).Validate(DeploymentSpec.Of(running), config.Deployments[0].Describe().ToSpec());
 

@@ -120,7 +120,7 @@ public sealed class WrongYamlTests : IDisposable
         try
         {
             var file = StackFile.Read(ProjectFile.Find(_scratch.Path), "test", [], decrypt: null);
-            StackConfig.Read(file.Values, "/", "test");
+            StackConfig.Read(file.Values, FileSystem.Root, "test");
             return "";
         }
         catch (Exception e) when (e is CommandException or SettingsException)

@@ -178,5 +178,5 @@ public sealed class PromotionTests
         ProofKey.Read(_ => new('k', 32)));
 
     private static StackConfig Read(string deployments) => StackConfig.Read(
-        new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = deployments }, "/", "dev");
+        new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = deployments }, FileSystem.Root, "dev");
 }

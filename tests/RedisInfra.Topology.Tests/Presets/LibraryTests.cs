@@ -11,7 +11,7 @@ public sealed class LibraryTests
     private const string PythonPackages = "django=6.0.3 django-redis=6.0.0 celery=5.6.3 rq=2.4.1 huey=2.6.0 redis-py=7.4.0";
     private const string NodeRedis = "redis@5.12.5";
 
-    private static readonly string s_root = Path.GetFullPath("../../..", Path.GetDirectoryName(ThisFile())!);
+    private static readonly string s_root = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(ThisFile())!, "../../.."));
 
     public static TheoryData<string> Documented => [.. Rows().Keys];
 
