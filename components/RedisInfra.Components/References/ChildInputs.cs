@@ -32,7 +32,7 @@ internal sealed class ChildInputs(ResolvedReferences references)
 
     public InputList<T> MarkList<T>(InputList<T> list) => list.Apply(items => items.IsDefault ? Output.Create(items) : Output.All(items.Select(MarkValue)));
 
-    public InputMap<T> MarkMap<T>(InputMap<T> map) => map.Apply(entries => MarkValue(entries));
+    public InputMap<T> MarkMap<T>(InputMap<T> map) => map.Apply(entries => MarkValue(MarkArgsIn(entries)));
 
     private static IEnumerable<string> TextsIn(object? value) => value switch
     {
@@ -41,6 +41,9 @@ internal sealed class ChildInputs(ResolvedReferences references)
         IList list => list.Cast<object?>().SelectMany(TextsIn),
         _ => [],
     };
+
+    private ImmutableDictionary<string, T> MarkArgsIn<T>(ImmutableDictionary<string, T> entries) => entries.SetItems(
+        entries.Where(entry => entry.Value is ResourceArgs).Select(entry => KeyValuePair.Create(entry.Key, (T)(object)Mark((ResourceArgs)(object)entry.Value!))));
 
     private Output<T> MarkValue<T>(T value) => value is ResourceArgs args ? Output.Create((T)(object)Mark(args)) : references.Mark(value, [.. TextsIn(value)]);
 }

@@ -66,8 +66,9 @@ internal sealed class FilledSample(int variant)
     {
         var constructor = type.GetConstructors().MinBy(c => c.GetParameters().Length);
         var sample = constructor?.Invoke([.. constructor.GetParameters().Select(p => Create(p.ParameterType))]) ?? Activator.CreateInstance(type)!;
-        // A format's version keeps its real value, and a gateway is never serialized.
-        foreach (var property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.CanWrite && p.Name is not ("Schema" or "Gateway")))
+        // A format's version keeps its real value, and a gateway is never serialized. A reference's output is recorded as its plain value.
+        var properties = type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.PropertyType.Namespace != nameof(Pulumi));
+        foreach (var property in properties.Where(p => p.CanWrite && p.Name is not ("Schema" or "Gateway")))
             property.SetValue(sample, Create(property.PropertyType));
         return sample;
     }
