@@ -23,7 +23,9 @@ public sealed class VisibleApiTests
         typeof(StackGraph), typeof(StackClient),
     ];
 
-    private static IEnumerable<Type> VisibleTypes => s_onePerPackage.SelectMany(type => type.Assembly.GetExportedTypes()).Where(type => !IsHidden(type));
+    // The compiler generates types with special names for an extension block.
+    private static IEnumerable<Type> VisibleTypes =>
+        s_onePerPackage.SelectMany(type => type.Assembly.GetExportedTypes()).Where(type => !type.IsSpecialName && !IsHidden(type));
 
     [Fact]
     public void A_new_visible_type_is_a_deliberate_choice() =>

@@ -48,11 +48,13 @@ internal static class ComponentWithReferences
             Image = config.Require("image"),
             Command = { "sh", "-c", "[ \"$(redis-cli -h data-primary SET order 1)\" = OK ]" },
             Env = { new EnvVarArgs { Name = "REDISCLI_AUTH", Value = password.Result } },
+            SecurityContext = new SecurityContextArgs { AllowPrivilegeEscalation = false, Capabilities = new CapabilitiesArgs { Drop = { "ALL" } } },
         };
+        var restricted = new PodSecurityContextArgs { RunAsNonRoot = true, RunAsUser = 999, SeccompProfile = new SeccompProfileArgs { Type = "RuntimeDefault" } };
         var pod = new PodTemplateSpecArgs
         {
             Metadata = new ObjectMetaArgs { Labels = { ["redisinfra.io/client"] = "data" } },
-            Spec = new PodSpecArgs { RestartPolicy = "Never", Containers = { container } },
+            Spec = new PodSpecArgs { RestartPolicy = "Never", SecurityContext = restricted, Containers = { container } },
         };
         _ = new Job(
             "application",

@@ -33,8 +33,9 @@ public sealed class ReferenceTests
         data.WriteStack(Stack("unknown: true", "topology: cluster"));
         Assert.Contains("[confirmation-required]", (await pulumi.Fails("preview")).Output);
 
+        // Pulumi prints an error when it happens, and again under Diagnostics.
         var refusal = (await data.UpFailsAsync(Stack("topology: cluster"))).Output;
-        Assert.Single(refusal.Split('\n'), line => line.Contains("[confirmation-required]", StringComparison.Ordinal));
+        Assert.Single(refusal.Split("Diagnostics:")[^1].Split('\n'), line => line.Contains("[confirmation-required]", StringComparison.Ordinal));
         Assert.DoesNotContain("   at ", refusal);
         Assert.DoesNotContain("shard", await data.Namespace.KubectlAsync("get", "statefulsets", $"--namespace={ns}"));
 
