@@ -1,9 +1,11 @@
+using System.Diagnostics.CodeAnalysis;
 using Pulumi;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
 /// <summary>Lets the references in <see cref="RedisSettings"/> take other resources' outputs. Set these properties in an object initializer or with <c>with</c>.</summary>
+[SuppressMessage("Naming", "CA1708", Justification = "The rule takes extension blocks for members with the same name.")]
 public static class SettingsInputs
 {
     extension(AuthSettings settings)

@@ -25,7 +25,7 @@ internal sealed record DockerEndpoint(string Host)
     /// <summary>Reads the output of <c>docker context inspect</c>. Returns null if it names no daemon.</summary>
     public static DockerEndpoint? OfContext(JsonNode? contexts)
     {
-        if (contexts is not JsonArray { Count: > 0 } list || list[0] is not { } context || (string?)context["Endpoints"]?["docker"]?["Host"] is not { } host)
+        if (contexts is not JsonArray { Count: > 0 } list || list[0] is not { } context || (string?)context["Endpoints"]?["docker"]?[nameof(Host)] is not { } host)
             return null;
         var isFromContext = (string?)context["Name"] != "default";
         var hasCertificates = isFromContext && context["TLSMaterial"]?["docker"] is JsonArray { Count: > 0 };
