@@ -43,6 +43,6 @@ public static class ApplicationOnAks
             },
         }, new() { Provider = aks.Provider });
 
-        return new Dictionary<string, object?> { ["namespace"] = sessions.Namespace, ["oidcIssuer"] = aks.OidcIssuerUrl };
+        return new Dictionary<string, object?>(StringComparer.Ordinal) { ["namespace"] = sessions.Namespace, ["oidcIssuer"] = aks.OidcIssuerUrl };
     }
 }

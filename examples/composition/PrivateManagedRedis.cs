@@ -46,6 +46,6 @@ public static class PrivateManagedRedis
             PrincipalType = PrincipalType.ServicePrincipal,
         });
 
-        return new Dictionary<string, object?> { ["host"] = cache.HostName, ["port"] = cache.Port, ["clientId"] = identity.ClientId };
+        return new Dictionary<string, object?>(StringComparer.Ordinal) { ["host"] = cache.HostName, ["port"] = cache.Port, ["clientId"] = identity.ClientId };
     }
 }

@@ -38,7 +38,7 @@ public sealed class TeamCache : ComponentResource
         var carts = new TeamCache("carts", "checkout", MemorySize.Mebibytes(512), new() { Providers = { cluster } });
         var search = new TeamCache("search", "catalog", MemorySize.Mebibytes(2048), new() { Providers = { cluster } });
 
-        return new Dictionary<string, object?>
+        return new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["carts"] = Output.Format($"{carts.Namespace}/{carts.Secret}"),
             ["search"] = Output.Format($"{search.Namespace}/{search.Secret}"),
