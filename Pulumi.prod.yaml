@@ -2,7 +2,7 @@
 # Production on AKS. Every primary has replicas in other zones, data is on premium disks, and each pod has an exporter.
 # This stack creates the AKS cluster, with a node pool for Redis across three zones. To use the `kubeconfig` output
 # of another stack instead, set `redisinfra:cluster: { stack: ORGANIZATION/PROJECT/STACK }`.
-# The cluster needs quota for at least 18 vCPUs, and destroying it deletes all data. Read "AKS" in docs/azure.md first.
+# The cluster needs quota for at least 18 vCPUs, and destroying it deletes all data. Read docs/how-to/aks.md first.
 config:
   # Prevents an accidental deployment to the current context of this machine's kubeconfig.
   pulumi:disable-default-providers: [kubernetes, docker]

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Takes the dashboard screenshot for docs/monitoring.md. Deploys a sentinel topology with Prometheus on this machine, runs a varying load, and crashes the
+# Takes the dashboard screenshot for docs/how-to/monitoring.md. Deploys a sentinel topology with Prometheus on this machine, runs a varying load, and crashes the
 # primary half-way through.
 # usage: dashboard.sh PICTURE.png [MINUTES]     needs chromium
 set -eu

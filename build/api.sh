@@ -1,7 +1,7 @@
 #!/bin/sh
 # usage: api.sh [PROJECT]
 # Adds new public members (RS0016) to PublicAPI.Unshipped.txt, for PROJECT and the projects it uses, or for all packages.
-# It never drops a line: a removed or changed member (RS0017) fails this script as it fails ./test. See docs/compatibility.md.
+# It never drops a line: a removed or changed member (RS0017) fails this script as it fails ./test. See docs/reference/compatibility.md.
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 log=$(mktemp)
@@ -10,7 +10,7 @@ trap 'rm -f "$log"' EXIT
 if ! DOTNET_CLI_UI_LANGUAGE=en dotnet build "${1:-$root/build/packages.slnf}" -v quiet --nologo --no-incremental -p:RunAnalyzers=true -p:CollectNewApi=true >"$log" 2>&1; then
   grep -v 'warning RS0016' "$log" >&2
   if grep -q 'error RS0017' "$log"; then
-    echo "api: a public member was removed or changed. Restore it, and add the new one beside it: docs/compatibility.md" >&2
+    echo "api: a public member was removed or changed. Restore it, and add the new one beside it: docs/reference/compatibility.md" >&2
   fi
   exit 1
 fi

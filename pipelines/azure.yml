@@ -1,5 +1,5 @@
 # Takes a Redis change from a pull request through dev and staging to production, with the Pulumi CLI.
-# Copy this file to azure-pipelines.yml, and set up the variable groups and service connections as RedisInfra's docs/pipelines.md describes.
+# Copy this file to azure-pipelines.yml, and set up the variable groups and service connections as RedisInfra's docs/how-to/pipelines.md describes.
 # Each stage has a group and a connection of its own. Their checks keep other branches out, because a branch can edit this file.
 trigger: [main]
 pr: [main] # Azure Repos ignores this trigger and needs a branch policy instead

@@ -1,5 +1,5 @@
 # Takes a Redis change from a pull request through dev and staging to production, with the Pulumi CLI.
-# Copy this file to .github/workflows/redis.yml, and set up the environments as RedisInfra's docs/pipelines.md describes.
+# Copy this file to .github/workflows/redis.yml, and set up the environments as RedisInfra's docs/how-to/pipelines.md describes.
 # Every secret belongs to an environment. A repository secret would be readable from any branch.
 name: redis
 

@@ -144,7 +144,7 @@ public sealed class Redis : ComponentResource
     /// <summary>Whether <see cref="Password"/> will have a value.</summary>
     public bool HasPassword { get; }
 
-    /// <summary>Everything that verification needs, including the operator's password. Secret. Use it in the program and do not store it in the state.</summary>
+    /// <summary>Everything that verification needs, including the operator's password. Secret. Export it only as the output <c>targets</c>, and never give it to an application.</summary>
     public Output<RunningDeployment> Running { get; }
 
     internal Output<DateTimeOffset?> CertificatesEnd { get; }

@@ -41,7 +41,7 @@ public sealed class RedisArgs : ResourceArgs
     /// <summary>
     /// Whether the deployment must meet the production rules, as in a stack with <c>redisinfra:environment: production</c>. They require auth, TLS,
     /// persistence, replicas and monitoring, and forbid drills that may lose writes. Pulumi also refuses to delete the deployment until you lift its
-    /// protection (docs/csharp.md). Default: false.
+    /// protection (docs/how-to/csharp.md). Default: false.
     /// </summary>
     public bool Production { get; init; }
 

@@ -21,6 +21,12 @@ public sealed record ClusterTopology : RedisTopology
     /// The number of ports that each shard reserves when the nodes share a host. Set it to <c>replicasPerShard</c> + 1 for consecutive ports, which
     /// leaves no room for more replicas. Default: six, the most nodes that a shard can have.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// It applies on <c>local</c>, and on Docker with published ports. With the default and one replica, the shards use 7001 and 7002, 7007 and 7008, and
+    /// so on, so that scaling never moves a node. Raising it later moves nodes, and interrupts clients while they restart.
+    /// </para>
+    /// </remarks>
     /// <example>2</example>
     [Between(1, Topology.Layout.PlacesOfShard, Because = "a shard has at most six nodes")]
     public int? PortsPerShard { get; init; }

@@ -21,7 +21,7 @@ public sealed record MemoryBudget
         var fixedCosts = Base.Bytes + (replicated ? Backlog.Bytes : 0) + ReservedReplicaBuffer.Bytes + ClientBuffers.Bytes;
 
         // A fork that writes to disk runs long enough for nearly half of the pages to be copied. A fork that syncs a replica is shorter.
-        // Without persistence and replicas, Redis does not fork. The shares are this project's estimates (docs/configuration.md).
+        // Without persistence and replicas, Redis does not fork. The shares are this project's estimates.
         if (persistence.Mode != PersistenceMode.None)
             ForkShare = 0.45;
         else

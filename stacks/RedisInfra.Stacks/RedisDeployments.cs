@@ -15,7 +15,7 @@ public sealed class RedisDeployments
     public ImmutableSortedDictionary<string, Redis> ByName { get; }
 
     /// <summary>
-    /// The stack outputs, to which you can add your own. <c>deployments</c> is described in docs/outputs.md. <c>settings</c> holds the stack file's
+    /// The stack outputs, to which you can add your own. <c>deployments</c> is described in docs/reference/formats.md. <c>settings</c> holds the stack file's
     /// values for each deployment. <c>targets</c> (secret) holds what verification needs. With an AKS cluster there is also <c>kubeconfig</c> (secret).
     /// With the bundled Prometheus there are also the URLs <c>prometheus</c> and <c>dashboard</c>.
     /// </summary>

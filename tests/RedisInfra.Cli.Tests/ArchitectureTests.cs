@@ -16,7 +16,7 @@ using static ArchUnitNET.Fluent.ArchRuleDefinition;
 
 namespace RedisInfra.Cli.Tests;
 
-/// <summary>Enforces the dependency rules in docs/architecture.md.</summary>
+/// <summary>Enforces the dependency rules in docs/internals/architecture.md.</summary>
 public sealed class ArchitectureTests
 {
     private static readonly Architecture s_components = new ArchLoader().LoadAssemblies(typeof(Redis).Assembly, typeof(RedisTopology).Assembly).Build();

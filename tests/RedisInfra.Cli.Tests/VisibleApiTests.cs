@@ -12,7 +12,7 @@ using RedisInfra.Workloads;
 
 namespace RedisInfra.Cli.Tests;
 
-/// <summary>IntelliSense offers only the public types and members that users need (docs/compatibility.md).</summary>
+/// <summary>IntelliSense offers only the public types and members that users need (docs/reference/compatibility.md).</summary>
 public sealed class VisibleApiTests
 {
     private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;

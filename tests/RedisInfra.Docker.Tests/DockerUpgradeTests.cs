@@ -1,6 +1,6 @@
 namespace RedisInfra.Docker.Tests;
 
-/// <summary>Today's CLI takes over the containers and volumes of the released CLI. See docs/compatibility.md.</summary>
+/// <summary>Today's CLI takes over the containers and volumes of the released CLI. See docs/reference/compatibility.md.</summary>
 public sealed class DockerUpgradeTests
 {
     private const string Node = "cache-node-0";

@@ -5,7 +5,7 @@ using StackExchange.Redis;
 
 namespace RedisInfra.EndToEnd.Tests;
 
-/// <summary>A client that reconnects for each write, as in docs/clients.md, with the outputs that it last read.</summary>
+/// <summary>A client that reconnects for each write, as in docs/how-to/clients.md, with the outputs that it last read.</summary>
 internal sealed class Application
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace RedisInfra.Tests;
 
-/// <summary>The released commits that today's code must stay compatible with. See docs/compatibility.md.</summary>
+/// <summary>The released commits that today's code must stay compatible with. See docs/reference/compatibility.md.</summary>
 internal static class Release
 {
     public static string First => Commits[0];

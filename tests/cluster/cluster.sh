@@ -1,5 +1,5 @@
 #!/bin/sh
-# A Kubernetes cluster of three nodes on this machine, for tests. Needs Linux, root, Docker and micromamba. See docs/testing.md.
+# A Kubernetes cluster of three nodes on this machine, for tests. Needs Linux, root, Docker and micromamba. See docs/internals/testing.md.
 #
 # usage: tests/cluster/cluster.sh COMMAND
 #

@@ -3,7 +3,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Rendering;
 
-/// <summary>Formats the deployments' outputs as text, or as the JSON that docs/outputs.md specifies.</summary>
+/// <summary>Formats the deployments' outputs as text, or as the JSON that docs/reference/formats.md specifies.</summary>
 internal static class OutputsText
 {
     public const int Schema = 1;

@@ -29,7 +29,8 @@ internal static partial class SettingText
             var kinds = setting.Name == "kind" ? "" : string.Join(", ", same.Select(p => p.Kind).OfType<string>());
             var ofKinds = kinds.Length == 0 ? "" : $" of {kinds}";
             console.Write(new Markup($"[bold]{Markup.Escape(place.Path)}[/]{Markup.Escape(ofKinds)}\n"));
-            console.Write(new Padder(new Text(setting.Description)).Padding(2, 0, 0, 1));
+            foreach (var paragraph in setting.Details.Prepend(setting.Description))
+                console.Write(new Padder(new Text(paragraph)).Padding(2, 0, 0, 1));
             console.Write(FactGrid.Of(Facts(place, [.. same])));
             // Bypass line wrapping, so that the example can be copied.
             foreach (var line in Example(place))

@@ -9,13 +9,13 @@ public sealed record AksPool
     /// <example>redis2</example>
     public string? Name { get; init; }
 
-    /// <summary>The VM size. Default: 4 vCPUs with 32 GiB, since Redis needs memory.</summary>
+    /// <summary>The VM size. A Redis pool defaults to 4 vCPUs with 32 GiB, because Redis needs memory.</summary>
     public string VmSize { get; init; } = "Standard_E4ds_v5";
 
     /// <summary>The minimum number of nodes. Default 3, one in each zone.</summary>
     public int Min { get; init; } = 3;
 
-    /// <summary>The maximum number of nodes. Default 9.</summary>
+    /// <summary>The maximum number of nodes. Default 9, or 5 for the system pool.</summary>
     public int Max { get; init; } = 9;
 
     /// <summary>Availability zones. Default: 1, 2 and 3.</summary>

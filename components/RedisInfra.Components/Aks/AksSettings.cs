@@ -65,6 +65,12 @@ public sealed record AksSettings
     public InputList<string> AuthorizedRangesFrom { get => field ??= []; init; }
 
     /// <summary>Object ids of Entra groups that administer the cluster; kubeconfigs then need <c>kubelogin</c>. Default: none.</summary>
+    /// <remarks>
+    /// <para>
+    /// The identity that deploys must be in one of the groups. <c>az aks install-cli</c> installs <c>kubelogin</c>, which uses the Azure CLI's sign-in.
+    /// Without the Azure CLI, set <c>AAD_LOGIN_METHOD</c> to <c>workloadidentity</c>, <c>spn</c> or <c>msi</c>, with that mode's <c>AZURE_*</c> variables.
+    /// </para>
+    /// </remarks>
     [Reference]
     public ImmutableArray<string> AdminGroups { get; init; } = [];
 
@@ -73,6 +79,11 @@ public sealed record AksSettings
     public InputList<string> AdminGroupsFrom { get => field ??= []; init; }
 
     /// <summary>Whether the cluster accepts its own certificates, which bypass Entra. Default: off with <see cref="AdminGroups"/>, and on without.</summary>
+    /// <remarks>
+    /// <para>
+    /// Turning this off does not revoke the certificates that were handed out. To revoke them, run <c>az aks rotate-certs</c>, which restarts the nodes.
+    /// </para>
+    /// </remarks>
     public bool? LocalAccounts { get; init; }
 
     /// <summary>Azure's managed Prometheus. Default: off.</summary>

@@ -30,7 +30,7 @@ public abstract record NodePlatform : RedisPlatform
             yield return new(
                 "backup.schedule",
                 schedule,
-                $"the platform `{Kind}` cannot schedule backups; remove this setting and run `redisinfra backup` from cron or a timer (docs/backups.md)")
+                $"the platform `{Kind}` cannot schedule backups; remove this setting and run `redisinfra backup` from cron or a timer (docs/how-to/backups.md)")
             { Code = "unsupported-on-platform" };
         if (backup.To?.Pvc is { } claim)
             yield return new(

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Registers a component's children from plain settings, and gives them the dependencies and the secrecy of its references. It can wait for those and for the
-/// guards first. Unlike code in <c>Apply</c>, it also runs in a preview that lacks a value, so the preview lists every child (ADR 11).
+/// guards first. Unlike code in <c>Apply</c>, it also runs in a preview that lacks a value, so the preview lists every child (decision 11 in docs/internals/decisions.md).
 /// </summary>
 internal sealed class ChildRegistration
 {

@@ -6,7 +6,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>The references in a component's settings. It waits for those that are outputs (ADR 11).</summary>
+/// <summary>The references in a component's settings. It waits for those that are outputs (decision 11 in docs/internals/decisions.md).</summary>
 internal sealed class ReferenceSet
 {
     private readonly ImmutableArray<Reference> _all;

@@ -8,7 +8,7 @@ internal static class RenameRules
     public const string StackRenamed = "stack-renamed";
 
     private const string DeploymentRenamed = "deployment-renamed";
-    private const string MoveData = "To use a new name, deploy it beside the old one and move the data (docs/renaming.md)";
+    private const string MoveData = "To use a new name, deploy it beside the old one and move the data (docs/how-to/renaming.md)";
 
     /// <summary>Checks a deployment that the engine knows to be the same as before.</summary>
     public static IEnumerable<SettingError> Validate(DeploymentOrigin origin, PlannedDeployment next, RecordOwner owner)
@@ -62,7 +62,7 @@ internal static class RenameRules
         yield return Error(
             "owned-by-other-project",
             $"these nodes belong to project `{project}`, and project `{owner.Project}` would replace their passwords. If you renamed the project, its state still has the old name: "
-            + "move the state as docs/renaming.md describes. Otherwise use another stack or deployment name");
+            + "move the state as docs/how-to/renaming.md describes. Otherwise use another stack or deployment name");
     }
 
     private static SettingError SwapsWith(string other) => Error(

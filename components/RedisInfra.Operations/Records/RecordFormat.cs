@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Operations;
 
-/// <summary>Converts a <see cref="DeploymentRecord"/> to one line of JSON and back. docs/compatibility.md describes the format.</summary>
+/// <summary>Converts a <see cref="DeploymentRecord"/> to one line of JSON and back. docs/reference/formats.md describes the format.</summary>
 internal static class RecordFormat
 {
     /// <summary>Raise it only if older releases would misread the record. They ignore new fields.</summary>

@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace RedisInfra.Topology;
 
-/// <summary>The connection string for StackExchange.Redis (docs/clients.md).</summary>
+/// <summary>The connection string for StackExchange.Redis (docs/how-to/clients.md).</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClientConnection
 {

@@ -6,10 +6,19 @@ namespace RedisInfra.Topology;
 public sealed record NetworkingSettings
 {
     /// <summary>The port of the first data node. Nodes that share a host use the following ports. Default: depends on the platform and topology.</summary>
+    /// <remarks>
+    /// <para>
+    /// On <c>local</c> the default is 6379 for <c>standalone</c>, 6390 for <c>replication</c>, 6380 for <c>sentinel</c> and 7001 for <c>cluster</c>. A
+    /// cluster node's bus listens 10000 above its port, and must not exceed 65535.
+    /// </para>
+    /// </remarks>
     [Between(SettingsRules.MinPort, SettingsRules.MaxPort, Because = SettingsRules.PortRangeReason)]
     public int? Port { get; init; }
 
     /// <summary>The port of the first sentinel. Default: chosen by the platform.</summary>
+    /// <remarks>
+    /// <para>On <c>local</c> the default is 26379.</para>
+    /// </remarks>
     [Between(SettingsRules.MinPort, SettingsRules.MaxPort, Because = SettingsRules.PortRangeReason)]
     public int? SentinelPort { get; init; }
 

@@ -26,6 +26,16 @@ public sealed record RedisSettings
     /// Additional <c>redis.conf</c> directives for data nodes, by name. A directive that another setting controls is rejected. Default: none, so Redis'
     /// own defaults apply.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// Only directives that Redis 7.0, Redis 8.8 and Valkey 9.1 all support are accepted. <c>databases</c> is refused in a cluster.
+    /// <c>notify-keyspace-events</c> cannot have both <c>n</c> and <c>A</c>, because Redis drops the <c>n</c> when it rewrites its configuration.
+    /// </para>
+    /// <para>
+    /// On <c>local</c>, removing a directive or changing one that Redis reads only at startup causes a rolling restart. On Kubernetes, adding one does too.
+    /// On Docker, every change does.
+    /// </para>
+    /// </remarks>
     /// <example>{ "maxclients": 5000, "notify-keyspace-events": "Ex" }</example>
     [JsonPropertyName("redis")]
     public ImmutableSortedDictionary<string, DirectiveValue> Directives { get; init; } =
@@ -35,6 +45,12 @@ public sealed record RedisSettings
     /// Modules that data nodes load. Each entry is an absolute path on this machine or in the image, followed by the module's arguments. Delete a
     /// module's keys before you remove the module, or the nodes cannot start again. Default: none.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// On Kubernetes, the file can also be in a claim that <c>platform.volumes</c> mounts. A change causes a rolling restart. On <c>local</c> and Docker, a
+    /// separate server first checks that the modules load. On Kubernetes, the rollout stops at the first pod that cannot load them.
+    /// </para>
+    /// </remarks>
     /// <example>["/usr/local/lib/redis/modules/redisbloom.so"]</example>
     public ImmutableArray<string> Modules { get; init; } = [];
 
@@ -42,6 +58,18 @@ public sealed record RedisSettings
     /// Whether data nodes load the modules that come with Redis 8: JSON, search, Bloom and time series. With a <c>valkey-bundle</c> image they load its
     /// JSON, search and Bloom modules. Delete the modules' keys and indexes before you turn this off. Default false.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// No module is loaded by default, even on an image whose own entry point would load some. The official <c>redis:8</c> images have them in
+    /// <c>/usr/local/lib/redis/modules</c> on amd64 and arm64, and <c>valkey/valkey-bundle</c> in <c>/usr/lib/valkey</c>. On <c>local</c> they must be in
+    /// <c>lib/redis/modules</c> beside the server's <c>bin</c> directory, where the Debian and conda-forge packages do not have them. On Azure, use
+    /// <c>platform.modules</c>.
+    /// </para>
+    /// <para>
+    /// On Redis 8, the modules' commands are in <c>@read</c> and <c>@write</c>, so the usual presets allow them. You cannot name a module's own category,
+    /// such as <c>+@json</c>.
+    /// </para>
+    /// </remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] // the names of Kubernetes Jobs are a hash of the settings
     public bool BundledModules { get; init; }
 

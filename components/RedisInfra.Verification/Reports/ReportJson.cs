@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Writes the report as JSON. Each schema version is a stable contract (docs/verification.md) with a fixed set of fields.</summary>
+/// <summary>Writes the report as JSON. Each schema version is a stable contract (docs/reference/formats.md#verification-report) with a fixed set of fields.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ReportJson
 {

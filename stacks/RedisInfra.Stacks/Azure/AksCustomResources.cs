@@ -20,7 +20,7 @@ internal static class AksCustomResources
                     continue;
                 var message =
                     $"a new AKS cluster has no CustomResourceDefinition for {kind.Kind} in {kind.ApiVersion}. Create the cluster without this setting, and install the definition "
-                    + "before you add it. For metrics, you can use `platform.scrape: azurePodMonitor` instead: see `Managed Prometheus` in docs/azure.md";
+                    + "before you add it. For metrics, you can use `platform.scrape: azurePodMonitor` instead: see `Managed Prometheus` in docs/how-to/aks.md";
                 yield return new SettingError($"{deployment.StackFilePath}.{kind.Setting}", kind.Value, message) { Code = "crd-missing" };
             }
         }

@@ -22,7 +22,7 @@ internal sealed class ClusterDeletion(ClusterConfig cluster, string? consent)
     private const string ConsentPath = $"{StackConfig.KeyPrefix}{StackConfig.ConfirmKey}.{ConfirmKey}";
     private const string Loss = "and Azure deletes the disks of all volumes with it, so all Redis data in the cluster is lost";
     private const string HowToConfirm = $"back up the data, and add `{ConfirmKey}: {Token}` to `redisinfra:confirm`";
-    private const string Procedure = "See `Delete or replace the cluster` in docs/azure.md";
+    private const string Procedure = "See `Delete or replace the cluster` in docs/how-to/aks.md";
 
     private bool IsConfirmed => consent == Token;
 

@@ -16,6 +16,9 @@ public sealed record Setting(string Name, SettingType Type)
     /// <summary>The description shown to the author of a stack file.</summary>
     public string Description { get; init; } = "";
 
+    /// <summary>Further paragraphs for <c>explain</c> and the reference. An editor's tooltip shows only <see cref="Description"/>.</summary>
+    internal ImmutableArray<string> Details { get; init; } = [];
+
     /// <summary>The default, in stack file notation. Null if there is none, or if it is derived from other settings.</summary>
     public JsonNode? Default { get; init; }
 

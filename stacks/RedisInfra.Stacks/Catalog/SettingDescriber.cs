@@ -68,6 +68,7 @@ internal static class SettingDescriber
         return setting with
         {
             Description = XmlDocumentationReader.Summary(origin) is { Length: > 0 } summary ? summary : setting.Description,
+            Details = [.. XmlDocumentationReader.Remarks(origin)],
             Limits = property.Limits,
             IsSecret = property.IsSecret,
             OrOne = property.Has<OneOrMoreAttribute>(),

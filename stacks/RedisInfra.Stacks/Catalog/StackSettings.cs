@@ -63,7 +63,7 @@ public static class StackSettings
         SettingDescriber.Of("cluster", typeof(ClusterConfig)),
         SettingDescriber.Of(ExtensionLoader.Key, typeof(ImmutableArray<string>)) with
         {
-            Description = "Assemblies that contain custom topologies and platforms, as paths relative to the project directory (docs/extending.md).",
+            Description = "Assemblies that contain custom topologies and platforms, as paths relative to the project directory (docs/how-to/extending.md).",
             OrOne = true,
             Example = new JsonArray("House/bin/Release/net10.0/House.dll"),
         },

@@ -15,6 +15,9 @@ internal static partial class XmlDocumentationReader
     /// <summary>Returns the summary as one line with code in backticks, or an empty string if there is none.</summary>
     public static string Summary(MemberInfo member) => Text(Find(member)?.Element("summary"));
 
+    /// <summary>Returns each <c>para</c> of the remarks as one line. Remarks outside a <c>para</c> are for C# programmers, and are left out.</summary>
+    public static IEnumerable<string> Remarks(MemberInfo member) => (Find(member)?.Element("remarks")?.Elements("para") ?? []).Select(para => Text(para));
+
     /// <summary>Returns the text of the <c>example</c> element, or null if there is none.</summary>
     public static string? Example(MemberInfo member) => Find(member)?.Element("example")?.Value.Trim();
 

@@ -16,6 +16,9 @@ public sealed record AuthConfig
     public bool Enabled { get => Included.Enabled; init => Included = Included with { Enabled = value }; }
 
     /// <summary>The application's password. Store it as a <c>secure:</c> value. Default: generated.</summary>
+    /// <remarks>
+    /// <para>It needs 16 to 128 printable characters, without white space, commas, quotes or backslashes.</para>
+    /// </remarks>
     [Secret]
     public string? Password { get; init; }
 

@@ -11,6 +11,12 @@ public sealed record ClusterConfig
     private const string Path = "redisinfra:cluster";
 
     /// <summary>The contents of a kubeconfig file. Store it as a <c>secure:</c> value.</summary>
+    /// <remarks>
+    /// <para>
+    /// It may hold a token, a client certificate or an <c>exec</c> credential plugin. <c>tokenFile</c> and <c>proxy-url</c> are not supported. For a proxy,
+    /// set <c>HTTPS_PROXY</c>.
+    /// </para>
+    /// </remarks>
     [Secret]
     public string? Kubeconfig { get; init; }
 

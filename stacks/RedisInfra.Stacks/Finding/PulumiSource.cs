@@ -95,6 +95,6 @@ internal sealed class PulumiSource(StackSession session, ClusterSource cluster, 
         }
 
         throw CommandException.Failed(
-            "no-targets-output", $"stack '{session.Stack}' has no `targets` output that describes Redis deployments. Export it from your program, as docs/pulumi.md shows");
+            "no-targets-output", $"stack '{session.Stack}' has no `targets` output that describes Redis deployments. Export it from your program, as docs/how-to/pulumi.md shows");
     }
 }

@@ -18,7 +18,7 @@ public sealed partial class DocumentedCommandTests
 
     private static IEnumerable<string> DocumentedFiles() =>
     [
-        .. Directory.GetFiles(Repository.Path("docs"), "*.md"),
+        .. Directory.GetFiles(Repository.Path("docs"), "*.md", SearchOption.AllDirectories),
         Repository.Path("README.md"),
         .. Directory.GetFiles(Repository.Path("pipelines")),
         .. Directory.GetFiles(Repository.Path("examples"), "README.md", SearchOption.AllDirectories),

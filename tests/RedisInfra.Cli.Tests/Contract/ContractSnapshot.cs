@@ -17,7 +17,7 @@ internal sealed class ContractSnapshot(string path, bool accept)
         var missing = released.Where(line => !lines.Contains(line)).ToList();
         Assert.True(
             missing.Count == 0,
-            $"These released names in {Path.GetFileName(path)} were removed or changed. Restore them, and add new names beside them (docs/compatibility.md):\n  {string.Join("\n  ", missing)}");
+            $"These released names in {Path.GetFileName(path)} were removed or changed. Restore them, and add new names beside them (docs/reference/compatibility.md):\n  {string.Join("\n  ", missing)}");
         if (accept)
             File.WriteAllLines(path, lines.Order(StringComparer.Ordinal));
     }

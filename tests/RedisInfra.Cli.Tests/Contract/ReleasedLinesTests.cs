@@ -26,7 +26,7 @@ public sealed class ReleasedLinesTests
 
         // A correction may withdraw only a line that was added after the released commit.
         var missing = released.Union(since.Except(Corrected())).Except(Listed()).Select(entry => $"{entry.List}: {entry.Line}").ToList();
-        Assert.True(missing.Count == 0, $"These lines were released and are no longer listed. Restore them (docs/compatibility.md):\n  {string.Join("\n  ", missing)}");
+        Assert.True(missing.Count == 0, $"These lines were released and are no longer listed. Restore them (docs/reference/compatibility.md):\n  {string.Join("\n  ", missing)}");
     }
 
     /// <summary>Leaves out the commits of a branch, which are not released yet.</summary>

@@ -62,5 +62,22 @@ public sealed class ExplainTests : IDisposable
         MessageAssert.Verify("error: memory.polcy: ... `policy` ... limit, maxmemory, policy ... [unknown-setting]", _rig.Error);
     }
 
+    [Fact]
+    public async Task Explain_shows_the_remarks_of_a_setting()
+    {
+        Assert.Equal(0, await _rig.RunAsync("explain", "networking.sentinelPort"));
+        MessageAssert.Contains("first sentinel ... 26379", _rig.Out);
+    }
+
+    [Theory]
+    [InlineData("stack-locked", "stack-locked: ... pulumi cancel")]
+    [InlineData("[monitoring]", "monitoring, ... sentinel")] // without the brackets it is a setting
+    [InlineData("(a2)", "A2: ... sentinel")]
+    public async Task Explain_says_what_the_code_of_a_message_means(string code, string expected)
+    {
+        Assert.Equal(0, await _rig.RunAsync("explain", code));
+        MessageAssert.Contains(expected, _rig.Out);
+    }
+
     private string TrimmedOutput() => string.Join('\n', _rig.Out.Split('\n').Select(line => line.TrimEnd()));
 }

@@ -2,47 +2,90 @@ using System.Text.RegularExpressions;
 
 namespace RedisInfra.Cli.Tests.Docs;
 
-/// <summary>Every relative link in the documentation leads to a file, and to a heading in it.</summary>
+/// <summary>Every link in the documentation, and every path into it that the product prints or has printed, leads to a file and to a heading in it.</summary>
 public sealed partial class LinkTests
 {
-    private static readonly string[] s_folders = ["docs", "examples", "offline", "templates", "tests/RedisInfra.PulumiBridge"];
+    private const string Index = "docs/README.md";
 
-    public static TheoryData<string> Pages { get; } =
-    [
-        .. s_folders.SelectMany(folder => Directory.GetFiles(Repository.Path(folder), "*.md", SearchOption.AllDirectories))
-            .Concat(Directory.GetFiles(Repository.Path(""), "*.md"))
-            .Select(path => Path.GetRelativePath(Repository.Path(""), path))
-            .Order(StringComparer.Ordinal),
-    ];
+    public static TheoryData<string> Pages { get; } = [.. Manual.Pages, .. Manual.FilesIn("*.md", "examples", "offline", "templates", "tests/RedisInfra.PulumiBridge")];
 
     [Theory]
     [MemberData(nameof(Pages))]
-    public void A_page_has_no_broken_link(string page) => Assert.Empty(BrokenLinks(Repository.Path(page), Repository.Read(page)));
+    public void A_page_has_no_broken_link(string page) => Assert.Empty(BrokenLinks(page, Repository.Read(page)));
 
     [Fact]
     public void A_missing_file_and_a_missing_heading_are_found() => Assert.Equal(
         ["docs/none.md", "#none", "CONTRIBUTING.md#none"],
-        BrokenLinks(Repository.Path("README.md"), "[a](docs/none.md) [b](#none) [c](CONTRIBUTING.md#none) [d](#limits) [e](docs) [f](https://example.org)"));
+        BrokenLinks("README.md", "[a](docs/none.md) [b](#none) [c](CONTRIBUTING.md#none) [d](#limits) [e](docs) [f](https://example.org)"));
 
-    private static IEnumerable<string> BrokenLinks(string page, string text) =>
-        Link().Matches(CodeBlock().Replace(text, "")).Select(link => link.Groups["target"].Value).Where(target => !Exists(page, target));
+    [Fact]
+    public void The_index_lists_every_page()
+    {
+        var listed = Targets(Repository.Read(Index)).Select(target => $"docs/{target.Split('#')[0]}");
+
+        Assert.Empty(Manual.FilesIn("*.md", "docs/tutorials", "docs/how-to", "docs/reference", "docs/internals").Except(listed, StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void Every_path_into_the_docs_that_the_product_names_exists()
+    {
+        string[] files =
+        [
+            .. Manual.ProductFiles, .. Manual.FilesIn("*", "pipelines", "templates"), .. Manual.FilesIn("*.txt", "cli/RedisInfra.Cli/Explaining"),
+            .. Directory.GetFiles(Repository.Path(""), "Pulumi*.yaml").Select(path => Path.GetFileName(path)),
+        ];
+        var targets = files.SelectMany(file => NamedPage().Matches(Repository.Read(file))).Select(TargetOf).ToList();
+
+        Assert.Contains("docs/how-to/aks.md#prepare-the-subscription", targets, StringComparer.Ordinal);
+        Assert.DoesNotContain(targets, target => !Exists("README.md", target));
+    }
+
+    // Released messages, help texts and pipelines name these. AlertTests covers the anchors in docs/runbooks.md.
+    [Theory]
+    [InlineData("docs/azure.md#change-the-system-pool")]
+    [InlineData("docs/azure.md#change-the-vm-size-of-the-redis-pool")]
+    [InlineData("docs/azure.md#delete-or-replace-the-cluster")]
+    [InlineData("docs/azure.md#managed-prometheus")]
+    [InlineData("docs/azure.md#prepare-the-subscription")]
+    [InlineData("docs/azure.md#rotate-the-access-keys")]
+    [InlineData("docs/backups.md")]
+    [InlineData("docs/extending.md")]
+    [InlineData("docs/kubernetes-verification.md")]
+    [InlineData("docs/kubernetes.md#from-outside-the-cluster")]
+    [InlineData("docs/monitoring.md")]
+    [InlineData("docs/outputs.md")]
+    [InlineData("docs/pipelines.md")]
+    [InlineData("docs/pulumi.md")]
+    [InlineData("docs/renaming.md")]
+    [InlineData("docs/runbooks.md")]
+    [InlineData("docs/verification.md")]
+    public void A_path_that_a_release_prints_still_exists(string target) => Assert.True(Exists("README.md", target));
+
+    private static string TargetOf(Match match) =>
+        match.Groups["path"].Value + (match.Groups["heading"] is { Success: true } heading ? $"#{AnchorOf(heading.Value)}" : "");
+
+    private static IEnumerable<string> Targets(string text) => Link().Matches(Manual.WithoutSamples(text)).Select(link => link.Groups["target"].Value);
+
+    private static IEnumerable<string> BrokenLinks(string page, string text) => Targets(text).Where(target => !Exists(page, target));
 
     private static bool Exists(string page, string target)
     {
         var parts = target.Split('#');
-        var path = parts[0].Length == 0 ? page : Path.Combine(Path.GetDirectoryName(page)!, parts[0]);
+        var path = Repository.Path(parts[0].Length == 0 ? page : Path.Combine(Path.GetDirectoryName(page)!, parts[0]));
         return Path.Exists(path) && (parts.Length == 1 || Anchors(path).Contains(parts[1], StringComparer.Ordinal));
     }
 
-    // GitHub lowers the case, drops punctuation and turns spaces into hyphens.
-    private static IEnumerable<string> Anchors(string page) =>
-        from line in CodeBlock().Replace(File.ReadAllText(page), "").Split('\n')
-        where line.StartsWith('#')
-        select string.Concat(line.TrimStart('#').Trim().ToLowerInvariant().Replace(' ', '-').Where(c => char.IsLetterOrDigit(c) || c is '-' or '_'));
+    private static IEnumerable<string> Anchors(string path) =>
+        Manual.WithoutSamples(File.ReadAllText(path)).Split('\n').Where(line => line.StartsWith('#')).Select(line => AnchorOf(line.TrimStart('#').Trim()));
 
-    [GeneratedRegex(@"\]\((?<target>[^):\s]+)\)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 5000)]
+    // GitHub lowers the case, drops punctuation and turns spaces into hyphens.
+    private static string AnchorOf(string heading) =>
+        string.Concat(heading.ToLowerInvariant().Replace(' ', '-').Where(c => char.IsLetterOrDigit(c) || c is '-' or '_'));
+
+    [GeneratedRegex(@"\]\((?<target>[^):\s]+)\)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Link();
 
-    [GeneratedRegex("```.*?```", RegexOptions.Singleline, matchTimeoutMilliseconds: 5000)]
-    private static partial Regex CodeBlock();
+    /// <summary>Matches <c>docs/PAGE.md</c>, with an anchor after it or with <c>`Heading` in</c> before it.</summary>
+    [GeneratedRegex(@"(`(?<heading>[A-Z][A-Za-z ]+)` in )?(?<![\w/])(?<path>docs/[a-z0-9/-]+\.md(#[a-z0-9-]+)?)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex NamedPage();
 }

@@ -4,7 +4,7 @@ using StackExchange.Redis;
 
 namespace RedisInfra.EndToEnd.Tests;
 
-/// <summary>Today's CLI takes over the deployments and files of the released CLI. See docs/compatibility.md.</summary>
+/// <summary>Today's CLI takes over the deployments and files of the released CLI. See docs/reference/compatibility.md.</summary>
 public sealed class UpgradeTests
 {
     private const int Keys = 200;

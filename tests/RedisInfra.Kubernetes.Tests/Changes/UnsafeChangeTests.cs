@@ -1,7 +1,7 @@
 namespace RedisInfra.Kubernetes.Tests;
 
 /// <summary>
-/// One table of unsafe changes gets the same verdicts from all four entries into the update sequence. "What each entry can know" in docs/pulumi.md
+/// One table of unsafe changes gets the same verdicts from all four entries into the update sequence. "What the guards cannot know" in docs/how-to/pulumi.md
 /// explains the exceptions. The embedded engine deploys only <c>local</c> and Docker, so it runs the table on <c>local</c>.
 /// </summary>
 public sealed class UnsafeChangeTests

@@ -2,7 +2,7 @@ using RedisInfra.Tests.Pipelines;
 
 namespace RedisInfra.Kubernetes.Tests.Pipelines;
 
-/// <summary>A repository with the shipped stack files, set up as docs/pipelines.md describes, with directories as the state backends.</summary>
+/// <summary>A repository with the shipped stack files, set up as docs/how-to/pipelines.md describes, with directories as the state backends.</summary>
 internal sealed class PipelineProject : IDisposable
 {
     private static readonly string[] s_stacks = ["dev", "staging", "prod"];

@@ -87,7 +87,7 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
         });
     }
 
-    /// <summary>The measurement in docs/benchmarks.md.</summary>
+    /// <summary>The measurement in docs/reference/benchmarks.md.</summary>
     [ClusterFact(Effort.Thorough)]
     public async Task Deleting_the_primary_costs_at_most_twice_what_it_costs_a_Sentinel_client()
     {

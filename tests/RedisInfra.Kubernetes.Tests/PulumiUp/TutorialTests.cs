@@ -13,7 +13,7 @@ public sealed partial class TutorialTests
         await using var data = await PulumiDeployment.CreateAsync();
         var (ns, project) = (data.Namespace, data.Pulumi.WithPulumiOnPath());
         await File.WriteAllTextAsync(Path.Combine(project.Root, "redisinfra"), $"#!/bin/sh\nexec dotnet '{project.Cli}' \"$@\"\n");
-        var blocks = ShellBlock().Matches(Repository.Read("docs/tutorial/kubernetes.md")).Select(block => block.Groups["commands"].Value).ToList();
+        var blocks = ShellBlock().Matches(Repository.Read("docs/tutorials/kubernetes.md")).Select(block => block.Groups["commands"].Value).ToList();
         var script = string.Join($"echo '{EndOfBlock}'\n", blocks).Replace("redis-tutorial", ns.Name, StringComparison.Ordinal);
 
         await ns.WithDiagnosticsAsync(async () =>

@@ -1,6 +1,6 @@
 namespace RedisInfra.Kubernetes.Tests;
 
-/// <summary>Today's CLI updates a deployment that a released CLI rendered. See docs/compatibility.md.</summary>
+/// <summary>Today's CLI updates a deployment that a released CLI rendered. See docs/reference/compatibility.md.</summary>
 public sealed class ReleaseUpgradeTests
 {
     [ClusterTheory(Effort.Thorough)]

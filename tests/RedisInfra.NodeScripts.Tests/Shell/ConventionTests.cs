@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace RedisInfra.NodeScripts.Tests;
 
-/// <summary>The conventions of docs/node-scripts.md that ShellCheck does not know.</summary>
+/// <summary>The conventions of docs/internals/node-scripts.md that ShellCheck does not know.</summary>
 public sealed partial class ConventionTests
 {
     private static readonly string[] s_entryPoints = ["node.sh", "all.sh", "diagnose.sh", "rehearse.sh"];

@@ -1,6 +1,6 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
-/// <summary>Today's program takes over a stack that the Pulumi engine deployed with the latest released program. See docs/compatibility.md.</summary>
+/// <summary>Today's program takes over a stack that the Pulumi engine deployed with the latest released program. See docs/reference/compatibility.md.</summary>
 [Isolated]
 public sealed class LocalUpgradeTests
 {

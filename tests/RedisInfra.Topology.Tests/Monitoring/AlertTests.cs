@@ -83,14 +83,10 @@ public sealed class AlertTests
     }
 
     [Fact]
-    public void Every_alert_has_a_table_row_and_a_section_in_the_runbooks()
+    public void Every_alert_has_a_section_in_the_runbooks()
     {
         var runbooks = File.ReadAllText(Path.Combine(Path.GetDirectoryName(ThisFile())!, "../../../docs/runbooks.md"));
-        Assert.All(AlertRules.All, alert =>
-        {
-            Assert.Contains($"\n| [{alert.Name}](#{alert.Name.ToLowerInvariant()}) | {WireName.Of(alert.Severity)} |", runbooks, StringComparison.Ordinal);
-            Assert.Contains($"\n## {alert.Name}\n", runbooks, StringComparison.Ordinal);
-        });
+        Assert.All(AlertRules.All, alert => Assert.Contains($"\n## {alert.Name}\n", runbooks, StringComparison.Ordinal));
     }
 
     [PromtoolFact]

@@ -4,7 +4,7 @@ using RedisInfra.Cli.Tests;
 
 namespace RedisInfra.Topology.Tests;
 
-/// <summary>Runs job and cache libraries with the user settings that the table in docs/configuration.md recommends for them.</summary>
+/// <summary>Runs job and cache libraries with the user settings that the table in docs/how-to/security.md recommends for them.</summary>
 [NeedsLinux("it uses shell commands or Unix files")]
 public sealed class LibraryTests
 {
@@ -109,7 +109,7 @@ public sealed class LibraryTests
     private static async Task SucceedsAsync(string[] command) => ChildProcess.AssertSucceeded(await ChildProcess.RunAsync(command), command);
 
     /// <summary>Reads the documented settings, by the first word of the library's name.</summary>
-    private static Dictionary<string, UserSettings> Rows() => File.ReadLines(Path.Combine(s_root, "docs", "configuration.md"))
+    private static Dictionary<string, UserSettings> Rows() => File.ReadLines(Path.Combine(s_root, "docs", "how-to", "security.md"))
         .SkipWhile(line => !line.StartsWith("| Library |", StringComparison.Ordinal))
         .Skip(2)
         .TakeWhile(line => line.StartsWith('|'))

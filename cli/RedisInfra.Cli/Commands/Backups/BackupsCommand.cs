@@ -15,7 +15,7 @@ internal static class BackupsCommand
         var common = new DayTwoOptions { NeedsStackName = true };
         var deployment = new Option<string?>("--deployment") { Description = "List only this deployment's backups", HelpName = "NAME" };
         var from = BackupLocationOption.Option("--from", "Where the backups are stored");
-        var json = new Option<bool>("--json") { Description = "Print JSON (docs/backups.md)" };
+        var json = new Option<bool>("--json") { Description = "Print JSON (docs/reference/formats.md#backups)" };
         var command = new Command("backups", "List the stack's backups, newest first") { deployment, from, json };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>

@@ -1,39 +1,44 @@
-using System.Collections.Immutable;
 using System.CommandLine;
+using RedisInfra.Cli.Explaining;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Commands;
 
-/// <summary><c>redisinfra explain</c>: describes one setting, or lists them all.</summary>
+/// <summary><c>redisinfra explain</c>: describes one setting or the code of a message, or lists all settings.</summary>
 internal static class ExplainCommand
 {
     public static Command Create(Services services)
     {
-        var setting = new Argument<string?>("SETTING") { Description = "The setting's path, such as memory.policy or topology.sentinel.quorum. Omit it to list all settings", Arity = ArgumentArity.ZeroOrOne };
-        var command = new Command("explain", "Describe a setting: its default, its limits and their reasons, and the platforms that support it") { setting };
+        var setting = new Argument<string?>("SETTING")
+        {
+            Description = "A setting's path, such as memory.policy or topology.sentinel.quorum, or a message's code, such as stack-locked or A12. Omit it to list all settings",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var command = new Command("explain", "Describe a setting with its default, limits and platforms, or say what the code of a message means") { setting };
         command.SetAction(parsed =>
         {
             ProjectKinds.Load(ProjectFile.TryFind(services.WorkingDirectory), stack: null, services.Terminal.Error);
-            var console = services.Terminal.Ansi();
-            if (parsed.GetValue(setting) is { } path)
-                SettingText.Write(console, Find(path));
+            if (parsed.GetValue(setting) is { } name)
+                Explain(services, name);
             else
-                SettingText.WriteTree(console);
+                SettingText.WriteTree(services.Terminal.Ansi());
             return ExitCodes.Done;
         });
         return command;
     }
 
-    private static ImmutableArray<SettingPlace> Find(string path)
+    // A setting wins over a code of the same name. Brackets select the code.
+    private static void Explain(Services services, string name)
     {
         try
         {
-            return StackSettings.Find(path);
+            SettingText.Write(services.Terminal.Ansi(), StackSettings.Find(name));
         }
         catch (FormatException e)
         {
-            throw CommandException.Usage("unknown-setting", $"{path}: {e.Message}");
+            var explanation = CodeExplanation.Find(name) ?? throw CommandException.Usage("unknown-setting", $"{name}: {e.Message}");
+            services.Terminal.Out.WriteLine($"{string.Join(", ", explanation.Codes)}: {explanation.Text}");
         }
     }
 }

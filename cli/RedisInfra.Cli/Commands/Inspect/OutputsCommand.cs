@@ -12,7 +12,7 @@ internal static class OutputsCommand
     public static Command Create(Services services)
     {
         var common = new DayTwoOptions { NeedsNodes = false };
-        var json = new Option<bool>("--json") { Description = "Same as --format json (docs/outputs.md)" };
+        var json = new Option<bool>("--json") { Description = "Same as --format json (docs/reference/formats.md)" };
         var format = new Option<string?>("--format") { Description = "Print as shell variables, an env file, JSON or Kubernetes Secrets", HelpName = string.Join('|', OutputsFormat.All) };
         format.AcceptOnlyFromAmong([.. OutputsFormat.All]);
         var deployment = new Option<string?>("--deployment") { Description = "Show only this deployment", HelpName = "NAME" };

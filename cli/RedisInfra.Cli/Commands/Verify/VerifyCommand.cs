@@ -26,7 +26,7 @@ internal static class VerifyCommand
         });
         var workload = new Option<WorkloadKind[]>("--workload") { Description = "Also run this workload, during any drills, and check its results", HelpName = string.Join('|', Enum.GetValues<WorkloadKind>().Select(WireName.Of)) };
         var duration = DurationOption.Create("--for", "The minimum time to run workloads (default 10s)", "1m");
-        var json = new Option<string?>("--json") { Description = "Write the report as JSON (docs/verification.md). Use - for standard output", HelpName = "FILE" };
+        var json = new Option<string?>("--json") { Description = "Write the report as JSON (docs/reference/formats.md#verification-report). Use - for standard output", HelpName = "FILE" };
         var schema = new Option<int>("--json-schema") { Description = "The JSON report's schema version. Version 2 adds all measurements, timelines and summaries", HelpName = "1|2", DefaultValueFactory = _ => 1 };
         schema.AcceptOnlyFromAmong([.. ReportJson.Schemas.Select(s => s.ToString(CultureInfo.InvariantCulture))]);
         var reports = new ReportOptions();

@@ -14,9 +14,9 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class AksChangeGuard
 {
-    private const string Procedure = "See `Change the VM size of the Redis pool` in docs/azure.md";
-    private const string SystemProcedure = "Restore the previous value, or see `Change the system pool` in docs/azure.md";
-    private const string MoveData = "Restore the previous value, or move the data to a second stack. See `Delete or replace the cluster` in docs/azure.md";
+    private const string Procedure = "See `Change the VM size of the Redis pool` in docs/how-to/aks.md";
+    private const string SystemProcedure = "Restore the previous value, or see `Change the system pool` in docs/how-to/aks.md";
+    private const string MoveData = "Restore the previous value, or move the data to a second stack. See `Delete or replace the cluster` in docs/how-to/aks.md";
 
     public static ImmutableArray<Rule> All { get; } =
     [

@@ -30,6 +30,9 @@ public abstract record AzurePlatform : ServicePlatform
     public Input<string>? ResourceGroupFrom { get; init; }
 
     /// <summary>The service's globally unique name. Default: the deployment's name, followed by a hash that differs per stack.</summary>
+    /// <remarks>
+    /// <para>The hash covers the stack, resource group, region and deployment. Set a name if Azure reports that the default is taken.</para>
+    /// </remarks>
     /// <example>shop-redis</example>
     public string? Name { get; init; }
 

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Docker;
 
-/// <summary>Builds redis-commander's configuration (see its docs/configuration.md and docs/connections.md).</summary>
+/// <summary>Builds redis-commander's configuration (see the pages on configuration and connections in its docs).</summary>
 internal static class CommanderConfig
 {
     /// <summary>The name of the file that overrides redis-commander's defaults.</summary>

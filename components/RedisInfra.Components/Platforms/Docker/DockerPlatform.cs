@@ -77,6 +77,12 @@ public sealed record DockerPlatform : NodePlatform
     /// The address that nodes announce, and at which both clients and containers reach the published ports. Set it for a remote daemon, or
     /// for clients on other machines. Default: nodes announce their container addresses.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// It needs <c>hostPorts</c>, and must be an IPv4 address of the Docker host, such as 192.168.1.20. Docker lets in everyone who can reach a published
+    /// port, so restrict access in the host's firewall.
+    /// </para>
+    /// </remarks>
     /// <example>192.168.1.20</example>
     public string? HostAddress { get; init; }
 
@@ -84,6 +90,13 @@ public sealed record DockerPlatform : NodePlatform
     /// Whether the nodes share one network namespace and announce ports of 127.0.0.1, which are published on this machine. Default: a new deployment
     /// does so if this machine cannot reach container addresses, as with Docker Desktop, Colima or a rootless daemon, and a deployed one keeps its choice.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// The nodes then use the default ports of <c>local</c>, with spare ports for six nodes in a shard, five sentinels and six shards. A change that needs
+    /// a port that is not published yet, such as a seventh shard or monitoring, restarts all nodes at once. The container <c>STACK-DEPLOYMENT-loopback</c>
+    /// holds the namespace. It keeps its first image, and does not get <c>logging</c>, <c>labels</c> and <c>ulimits</c>.
+    /// </para>
+    /// </remarks>
     public bool? Loopback { get; init; }
 
     /// <summary>
@@ -101,6 +114,9 @@ public sealed record DockerPlatform : NodePlatform
     public DockerLogging Logging { get; init; } = new();
 
     /// <summary>Additional labels for every container.</summary>
+    /// <remarks>
+    /// <para>Volumes do not get them, because Docker would have to recreate the volumes.</para>
+    /// </remarks>
     /// <example>{ "team": "shop" }</example>
     public ImmutableSortedDictionary<string, string> Labels { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 

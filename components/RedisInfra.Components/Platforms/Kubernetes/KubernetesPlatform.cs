@@ -74,6 +74,17 @@ public sealed record KubernetesPlatform : NodePlatform
     /// Whether the verification pod, and no other pod, may delete this deployment's pods. If the <c>crash</c>, <c>restart</c> or <c>freeze</c> drill is
     /// listed, it may also run commands in them. It applies only with <see cref="VerificationImage"/>. Default: no, because it grants RBAC permissions.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// Production refuses it. Without it, the Job has no rights and runs only the <c>graceful</c> drill, through the switchover script. With it, the Job
+    /// gets its own ServiceAccount, whose Role names only this deployment's pods. Your credentials must be allowed to grant those rights, and anyone who
+    /// can run a pod under that account has them too.
+    /// </para>
+    /// <para>
+    /// A NetworkPolicy cannot select the API server, so the pod may connect to any address on ports 443 and 6443. For another port, add a policy for pods
+    /// labelled <c>app.kubernetes.io/component: verification</c>. If the pod is killed during <c>freeze</c>, delete the paused pod.
+    /// </para>
+    /// </remarks>
     public bool DrillPods { get; init; }
 
     /// <summary>The names of the Secrets used to pull images.</summary>
@@ -100,6 +111,9 @@ public sealed record KubernetesPlatform : NodePlatform
     public PrimaryServiceSettings PrimaryService { get; init; } = new();
 
     /// <summary>The user and group ids of all pods. Default 999.</summary>
+    /// <remarks>
+    /// <para>A change restarts the pods one at a time, and Kubernetes gives each volume's files to <c>fsGroup</c>. Root is refused.</para>
+    /// </remarks>
     public SecurityContextSettings SecurityContext { get; init; } = new();
 
     /// <summary>The name of an additional Service for the primary, such as <c>redis-master</c>, for applications that expect that name.</summary>
@@ -127,6 +141,12 @@ public sealed record KubernetesPlatform : NodePlatform
     public UpdateStrategy UpdateStrategy { get; init; } = UpdateStrategy.RollingUpdate;
 
     /// <summary>How strictly a shard's pods are spread over Kubernetes nodes and zones. Default: best effort.</summary>
+    /// <remarks>
+    /// <para>
+    /// With <c>required</c>, a pod stays pending instead of sharing a Kubernetes node with another pod of its shard. Zone spread is always a preference,
+    /// because a requirement would exclude Kubernetes nodes without a zone label.
+    /// </para>
+    /// </remarks>
     public Spread Spread { get; init; } = Spread.Preferred;
 
     public NetworkPolicySettings NetworkPolicy { get; init; } = new();

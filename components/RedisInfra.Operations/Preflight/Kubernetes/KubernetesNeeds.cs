@@ -10,7 +10,7 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
     private static readonly SettingAdvice s_notCounted = new(
         "",
         "the keys are not counted, so the preflight cannot check that the data fits the new settings. It needs the rights to port-forward to the pods and to read "
-        + "the deployment's StatefulSets and Secrets (docs/kubernetes-verification.md) [keys-not-counted]",
+        + "the deployment's StatefulSets and Secrets (docs/how-to/kubernetes.md#permissions) [keys-not-counted]",
         IsWarning: true);
 
     public string? StorageClass { get; init; }

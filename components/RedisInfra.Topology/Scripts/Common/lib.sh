@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC1090
-# The functions that every verb uses: logging, timing, loading a node's variables, calling Redis and parsing its replies. docs/node-scripts.md explains the
+# The functions that every verb uses: logging, timing, loading a node's variables, calling Redis and parsing its replies. docs/internals/node-scripts.md explains the
 # conventions of the function comments, and the shared variables.
 
 NL='

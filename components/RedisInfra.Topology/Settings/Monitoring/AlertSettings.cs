@@ -12,7 +12,7 @@ public sealed record AlertSettings
     /// <example>["RedisMemoryHigh"]</example>
     public ImmutableArray<string> Off { get; init; } = [];
 
-    /// <summary>Threshold overrides by alert name, in each alert's unit. Default: the thresholds in docs/runbooks.md.</summary>
+    /// <summary>Threshold overrides by alert name, in each alert's unit. Default: the thresholds in docs/reference/alerts.md.</summary>
     /// <example>{ "RedisMemoryHigh": 70 }</example>
     public ImmutableSortedDictionary<string, int> Thresholds { get; init; } = ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
 }

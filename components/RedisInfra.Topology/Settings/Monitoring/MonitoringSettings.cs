@@ -4,9 +4,22 @@ namespace RedisInfra.Topology;
 public record MonitoringSettings
 {
     /// <summary>Whether an exporter runs. Off by default.</summary>
+    /// <remarks>
+    /// <para>
+    /// <c>local</c> and Docker run one redis_exporter for each deployment, and Kubernetes runs one in every data and sentinel pod. <c>local</c> needs
+    /// <c>prometheus-redis-exporter</c> or <c>redis_exporter</c> on the PATH. On Azure's managed services, this setting creates Azure Monitor alerts
+    /// instead.
+    /// </para>
+    /// </remarks>
     public bool Enabled { get; init; }
 
     /// <summary>The exporter's port. Default: chosen by the platform.</summary>
+    /// <remarks>
+    /// <para>
+    /// On <c>local</c> the default is 9121 for <c>standalone</c>, 9122 for <c>replication</c>, 9123 for <c>sentinel</c> and 9124 for <c>cluster</c>. On
+    /// Kubernetes it is always 9121.
+    /// </para>
+    /// </remarks>
     [Between(SettingsRules.MinPort, SettingsRules.MaxPort, Because = SettingsRules.PortRangeReason)]
     public int? Port { get; init; }
 

@@ -34,6 +34,12 @@ public sealed record AuthSettings
     public bool AcceptFormer { get; init; } = true;
 
     /// <summary>Commands that no application may run, whatever its user's rules allow. Default: none.</summary>
+    /// <remarks>
+    /// <para>
+    /// Use the command names of Redis 7.0, as in <c>[eval, "script|load"]</c>. Commands that clients need to connect, or that the checks need, cannot be
+    /// disabled.
+    /// </para>
+    /// </remarks>
     /// <example>["eval"]</example>
     public ImmutableArray<string> DisabledCommands { get; init; } = [];
 }

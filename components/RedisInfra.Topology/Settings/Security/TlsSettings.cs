@@ -24,6 +24,12 @@ public sealed record TlsSettings
     internal object? SourceInput { get; set; }
 
     /// <summary>For <see cref="TlsIssuer.Files"/>, the paths of the PEM files. Not allowed with other issuers.</summary>
+    /// <remarks>
+    /// <para>
+    /// They work on <c>local</c> and Docker. The one certificate must cover every node's host, including loopback addresses. The files are validated before
+    /// anything starts.
+    /// </para>
+    /// </remarks>
     /// <example>{ "certificate": "tls/tls.crt", "key": "tls/tls.key", "authority": "tls/ca.crt" }</example>
     public TlsFiles? Files { get; init; }
 

@@ -8,6 +8,13 @@ public sealed record BackupSettings
     public BackupTarget? To { get; init; }
 
     /// <summary>The number of backups to keep. Older backups are deleted. Default: 7.</summary>
+    /// <remarks>
+    /// <para>
+    /// Empty backups are counted separately, so they never replace a backup that has keys. A backup is also kept for 30 days if it has more than twice as
+    /// many keys as every newer one, or has keys in a shard or database that is empty in every newer one. A deployment that lost data therefore keeps its
+    /// good backups.
+    /// </para>
+    /// </remarks>
     [Between(1, 1000, Because = "the oldest backups beyond this number are deleted")]
     public int Keep { get; init; } = 7;
 

@@ -17,6 +17,11 @@ public sealed record BackupTarget
     internal object? PvcInput { get; set; }
 
     /// <summary>An S3 or S3-compatible bucket with an optional path: <c>bucket/path</c>.</summary>
+    /// <remarks>
+    /// <para>
+    /// An interrupted upload can leave invisible parts that you pay for, so give the bucket an <c>AbortIncompleteMultipartUpload</c> lifecycle rule.
+    /// </para>
+    /// </remarks>
     /// <example>backups/redis</example>
     [Reference]
     public string? S3 { get; init; }

@@ -4,6 +4,12 @@ namespace RedisInfra.Topology;
 public sealed record PersistenceSettings
 {
     /// <summary>The persistence mode: RDB snapshots, an append-only file (AOF), both or none. Default: append-only file.</summary>
+    /// <remarks>
+    /// <para>
+    /// Nodes convert their files when you change the mode. Even with <c>none</c>, a planned restart keeps the data, because the node saves a temporary
+    /// snapshot when it stops.
+    /// </para>
+    /// </remarks>
     public PersistenceMode Mode { get; init; } = PersistenceMode.Aof;
 
     /// <summary>When the append-only file is flushed to disk. Default: every second.</summary>

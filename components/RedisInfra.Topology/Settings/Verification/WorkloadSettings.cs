@@ -31,6 +31,9 @@ public sealed record WorkloadSettings
     /// The minimum number of operations per second. If it is set, the workload aims for 10% more. Otherwise it runs at a low rate, to leave room for
     /// other workloads.
     /// </summary>
+    /// <remarks>
+    /// <para>With this target, the workload simulates 64 users. Without it, it simulates eight, who pause 20 ms between actions.</para>
+    /// </remarks>
     /// <example>10000</example>
     [Between(1, 10_000_000)]
     public int? Throughput { get; init; }

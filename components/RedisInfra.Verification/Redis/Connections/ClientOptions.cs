@@ -39,7 +39,7 @@ internal static class ClientOptions
         return options.WithTlsAndGatewayOf(deployment);
     }
 
-    /// <summary>Adds the deployment's certificates, as an application does (docs/clients.md), and its gateway.</summary>
+    /// <summary>Adds the deployment's certificates, as an application does (docs/how-to/clients.md), and its gateway.</summary>
     public static ConfigurationOptions WithTlsAndGatewayOf(this ConfigurationOptions options, RunningDeployment deployment)
     {
         if (deployment.Certificates is { } certificates)

@@ -14,7 +14,7 @@ public sealed class AksRequirementsTests : IDisposable
     {
         var note = NoteOf("prod");
 
-        Assert.Contains(note[note.IndexOf("the new cluster", StringComparison.Ordinal)..note.IndexOf(" See `", StringComparison.Ordinal)], Unwrapped("docs/azure.md"));
+        Assert.Contains(note[note.IndexOf("the new cluster", StringComparison.Ordinal)..note.IndexOf(" See `", StringComparison.Ordinal)], Unwrapped("docs/how-to/aks.md"));
         var atFirst = note.Split(" at first")[0].Split(": ")[^1];
         Assert.All(["README.md", "Pulumi.prod.yaml"], file => Assert.Contains($" {atFirst}", Unwrapped(file)));
     }

@@ -1,4 +1,4 @@
-"""A Celery worker with the settings of docs/clients.md, and a thread that sends it numbers to print."""
+"""A Celery worker with the settings of docs/how-to/clients.md, and a thread that sends it numbers to print."""
 import os
 import threading
 import time

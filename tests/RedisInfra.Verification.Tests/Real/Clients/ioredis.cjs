@@ -1,4 +1,4 @@
-// A writer, a blocking read and a subscriber, with the settings of docs/clients.md. Each prints its name and the numbers that it gets.
+// A writer, a blocking read and a subscriber, with the settings of docs/how-to/clients.md. Each prints its name and the numbers that it gets.
 const Redis = require("ioredis");
 
 const sentinels = process.env.SENTINEL_ADDRS.split(",").map(address => address.split(":")).map(([host, port]) => ({ host, port: Number(port) }));

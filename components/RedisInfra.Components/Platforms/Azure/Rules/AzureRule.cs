@@ -6,7 +6,7 @@ namespace RedisInfra.Components.Azure;
 /// <summary>A validation rule for an Azure service or an AKS cluster.</summary>
 internal sealed record AzureRule<TPlan>
 {
-    /// <param name="id">The rule's number in docs/azure.md.</param>
+    /// <param name="id">The rule's number in docs/reference/azure-rules.md.</param>
     /// <param name="path">The setting at fault.</param>
     /// <param name="isBroken">Returns true if the rule is violated.</param>
     /// <param name="found">Returns the offending value, or null if there is none.</param>

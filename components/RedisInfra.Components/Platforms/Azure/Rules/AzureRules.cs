@@ -135,7 +135,7 @@ internal static partial class AzureRules
         new("A12", "auth.rotation",
             isBroken: plan => plan.Settings.Auth.Rotation != 0,
             found: plan => plan.Settings.Auth.Rotation.ToString(CultureInfo.InvariantCulture),
-            message: "Azure generates the access keys; remove this setting. To rotate the keys, switch `platform.access.activeKey`: see `Rotate the access keys` in docs/azure.md"),
+            message: "Azure generates the access keys; remove this setting. To rotate the keys, switch `platform.access.activeKey`: see `Rotate the access keys` in docs/how-to/azure.md"),
         new("A13", "platform.access.activeKey",
             isBroken: plan => plan.Platform.Access.ActiveKey != AzureAccessKey.Primary && !plan.Platform.GivesPassword(plan.Settings),
             found: plan => WireName.Of(plan.Platform.Access.ActiveKey),

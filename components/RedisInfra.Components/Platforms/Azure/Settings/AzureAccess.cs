@@ -12,6 +12,12 @@ public sealed record AzureAccess
     public AzureAccessKey ActiveKey { get; init; }
 
     /// <summary>A Key Vault that receives the active key as a secret. Default: none.</summary>
+    /// <remarks>
+    /// <para>
+    /// Each update writes the key there, so applications need no access to the stack. The vault must exist in the stack's subscription. Removing the
+    /// setting deletes the secret, whose name stays reserved until you recover or purge it.
+    /// </para>
+    /// </remarks>
     public KeyVaultExport? KeyVault { get; init; }
 
     /// <summary>Entra identities that may connect. Default: none.</summary>

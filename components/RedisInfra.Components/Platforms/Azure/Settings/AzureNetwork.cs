@@ -20,6 +20,9 @@ public sealed record AzureNetwork
     public Input<string>? SubnetFrom { get; init; }
 
     /// <summary>Resource id of an existing private DNS zone. Default: a new zone, linked to the subnet's virtual network.</summary>
+    /// <remarks>
+    /// <para>Deployments in the same virtual network or resource group must share one zone.</para>
+    /// </remarks>
     [Reference]
     public string? DnsZone { get; init; }
 

@@ -9,6 +9,6 @@ public sealed record MaintenanceWindow
     /// <summary>The hour at which the window starts, 0 to 23, UTC.</summary>
     public int StartHour { get; init; }
 
-    /// <summary>The window's length in hours. Default 5, the only length that Azure Cache for Redis accepts.</summary>
+    /// <summary>The window's length in hours. Azure Cache for Redis accepts only 5, and AKS accepts 4 to 24.</summary>
     public int Hours { get; init; } = 5;
 }

@@ -12,6 +12,12 @@ public sealed record ManagedGeo
     public string Group { get; init; } = "";
 
     /// <summary>Resource ids of the other members' databases (<c>…/redisEnterprise/NAME/databases/default</c>).</summary>
+    /// <remarks>
+    /// <para>
+    /// Pulumi ignores edits on an existing database, because the provider would recreate it. To grow the group, create the new member with the existing
+    /// ones as its <c>members</c>. To shrink the group, delete the member.
+    /// </para>
+    /// </remarks>
     [Reference(IsGuarded = true)]
     public ImmutableArray<string> Members { get; init; } = [];
 

@@ -21,5 +21,11 @@ public sealed record SecurityContextSettings
     public int? FsGroup { get; init; }
 
     /// <summary>Whether the pods set no ids at all, because the cluster assigns them, as OpenShift does. Default: no.</summary>
+    /// <remarks>
+    /// <para>
+    /// The pods still set <c>runAsNonRoot</c>. On a cluster that assigns no ids, the official Redis image therefore fails with
+    /// <c>CreateContainerConfigError</c>.
+    /// </para>
+    /// </remarks>
     public bool OmitIds { get; init; }
 }

@@ -8,7 +8,7 @@ using KubernetesDeployment = Pulumi.Kubernetes.Apps.V1.Deployment;
 
 namespace RedisInfra.Components.Kubernetes;
 
-/// <summary>The HAProxy pods behind a Service that follows the primary (docs/adr/0006-no-operator.md).</summary>
+/// <summary>The HAProxy pods behind a Service that follows the primary (docs/internals/decisions.md).</summary>
 internal sealed class PrimaryProxy(PlatformRequest request, RedisPlan plan, KubernetesPlatform platform, KubernetesNames names, Metadata metadata)
 {
     public const string Component = "proxy";

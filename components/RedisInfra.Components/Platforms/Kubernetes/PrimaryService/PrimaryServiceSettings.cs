@@ -11,6 +11,12 @@ namespace RedisInfra.Components;
 public sealed record PrimaryServiceSettings
 {
     /// <summary>Whether the Service follows the primary. Default: no.</summary>
+    /// <remarks>
+    /// <para>
+    /// The proxies restart one at a time if you change the number of replicas or sentinels, <c>failover.downAfter</c> or <c>redis.maxclients</c>. When you
+    /// turn it off for <c>replication</c>, the form Job switches over to the first pod, and new connections get <c>READONLY</c> until then.
+    /// </para>
+    /// </remarks>
     public bool Enabled { get; init; }
 
     /// <summary>The number of proxy pods, 2 to 10. Default 2.</summary>

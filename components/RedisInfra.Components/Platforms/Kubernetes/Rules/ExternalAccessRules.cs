@@ -2,7 +2,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Kubernetes;
 
-/// <summary>Validates the settings for access from outside the cluster (docs/adr/0007-one-name-inside-and-outside.md).</summary>
+/// <summary>Validates the settings for access from outside the cluster (docs/internals/decisions.md).</summary>
 internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedShape shape, NetworkingSettings networking)
 {
     private ServiceSettings Service => platform.Service;
@@ -26,7 +26,7 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
             yield break;
         yield return new("platform.service.type",
             $"creates a load balancer for each pod. External clients must resolve the pods' names to them in the DNS zone {platform.Namespace}.svc.{platform.ClusterDomain} "
-            + "(maintained by external-dns or by you); see docs/kubernetes.md#from-outside-the-cluster"
+            + "(maintained by external-dns or by you); see docs/how-to/kubernetes.md#from-outside-the-cluster"
             + (platform.PrimaryService.Enabled ? ". To expose only the primary Service, set `platform.service.perPod: false`" : ""),
             IsWarning: false);
     }

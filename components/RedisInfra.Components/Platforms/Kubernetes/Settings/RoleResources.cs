@@ -12,6 +12,6 @@ public sealed record RoleResources
     /// <summary>Each proxy of <c>primaryService</c>. Default 128Mi and 100m.</summary>
     public ContainerResources Proxy { get; init; } = new();
 
-    /// <summary>The verification and backup Jobs. Default 256Mi and 100m. Increase these if the deployment has many keys.</summary>
+    /// <summary>The verification and backup Jobs. Default 256Mi and 100m. Increase these if the deployment has many keys. The form Job always has 64Mi and 50m.</summary>
     public ContainerResources Jobs { get; init; } = new();
 }

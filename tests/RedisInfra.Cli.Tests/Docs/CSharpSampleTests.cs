@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace RedisInfra.Cli.Tests.Docs;
+
+/// <summary>The C# samples in the documentation compile against the public API.</summary>
+public sealed class CSharpSampleTests
+{
+    private const string ImplicitUsings = """
+        global using System;
+        global using System.Collections.Generic;
+        global using System.Linq;
+        global using System.Threading;
+        global using System.Threading.Tasks;
+        """;
+
+    // What a sample may use if it has no `using` of its own, and is therefore not a whole program.
+    private const string Surroundings = """
+        global using System.Security.Cryptography.X509Certificates;
+        global using Pulumi;
+        global using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+        global using RedisInfra.Components;
+        global using RedisInfra.Stacks;
+        global using RedisInfra.Testing;
+        global using RedisInfra.Topology;
+        global using StackExchange.Redis;
+        global using Xunit;
+        global using static Given;
+
+        static class Given
+        {
+            public static string connectionString, authority, certificate, key;
+            public static Redis sessions;
+        }
+
+        static class Project
+        {
+            public static RedisDeployments Define() => null;
+        }
+        """;
+
+    // FileBasedProgram allows the `#:package` lines of a program that `dotnet run FILE` builds.
+    private static readonly CSharpParseOptions s_language = new CSharpParseOptions(LanguageVersion.Latest).WithFeatures([new("FileBasedProgram", "true")]);
+
+    private static readonly ImmutableArray<MetadataReference> s_assemblies =
+        [.. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator).Select(path => MetadataReference.CreateFromFile(path))];
+
+    public static TheoryData<string> Pages { get; } = [.. Manual.Pages.Where(page => Manual.Samples(page, "csharp").Any())];
+
+    [Theory]
+    [MemberData(nameof(Pages))]
+    public void Every_sample_compiles(string page) => Assert.All(Manual.Samples(page, "csharp"), sample => Assert.Empty(ErrorsOf(sample)));
+
+    [Fact]
+    public void A_wrong_member_and_a_missing_using_are_found()
+    {
+        Assert.Contains("ConectionString", Assert.Single(ErrorsOf("var text = sessions.ConectionString;")), StringComparison.Ordinal);
+        Assert.Contains("SentinelTopology", Assert.Single(ErrorsOf("using Pulumi;\nvar topology = new SentinelTopology();")), StringComparison.Ordinal);
+    }
+
+    private static IEnumerable<string> ErrorsOf(string sample)
+    {
+        var tree = CSharpSyntaxTree.ParseText(sample, s_language);
+        var root = tree.GetCompilationUnitRoot();
+        var context = CSharpSyntaxTree.ParseText(ImplicitUsings + (root.Usings.Count == 0 ? Surroundings : ""), s_language);
+        var kind = root.Members.OfType<GlobalStatementSyntax>().Any() ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary;
+        return CSharpCompilation.Create("Sample", [tree, context], s_assemblies, new(kind)).GetDiagnostics()
+            .Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error)
+            .Select(diagnostic => diagnostic.GetMessage(CultureInfo.InvariantCulture));
+    }
+}

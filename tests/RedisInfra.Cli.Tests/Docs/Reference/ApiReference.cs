@@ -1,0 +1,73 @@
+using System.ComponentModel;
+using System.Reflection;
+using System.Xml.Linq;
+using RedisInfra.Components;
+using RedisInfra.Engine;
+using RedisInfra.Stacks;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Cli.Tests.Docs;
+
+/// <summary>Generates the reference of the types that a user's program starts from, out of their XML comments.</summary>
+internal static class ApiReference
+{
+    private static readonly Type[] s_types =
+    [
+        typeof(RedisArgs), typeof(Redis), typeof(RedisUser), typeof(AzureOutputs), typeof(KubernetesOutputs), typeof(ConnectionSecretArgs), typeof(AksCluster),
+        typeof(RedisDeployments), typeof(StackClient), typeof(RestoreOptions),
+    ];
+
+    private static readonly Type[] s_settings =
+        [typeof(RedisSettings), typeof(DockerPlatform), typeof(KubernetesPlatform), typeof(ManagedRedisPlatform), typeof(CachePlatform), typeof(AksSettings)];
+
+    public static ReferencePage Create()
+    {
+        var page = new ReferencePage("C# API", "the XML comments of these types");
+        page.Add("[Use RedisInfra from C#](../how-to/csharp.md) shows these types at work. The topologies, the platforms and `RedisSettings` have the\n"
+            + "[settings of a stack file](settings.md) in PascalCase, with the same defaults. The group `redis` is called `Directives`.");
+        foreach (var type in s_types)
+            AddType(page, type);
+
+        page.Add("## References");
+        page.Add("Each of these properties has a twin that ends in `From` and [takes another resource's output](../how-to/csharp.md#references).\n"
+            + "Those of `RedisSettings` are extension properties, which need `using RedisInfra.Components` and C# 14.");
+        page.AddTable(["Type", "Properties"], s_settings.Select(type => new[] { $"`{type.Name}`", string.Join(", ", References(SettingsModel.Of(type)).Select(path => $"`{path}`")) }));
+        return page;
+    }
+
+    private static void AddType(ReferencePage page, Type type)
+    {
+        var comments = XDocument.Load(Path.ChangeExtension(type.Assembly.Location, ".xml")).Descendants("member")
+            .Where(member => member.Element("summary") is not null)
+            .ToLookup(member => member.Attribute("name")!.Value[2..].Split('(')[0], member => Text(member.Element("summary")!), StringComparer.Ordinal);
+        var members = type.GetMembers(BindingFlags.Public | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly)
+            .Where(member => member is PropertyInfo or MethodInfo && !member.IsDefined(typeof(EditorBrowsableAttribute)))
+            .Select(member => member.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
+
+        page.Add($"## `{type.Name}`");
+        page.Add($"{comments[type.FullName!].Single()} It is in `{type.Namespace}`.");
+        page.AddTable(
+            ["Member", "Meaning"],
+            from name in members
+            let summaries = comments[$"{type.FullName}.{name}"]
+            where summaries.Any()
+            select new[] { $"`{name}`", string.Join("<br>", summaries) });
+    }
+
+    private static IEnumerable<string> References(SettingsModel model) => model.Shape is SettingShape.List or SettingShape.Map
+        ? References(model.Item)
+        : model.SortedSettings.SelectMany(setting => setting.Reference is null
+            ? References(setting.Model).Select(path => $"{setting.Property.Name}.{path}")
+            : [setting.Property.Name]);
+
+    private static string Text(XElement summary)
+    {
+        var text = string.Concat(summary.Nodes().Select(node => node switch
+        {
+            XElement element when element.Attribute("cref") is { } cref => $"`{cref.Value.Split('(')[0].Split('.')[^1]}`",
+            XElement element => $"`{element.Attributes().FirstOrDefault()?.Value ?? element.Value}`",
+            _ => (node as XText)?.Value,
+        }));
+        return string.Join(' ', text.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries));
+    }
+}
