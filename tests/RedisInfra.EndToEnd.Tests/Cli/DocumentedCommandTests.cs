@@ -17,30 +17,20 @@ public sealed partial class DocumentedCommandTests
               auth: { users: { shop: { keys: ["shop:*"] } } }
         """;
 
-    private const string NeedsAzure = "needs a managed service: ManagedServiceTests runs it on a local server";
+    private const string NeedsKubernetes = "needs a deployment on Kubernetes";
 
     private static readonly Dictionary<string, string> s_skipReasons = new(StringComparer.Ordinal)
     {
-        ["backup --stack staging --to s3://backups/redis"] = "needs a deployment on Kubernetes, and a bucket",
-        ["backup --stack azure --to backups"] = NeedsAzure,
-        ["import --stack azure --deployment events --from dump.rdb"] = NeedsAzure,
-        ["import --stack azure --deployment sessions2 --from rediss://NAME.redis.cache.windows.net:6380 --password-file old-key --follow"] = NeedsAzure,
-        ["restore --stack azure --deployment events --from backups"] = NeedsAzure,
-        ["status --stack azure"] = NeedsAzure,
-        ["backup --deployment cache"] = "names the deployment before a rename; the same command runs on other deployments",
-        ["restore --deployment store --backup local/cache/ID"] = "names no backup",
-        ["config set deployments.NAME.auth.password --secret"] = "asks for the password",
+        ["backup --stack prod --to https://ACCOUNT.blob.core.windows.net/backups"] = "needs a deployment on Azure, and a storage account",
         ["connect --node NODE --user operator --"] = "names no node",
-        ["connect --stack staging -- DBSIZE"] = "needs a deployment on Kubernetes",
-        ["import --stack staging --deployment sessions --from redis://127.0.0.1:16379 --password-file old-password --follow"] = "needs a deployment on Kubernetes, and a Bitnami release",
+        ["connect --stack staging -- DBSIZE"] = NeedsKubernetes,
+        ["import --stack staging --deployment sessions --from redis://127.0.0.1:16379 --password-file old-password --follow"] = $"{NeedsKubernetes}, and a Bitnami release",
         ["import --deployment sessions --from rediss://old-redis.example:6379 --password-file old-password"] = "needs an external server",
-        ["monitor"] = "the docs give only the name of the command",
+        ["outputs --stack prod --format k8s-secret --show-secrets"] = "needs a deployment on Azure",
         ["promote --from staging --to prod --proof proof.json"] = "needs a proof from another stack: PipelineTests runs it",
         ["render"] = "needs --out and a Kubernetes or Azure stack",
-        ["status --stack staging"] = "needs a deployment on Kubernetes",
-        ["status --watch"] = "runs until it is interrupted",
+        ["status --stack staging"] = NeedsKubernetes,
         ["up --stack dev"] = "needs Docker: RedisInfra.Docker.Tests",
-        ["up --stack shop"] = "FirstStepsTests deploys the stack that init writes",
     };
 
     [RedisFact(Effort.Ci)]
@@ -80,8 +70,11 @@ public sealed partial class DocumentedCommandTests
     /// <summary>Returns the documented commands without the program's name, in reading order.</summary>
     private static List<string> DocumentedCommands()
     {
-        var files = Directory.GetFiles(Repository.Path("docs"), "*.md").Order(StringComparer.Ordinal).Prepend(Repository.Path("README.md"));
-        var matches = files.SelectMany(file => Command().Matches(File.ReadAllText(file)));
+        // TutorialTests runs the Kubernetes tutorial. A generated page only names commands, and Cli.Tests checks that those exist.
+        var tutorial = Path.GetFullPath(Repository.Path("docs/tutorials/kubernetes.md"));
+        var files = Directory.GetFiles(Repository.Path("docs"), "*.md", SearchOption.AllDirectories).Where(file => file != tutorial);
+        var pages = files.Order(StringComparer.Ordinal).Prepend(Repository.Path("README.md")).Select(File.ReadAllText);
+        var matches = pages.Where(page => !page.StartsWith("<!-- Generated", StringComparison.Ordinal)).SelectMany(page => Command().Matches(page));
         return [.. matches.Select(match => match.Groups["command"].Value.Trim()).Distinct(StringComparer.Ordinal)];
     }
 
