@@ -13,7 +13,7 @@ internal sealed class Data : IAsyncDisposable
 
     public static async Task<Data> OfAsync(RunningDeployment deployment)
     {
-        var options = ConfigurationOptions.Parse(deployment.ConnectionString);
+        var options = ConfigurationOptions.Parse(ConnectionStrings.WithLongTimeouts(deployment.ConnectionString));
         (options.User, options.Password, options.AllowAdmin) = (AclUsers.Operator, deployment.OperatorPassword, true);
         return new(await ConnectionMultiplexer.ConnectAsync(options));
     }

@@ -41,7 +41,7 @@ internal sealed class Application
 
     public static async Task<ConnectionMultiplexer> ConnectAsync(JsonNode outputs)
     {
-        var options = ConfigurationOptions.Parse((string)outputs["connectionString"]!);
+        var options = ConfigurationOptions.Parse(ConnectionStrings.WithLongTimeouts((string)outputs["connectionString"]!));
         if ((string?)outputs["certificateAuthority"] is { } caPem)
             options.SslClientAuthenticationOptions = host => TlsOptions(host, caPem, outputs);
         return await ConnectionMultiplexer.ConnectAsync(options);

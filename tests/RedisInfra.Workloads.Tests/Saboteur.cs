@@ -35,7 +35,7 @@ internal sealed class Saboteur(IDatabase database, IServer server)
 
     public static async Task<Saboteur> OfAsync(RunningDeployment deployment)
     {
-        var options = ConfigurationOptions.Parse(deployment.ConnectionString);
+        var options = ConfigurationOptions.Parse(ConnectionStrings.WithLongTimeouts(deployment.ConnectionString));
         (options.User, options.Password, options.AllowAdmin) = (AclUsers.Operator, deployment.OperatorPassword, true);
         var client = await ConnectionMultiplexer.ConnectAsync(options);
         return new(client.GetDatabase(), client.GetServers()[0]);

@@ -49,7 +49,7 @@ public sealed class StackClientTests
 
         var after = await stack.FindAsync("cache");
         Assert.NotEqual(before.Password, after.Password, StringComparer.Ordinal);
-        await using var client = await ConnectionMultiplexer.ConnectAsync(after.ConnectionString);
+        await using var client = await ConnectionMultiplexer.ConnectAsync(ConnectionStrings.WithLongTimeouts(after.ConnectionString));
         Assert.Equal("hello", (string?)await client.GetDatabase().StringGetAsync("greeting"));
         await project.Succeeds("preview", "--detailed-exitcode");
     }

@@ -64,9 +64,8 @@ public sealed class UsersTests
 
     private static async Task<JsonNode> UsersOf(TestProject project) => (await project.Outputs())["deployments"]!["cache"]!["users"]!;
 
-    /// <summary>Connects with the output's connection string and a longer timeout, because this process is new and still JIT-compiling.</summary>
     private static async Task<ConnectionMultiplexer> Connect(JsonNode user) =>
-        await ConnectionMultiplexer.ConnectAsync($"{user["connectionString"]},syncTimeout=10000");
+        await ConnectionMultiplexer.ConnectAsync(ConnectionStrings.WithLongTimeouts((string)user["connectionString"]!));
 
     private static async Task AssertNoPermission(Func<Task> command) =>
         Assert.StartsWith("NOPERM", (await Assert.ThrowsAsync<RedisServerException>(command)).Message, StringComparison.Ordinal);

@@ -106,7 +106,7 @@ public sealed class DesktopTests
     {
         foreach (var (_, deployment) in outputs["deployments"]!.AsObject())
         {
-            await using var client = await ConnectionMultiplexer.ConnectAsync($"{deployment!["connectionString"]},connectTimeout=60000,asyncTimeout=60000");
+            await using var client = await ConnectionMultiplexer.ConnectAsync(ConnectionStrings.WithLongTimeouts((string)deployment!["connectionString"]!));
             for (var number = 0; number < Keys; number++)
                 await use(client.GetDatabase(), $"key-{number}");
         }
