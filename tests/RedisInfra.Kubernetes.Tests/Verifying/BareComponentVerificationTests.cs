@@ -25,8 +25,10 @@ public sealed class BareComponentVerificationTests
             Assert.Contains("[namespace-not-created]", moved);
             Assert.Contains("Confirm = \"move-", moved);
 
-            await ns.KubectlAsync("delete", "pvc", $"data-{Pod}", "--wait=false");
-            await ns.KubectlAsync("delete", "pod", Pod);
+            // The claim must be gone before the next pod exists. Otherwise the scheduler can see the old claim, and leave the pod pending.
+            await ns.KubectlAsync("scale", "statefulset", "data-node", "--replicas=0");
+            await ns.KubectlAsync("delete", "pvc", $"data-{Pod}");
+            await ns.KubectlAsync("scale", "statefulset", "data-node", "--replicas=1");
             await ns.UntilAsync(() => ns.RedisCliAsync(Pod, "DBSIZE"), keys => keys == "0");
             var refusal = (await data.UpFailsAsync(stack)).Output;
             Assert.Contains("[shard-empty]", refusal);
