@@ -80,7 +80,7 @@ internal sealed class FreshClone : IAsyncDisposable
     public ValueTask DisposeAsync() => _project.DisposeAsync();
 
     /// <summary>Returns the path of a kubeconfig for the role. The first call for a role creates its ServiceAccount.</summary>
-    public async Task<string> KubeconfigAsync(string role)
+    private async Task<string> KubeconfigAsync(string role)
     {
         var file = Path.Combine(Root, $"{role}.kubeconfig");
         if (File.Exists(file))

@@ -29,8 +29,11 @@ public sealed class WindowsTests : IDisposable
     public async Task The_commands_that_need_no_deployment_work()
     {
         await using var project = new TestProject(Repository.Read("Pulumi.staging.yaml").ReplaceLineEndings("\r\n"), "staging") { DestroysOnDispose = false };
-        await File.WriteAllTextAsync(Path.Combine(project.Root, "Pulumi.local.yaml"), Repository.Read("Pulumi.local.yaml"));
-        await File.WriteAllTextAsync(Path.Combine(_root, "az.cmd"), "");
+        foreach (var file in new[] { "Pulumi.local.yaml", "Pulumi.dev.yaml" })
+            await File.WriteAllTextAsync(Path.Combine(project.Root, file), Repository.Read(file));
+        // Wine has none of these programs. Their double answers as an empty Docker daemon does.
+        foreach (var program in new[] { "az.cmd", "git.cmd", "docker.cmd" })
+            await File.WriteAllTextAsync(Path.Combine(_root, program), "@echo Error: No such object 1>&2\r\n@exit /b 1\r\n");
         var cli = new WineCli(project.Root) { Environment = { ["WINEPATH"] = WineCli.WindowsPathOf(_root) } };
 
         var doctor = await cli.RunAsync("doctor");
@@ -46,7 +49,8 @@ public sealed class WindowsTests : IDisposable
         Assert.Contains(manifests, text => text.Contains("kind: Secret", StringComparison.Ordinal));
         Assert.DoesNotContain(manifests, text => text.Contains('\r', StringComparison.Ordinal));
 
-        // A preview of this stack needs the Pulumi CLI, which is not installed under Wine.
+        Assert.Contains("create  Container sessions-sentinel-2", await cli.RunAsync("preview", "--stack", "dev"));
+        // This stack needs the Pulumi CLI, which is not installed under Wine.
         Assert.Contains("winget install Pulumi.Pulumi [pulumi-not-found]", (await cli.TryAsync("preview", "--stack", "staging")).Error);
 
         var local = await cli.TryAsync("up");
@@ -54,7 +58,7 @@ public sealed class WindowsTests : IDisposable
         Assert.All(["[local-needs-linux]", "--stack dev", "WSL"], part => Assert.Contains(part, local.Error));
     }
 
-    [ClusterFact(Effort.Thorough, Skip = "under Wine 8, the connection to the API server fails with error 0x80090302")]
+    [ClusterFact(Effort.Thorough)]
     public async Task The_day_two_commands_work_on_a_cluster()
     {
         var stack = Stacks.Of(Stacks.Sentinel);
@@ -62,16 +66,17 @@ public sealed class WindowsTests : IDisposable
         await using var clone = await FreshClone.CreateAsync(data.Namespace, stack);
         var primary = Assert.Single(await clone.PrimariesAsync());
         await data.Namespace.RedisCliAsync(primary, "SET", "key", "saved");
-        // This kubeconfig has a token. Wine 8 cannot load the elliptic-curve key of the administrator's certificate.
-        var cli = new WineCli(clone.Root) { Environment = { ["KUBECONFIG"] = WineCli.WindowsPathOf(await clone.KubeconfigAsync("backup")) } };
+        // Wine 8 cannot complete a TLS handshake with the API server.
+        using var proxy = await ApiProxy.StartAsync(data.Namespace.Cluster, _root);
+        var cli = new WineCli(clone.Root) { Environment = { ["KUBECONFIG"] = WineCli.WindowsPathOf(proxy.Kubeconfig) } };
 
         Assert.Contains(primary, await cli.RunAsync("status", "--stack", "test"));
         await cli.RunAsync("backup", "--stack", "test", "--to", "backups");
         await data.Namespace.RedisCliAsync(primary, "FLUSHALL");
         await cli.RunAsync("restore", "--stack", "test", "--deployment", "data", "--from", "backups");
         Assert.Equal("saved", await data.Namespace.RedisCliAsync(primary, "GET", "key"));
-        cli.Environment["KUBECONFIG"] = WineCli.WindowsPathOf(await clone.KubeconfigAsync("repair"));
         await cli.RunAsync("verify", "--stack", "test", "--drill", "graceful");
+        Assert.NotEqual(primary, Assert.Single(await clone.PrimariesAsync()), StringComparer.Ordinal);
     }
 
     // Latin-1 keeps every byte, and a difference is still readable.
