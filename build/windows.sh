@@ -13,7 +13,11 @@ echo 'return 1;' >"$windows/host/Program.cs"
 cat >"$windows/host/redisinfra.csproj" <<PROJECT
 <Project Sdk="Microsoft.NET.Sdk">
   <PropertyGroup><OutputType>Exe</OutputType><GenerateDependencyFile>false</GenerateDependencyFile></PropertyGroup>
-  <ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" /></ItemGroup>
+  <ItemGroup>
+    <FrameworkReference Include="Microsoft.AspNetCore.App" />
+    <!-- Under Wine 8, the code that reflection generates can crash the runtime. -->
+    <RuntimeHostConfigurationOption Include="Switch.System.Reflection.ForceInterpretedInvoke" Value="true" />
+  </ItemGroup>
 </Project>
 PROJECT
 rm -rf "$windows/cli"

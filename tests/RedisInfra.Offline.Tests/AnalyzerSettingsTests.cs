@@ -1,6 +1,7 @@
 namespace RedisInfra.Offline.Tests;
 
 /// <summary>The build that <c>pulumi up</c> starts runs no analyzers, and cannot make a later build skip them.</summary>
+[NeedsLinux("it starts the build through env")]
 public sealed class AnalyzerSettingsTests : IDisposable
 {
     private readonly DirectoryInfo _project = Directory.CreateTempSubdirectory("redisinfra-analyzers-");

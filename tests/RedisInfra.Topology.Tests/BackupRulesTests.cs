@@ -55,7 +55,9 @@ public sealed class BackupRulesTests
     [Fact]
     public void Relative_backup_paths_are_resolved_against_the_project()
     {
-        Assert.Equal(new() { Directory = "/shop/backups", Credentials = "/shop/key" }, new BackupTarget { Directory = "backups", Credentials = "key" }.In("/shop"));
+        Assert.Equal(
+            new() { Directory = Path.Combine("/shop", "backups"), Credentials = Path.Combine("/shop", "key") },
+            new BackupTarget { Directory = "backups", Credentials = "key" }.In("/shop"));
         Assert.Equal(new() { S3 = "backups" }, new BackupTarget { S3 = "backups" }.In("/shop"));
     }
 

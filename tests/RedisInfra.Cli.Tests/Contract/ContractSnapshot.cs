@@ -19,6 +19,6 @@ internal sealed class ContractSnapshot(string path, bool accept)
             missing.Count == 0,
             $"These released names in {Path.GetFileName(path)} were removed or changed. Restore them, and add new names beside them (docs/compatibility.md):\n  {string.Join("\n  ", missing)}");
         if (accept)
-            File.WriteAllLines(path, lines.Order(StringComparer.Ordinal));
+            File.WriteAllText(path, string.Concat(lines.Order(StringComparer.Ordinal).Select(line => $"{line}\n")));
     }
 }

@@ -52,6 +52,7 @@ public sealed class RenameTests : IDisposable
     }
 
     [Fact]
+    [NeedsLinux("it uses the local platform")]
     public void A_command_notices_that_the_folder_of_a_users_own_program_was_moved()
     {
         var next = Plan("cache", port: 6379);

@@ -228,6 +228,7 @@ public sealed class CheckTests
     }
 
     [Theory]
+    [NeedsLinux("its doubles are shell commands")]
     [InlineData("printf 'run_id:first\\r\\n'", true)]
     [InlineData("echo Cannot connect to the Docker daemon", true)]
     [InlineData("printf 'run_id:second\\r\\n'", false)]

@@ -5,6 +5,7 @@ using static RedisInfra.Verification.Tests.ServiceSamples;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests the drill that fails a managed service's primary and measures the effect on an application.</summary>
+[NeedsLinux("its doubles are shell commands")]
 public sealed class ServiceDrillTests : IDisposable
 {
     /// <summary>Longer than the write gap that the drill attributes to the network.</summary>
