@@ -22,8 +22,9 @@ internal static class MessageAssert
     {
         Contains(facts, text);
         var line = Find(facts, text)!.Trim();
-        var temporaryPath = Regex.Escape(Path.GetTempPath()) + @"[\w.-]+";
-        Snapshot.HasMessage(Regex.Replace(line, temporaryPath, "TMP", RegexOptions.None, s_timeout), test, caller);
+        var temporaryPath = Regex.Escape(Path.GetTempPath()) + @"[\w.-]+(?<inside>(\\[\w.-]+)*)";
+        var portable = Regex.Replace(line, temporaryPath, path => $"TMP{path.Groups["inside"].Value.Replace('\\', '/')}", RegexOptions.ExplicitCapture, s_timeout);
+        Snapshot.HasMessage(portable, test, caller);
     }
 
     private static string? Find(string facts, string? text) =>

@@ -357,7 +357,7 @@ public sealed class CommandTests : IDisposable
         Assert.Equal(2, await _rig.RunAsync("up"));
         Assert.Equal(
             ["error: redisinfra:deployments.a: x: must be y", "error: redisinfra:deployments.b: is missing"],
-            _rig.Error.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries));
+            _rig.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries));
         Assert.False(Directory.Exists(_rig[".redisinfra"]));
     }
 

@@ -41,8 +41,8 @@ internal sealed class ProjectRig : IDisposable
 
     public async Task<int> RunAsync(params string[] args)
     {
-        await using var output = new StringWriter();
-        await using var error = new StringWriter();
+        await using var output = new StringWriter { NewLine = "\n" };
+        await using var error = new StringWriter { NewLine = "\n" };
         var code = await App.RunAsync(args, new()
         {
             Definition = StackDefinition.Redis,

@@ -37,7 +37,7 @@ public sealed class StatusCommandTests : IDisposable
     [Fact]
     public void The_status_table_fits_80_columns()
     {
-        using var text = new StringWriter();
+        using var text = new StringWriter { NewLine = "\n" };
         var console = AnsiConsole.Create(new() { Out = new AnsiConsoleOutput(text), Ansi = AnsiSupport.No, ColorSystem = ColorSystemSupport.NoColors });
         console.Profile.Width = 80;
         console.Write(StatusText.Of([s_sessions], s_now));
