@@ -79,20 +79,21 @@ public sealed class RedisArgs : ResourceArgs
         Copy(references.ApplyTo("platform", Platform), references.ApplyTo("", Settings), references);
 
     private RedisArgs Copy(
-        RedisPlatform platform, RedisSettings settings, ResolvedReferences? references, RedisPlan? plan = null, CheckedUpdate? passed = null, SecretReuse? secrets = null) => new()
-    {
-        Topology = Topology,
-        Platform = platform,
-        Settings = settings,
-        References = references,
-        Password = Password,
-        UserPasswords = UserPasswords,
-        Confirm = Confirm,
-        Verify = Verify,
-        Production = Production,
-        Advise = Advise,
-        Plan = plan,
-        Checked = passed ?? Checked,
-        Secrets = secrets ?? Secrets,
-    };
+        RedisPlatform platform, RedisSettings settings, ResolvedReferences? references, RedisPlan? plan = null, CheckedUpdate? passed = null, SecretReuse? secrets = null) =>
+        new()
+        {
+            Topology = Topology,
+            Platform = platform,
+            Settings = settings,
+            References = references,
+            Password = Password,
+            UserPasswords = UserPasswords,
+            Confirm = Confirm,
+            Verify = Verify,
+            Production = Production,
+            Advise = Advise,
+            Plan = plan,
+            Checked = passed ?? Checked,
+            Secrets = secrets ?? Secrets,
+        };
 }
