@@ -66,7 +66,7 @@ public sealed class ExplainTests : IDisposable
     public async Task Explain_shows_the_remarks_of_a_setting()
     {
         Assert.Equal(0, await _rig.RunAsync("explain", "networking.sentinelPort"));
-        MessageAssert.Contains("first sentinel ... 26379", _rig.Out);
+        MessageAssert.Contains("`local` ... 26379", _rig.Out);
     }
 
     [Theory]

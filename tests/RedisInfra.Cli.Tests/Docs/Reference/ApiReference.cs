@@ -39,7 +39,7 @@ internal static class ApiReference
     {
         var comments = XDocument.Load(Path.ChangeExtension(type.Assembly.Location, ".xml")).Descendants("member")
             .Where(member => member.Element("summary") is not null)
-            .ToLookup(member => member.Attribute("name")!.Value[2..].Split('(')[0], member => Text(member.Element("summary")!), StringComparer.Ordinal);
+            .ToLookup(member => member.Attribute("name")!.Value[2..].Split('(')[0], member => Text(member.Element("summary")!, type), StringComparer.Ordinal);
         var members = type.GetMembers(BindingFlags.Public | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly)
             .Where(member => member is PropertyInfo or MethodInfo && !member.IsDefined(typeof(EditorBrowsableAttribute)))
             .Select(member => member.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
@@ -60,11 +60,18 @@ internal static class ApiReference
             ? References(setting.Model).Select(path => $"{setting.Property.Name}.{path}")
             : [setting.Property.Name]);
 
-    private static string Text(XElement summary)
+    // A member of another type is named with that type.
+    private static string NameOf(string cref, Type type)
+    {
+        var names = cref.Split('(')[0].Split('.');
+        return cref[0] == 'T' || names[^2] == type.Name ? names[^1] : $"{names[^2]}.{names[^1]}";
+    }
+
+    private static string Text(XElement summary, Type type)
     {
         var text = string.Concat(summary.Nodes().Select(node => node switch
         {
-            XElement element when element.Attribute("cref") is { } cref => $"`{cref.Value.Split('(')[0].Split('.')[^1]}`",
+            XElement element when element.Attribute("cref") is { } cref => $"`{NameOf(cref.Value, type)}`",
             XElement element => $"`{element.Attributes().FirstOrDefault()?.Value ?? element.Value}`",
             _ => (node as XText)?.Value,
         }));

@@ -10,7 +10,8 @@ internal static class SettingsReference
     {
         var page = new ReferencePage("Settings", "the XML comments of the settings, and directives.txt");
         page.Add("[Configure a stack](../how-to/configure.md) explains the stack file, sizes and durations. `redisinfra explain memory.policy` prints one setting,\n"
-            + "and also the platforms that support it. `NAME` stands for a name that you choose, and `[]` for an item of a list.");
+            + "and also the platforms that support it. `NAME` stands for a name that you choose, and `[]` for an item of a list.\n"
+            + "Where several groups have the same key, such as the drills' budgets, it is described only under the first.");
         page.Add("## Settings of a deployment");
         page.Add("These go under `redisinfra:deployments.NAME` or `redisinfra:defaults`.");
         foreach (var setting in StackSettings.Deployment)
