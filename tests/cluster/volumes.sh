@@ -8,11 +8,12 @@ use_addresses "$(cat "$state/number")"
 PROVISIONER=redisinfra.test/local
 
 # api METHOD PATH [CURL OPTION...]: sends a request to the API server. It uses curl, which starts in a tenth of kubectl's time.
+# One request that hangs would leave every later claim pending. So requests have a time limit, and do without HTTP/2.
 api() {
   method=$1 path=$2
   shift 2
   curl --silent --show-error --fail --globoff --no-buffer --cacert "$state/ca.crt" --cert "$state/admin.crt" --key "$state/admin.key" \
-    --request "$method" "$api_server/$path" "$@"
+    --http1.1 --max-time 70 --request "$method" "$api_server/$path" "$@"
 }
 create() { api POST "$1" --header 'Content-Type: application/yaml' --data-binary @- --output /dev/null; }
 patch() { api PATCH "$1" --header 'Content-Type: application/merge-patch+json' --data "$2" --output /dev/null; }
