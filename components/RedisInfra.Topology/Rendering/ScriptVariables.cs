@@ -24,6 +24,9 @@ internal sealed record ScriptVariables(string Deployment, RedisSettings Settings
     // Written only if TLS is on, so that the files of nodes that an earlier release started stay the same.
     private string Tls => Settings.Tls.Enabled ? "TLS='yes'\n" : "";
 
+    // Written only if it is off, for the same reason.
+    private string FastFailover => Settings.Failover.Fast is false ? "FAST_FAILOVER='no'\n" : "";
+
     // Written only if it exceeds the scripts' default, so that the files of nodes that an earlier release started stay the same.
     private string StopSeconds(NodeKind kind) =>
         Shape.StopSecondsOf(kind) is var seconds and > NodeScripts.StopSeconds ? Render(("STOP_SECONDS", seconds.ToString(CultureInfo.InvariantCulture))) : "";
@@ -47,7 +50,7 @@ internal sealed record ScriptVariables(string Deployment, RedisSettings Settings
         ("HANDOVER_SECONDS", HandoverSeconds),
         ("LEAST_REPLICAS", Shape.LeastReplicas.ToString(CultureInfo.InvariantCulture)),
         ("KEEPS", WireName.Of(Settings.Persistence.Mode)),
-        ("AUTH", Settings.Auth.Enabled ? "yes" : "no")) + Tls + PrimaryServiceFact;
+        ("AUTH", Settings.Auth.Enabled ? "yes" : "no")) + Tls + FastFailover + PrimaryServiceFact;
 
     /// <summary>Returns the text of <c>deployment.env</c>.</summary>
     public string OfDeployment() => Render(

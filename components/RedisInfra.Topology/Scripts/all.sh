@@ -39,6 +39,8 @@
 # Monitor
 . "$SCRIPTS/monitor.sh"
 . "$SCRIPTS/monitor-replica.sh"
+. "$SCRIPTS/fast-failover.sh"
+. "$SCRIPTS/fence.sh"
 . "$SCRIPTS/monitor-sentinel.sh"
 . "$SCRIPTS/monitor-pod.sh"
 . "$SCRIPTS/ready.sh"

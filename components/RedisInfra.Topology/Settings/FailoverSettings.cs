@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RedisInfra.Topology;
 
 /// <summary>How quickly a failed primary is detected and replaced.</summary>
@@ -21,6 +23,11 @@ public sealed record FailoverSettings
     /// <summary>The timeout of a switchover (planned failover). When it expires, the node stops without a switchover. Default 10 s; 2 s to 5 min.</summary>
     [Between("2s", "5m")]
     public TimeSpan HandoverTimeout { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Whether a replica takes over at once when the primary's process has died, instead of after the detection time. Default true.</summary>
+    /// <remarks><para>A primary that is only silent, as in a pause or a partition, is always replaced after the detection time.</para></remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool? Fast { get; init; }
 
     /// <summary><see cref="Timeout"/> if it is set, otherwise its default.</summary>
     public TimeSpan EffectiveTimeout =>

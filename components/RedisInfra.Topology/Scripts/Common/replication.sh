@@ -11,10 +11,13 @@ make_replica() {
   call "$1" REPLICAOF "${2%:*}" "${2##*:}" >/dev/null && call "$1" CONFIG REWRITE >/dev/null
 }
 
-# demote HOST:PORT PRIMARY: like make_replica, for a node that is or just was the primary. It also closes the clients' connections, as Sentinel does, because
-# many clients look the primary up again only then. The transaction keeps a timeout from separating the two. Its sixth reply is that of REPLICAOF.
-demote() {
-  printf '%s\n' MULTI "REPLICAOF ${2%:*} ${2##*:}" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' 'CONFIG REWRITE' EXEC | call "$1" | sed -n 6p | grep -q '^OK'
+# demote HOST:PORT PRIMARY: like make_replica, for a node that is or just was the primary.
+demote() { change_role "$1" "${2%:*} ${2##*:}"; }
+
+# change_role HOST:PORT ARGUMENTS: sends REPLICAOF with these arguments, and saves the new role. It also closes the clients' connections, as Sentinel does,
+# because many clients look the primary up again only then. The transaction keeps a timeout from separating the two. Its sixth reply is that of REPLICAOF.
+change_role() {
+  printf '%s\n' MULTI "REPLICAOF $2" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' 'CONFIG REWRITE' EXEC | call "$1" | sed -n 6p | grep -q '^OK'
 }
 
 # begin_switchover PRIMARY REPLICA: sends FAILOVER, and does not wait for it. Redis pauses writes until the replica has caught up.

@@ -4,6 +4,8 @@
 # that was replaced while it hung or was isolated.
 
 COMEBACK_SECONDS=20
+# As min-replicas-to-write, it makes a primary refuse all writes.
+UNREACHABLE_REPLICA_COUNT=1000
 
 # comeback_seconds: prints how long a restarted primary may take to be reachable again. In a pod that includes the time for which DNS has its old address.
 comeback_seconds() { echo $((COMEBACK_SECONDS + ${DNS_SECONDS:-0})); }
@@ -71,9 +73,10 @@ monitor_server() {
   sample_server "$1" INFO clients persistence replication | watch_samples || :
 }
 
-# watch_samples: reads the output of sample_server, and acts on each sample.
+# watch_samples: reads the output of sample_server, and acts on each sample. Resets the state of watch_isolation and watch_primary.
 watch_samples() {
-  local name value sampler='' connections=0 maxclients='' role='' asks=no online=no status='' position=0 priority='' upstream=''
+  local name value sampler='' connections=0 maxclients='' role='' asks=no online=no acknowledged=no status='' position=0 priority='' primary='' upstream=''
+  FENCED='' UNACKNOWLEDGED='' SAMPLED_AT=0 WATCHER='' WATCHED_PRIMARY=''
   begin_connection
   begin_watching_link
   while IFS=: read -r name value; do
@@ -85,26 +88,30 @@ watch_samples() {
       connected_clients) connections=$value ;;
       cluster_connections | connected_slaves) connections=$((connections + value)) ;;
       maxclients) maxclients=$value ;;
-      role) role=$value asks=no online=no status='' position=0 priority='' upstream='' ;;
-      master_host | master_port) upstream="$upstream $value" ;;
+      role) role=$value asks=no online=no acknowledged=no status='' position=0 priority='' primary='' upstream='' ;;
+      master_host) primary=$value ;;
+      master_port) primary=$primary:$value upstream=$primary ;;
       master_link_status) status=$value ;;
       # A primary pings its replicas every ten seconds.
       master_last_io_seconds_ago) [ "$value" -le 12 ] || upstream="$upstream silent" ;;
       slave_repl_offset) position=$value ;;
       slave_priority) priority=$value ;;
       min_slaves_good_slaves) asks=yes ;; # reported only while min-replicas-to-write is on
-      slave[0-9]*) case $value in *state=online*) online=yes ;; esac ;;
+      slave[0-9]*) case $value in *state=online*,lag=[01]) online=yes acknowledged=yes ;; *state=online*) online=yes ;; esac ;;
       master_failover_state)
+        watch_isolation "$role" "$acknowledged" || :
         on_role_sample "$role/$asks/$online" || :
         [ "$connections" != "$maxclients" ] || raise_maxclients "$maxclients" "$sampler" || :
         ;;
       master_replid)
         record_aof_offset "$name" "$value"
         upstream="$upstream $value"
+        watch_primary "$role" "$status" "$primary" "$value" || :
         ;;
       second_repl_offset) watch_link "$role" "$status" "$position" "$priority" "$upstream" ;;
     esac
   done
+  stop_watching_primary
 }
 
 # begin_connection: resets the state that on_role_sample derived from the previous connection's samples. Sets AOF_BASE.

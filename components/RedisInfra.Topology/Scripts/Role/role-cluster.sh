@@ -72,7 +72,7 @@ settle_shard_primary() {
     if [ "$candidate" != "${PROMOTION_REQUESTED-}" ] && has_voting_majority "$candidate"; then how=FORCE; else how=TAKEOVER; fi
     PROMOTION_REQUESTED=$candidate
     call "$candidate" CLUSTER FAILOVER "$how" >/dev/null || :
-    await_promotion "$candidate"
+    await_promotion "$candidate" 15 || :
   else
     [ -z "$MISSING" ] || give_up_on_missing "$(peer_timeout)"
     return
@@ -141,10 +141,12 @@ has_voting_majority() {
   [ $(((all - lost) * 2)) -gt "$all" ]
 }
 
-# await_promotion HOST:PORT: waits up to 3 s for that node to become a primary. An election takes a second or two, and the caller then tries again.
+# await_promotion HOST:PORT TRIES: asks five times a second until that node is a primary. Fails after that many tries.
 await_promotion() {
-  for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15; do
-    case $(info "$1") in *role:master*) return 0 ;; esac
+  local tries="$2"
+  until [ "$(role_of "$1")" = master ]; do
+    tries=$((tries - 1))
+    [ "$tries" -gt 0 ] || return 1
     sleep 0.2
   done
 }

@@ -2,16 +2,17 @@
 # Chooses the role of a starting data node in a deployment with sentinels.
 
 # observe_sentinels: asks every sentinel, and sets:
-#   NAMED             the primary of the newest epoch
+#   NAMED, EPOCH      the primary of the newest epoch, and that epoch
 #   AGREED            the primary that a majority names, if any
 #   MAJORITY          the number of sentinels that make a majority
 #   SENTINEL_ANSWERS  the number of sentinels that answered
 #   WITNESSES         the number of sentinels that have just had a reply from their primary
+#   CUT_OFF           the sentinels that have no connection to their primary, or are waiting for its reply
 #   FAILING_OVER      "yes" if a sentinel has a failover in progress
 #   PRIMARY_DOUBTED   "yes" if a sentinel reports its primary as down or disconnected
 observe_sentinels() {
-  local newest names sentinel reply epoch named health candidate agreeing
-  NAMED='' AGREED='' newest=-1 SENTINEL_ANSWERS=0 names='' FAILING_OVER=no PRIMARY_DOUBTED=no WITNESSES=0
+  local names sentinel reply epoch named health candidate agreeing
+  NAMED='' AGREED='' EPOCH=-1 SENTINEL_ANSWERS=0 names='' FAILING_OVER=no PRIMARY_DOUBTED=no WITNESSES=0 CUT_OFF=''
   MAJORITY=$(($(count $SENTINELS) / 2 + 1))
   for sentinel in $SENTINELS; do
     # Only GET-MASTER-ADDR-BY-NAME reports the new primary from the moment of its promotion.
@@ -25,11 +26,13 @@ observe_sentinels() {
     named=${named:-$1:$2}
     SENTINEL_ANSWERS=$((SENTINEL_ANSWERS + 1))
     names="$names $named"
-    health=$(pair "$reply" flags last-ok-ping-reply)
+    health=$(pair "$reply" flags last-ping-sent last-ok-ping-reply)
     case $health in *failover_in_progress*) FAILING_OVER=yes ;; esac
     case $health in *down* | *disconnected*) PRIMARY_DOUBTED=yes ;; esac
+    # A sentinel counts as connected while it tries to connect. Its ping has then been unanswered for 100 ms or more.
+    case $health in *disconnected* | *"$NL"[0-9][0-9][0-9]*"$NL"*) CUT_OFF="$CUT_OFF $sentinel" ;; esac
     ! [ "${health##*"$NL"}" -le 2500 ] 2>/dev/null || WITNESSES=$((WITNESSES + 1))
-    if [ "$epoch" -gt "$newest" ]; then NAMED=$named newest=$epoch; fi
+    if [ "$epoch" -gt "$EPOCH" ]; then NAMED=$named EPOCH=$epoch; fi
   done
   for candidate in $names; do
     agreeing=0

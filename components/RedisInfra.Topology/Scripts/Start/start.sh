@@ -92,7 +92,7 @@ write_conf() {
     [ -z "$AOF_END" ] || title="$title from $AOF_END"
     [ -z "$title${NODE_HOST-}" ] || echo "proc-title-template \"{title} {listen-addr} {server-mode} {config-file}$title${NODE_HOST:+ on $NODE_HOST}\""
     [ "$ROLE" = primary ] || echo "replicaof ${ROLE%:*} ${ROLE##*:}"
-    [ -z "$HOLDS_WRITES" ] || echo "min-replicas-to-write 1000"
+    [ -z "$HOLDS_WRITES" ] || echo "min-replicas-to-write $UNREACHABLE_REPLICA_COUNT"
     [ -z "$STARTS_INELIGIBLE" ] || echo "replica-priority 0"
     echo "$END_LINE"
   } >"$DATA_DIR/redis.conf.new"

@@ -98,6 +98,7 @@ prepare_stop() {
     # The platform allows only so much time, and the node saves its data in any case.
     { switch_over_dropped_primaries && switch_over; } || { SWITCHOVER=failed && log "the switchover failed, stopping anyway [switchover-failed]"; }
     [ -z "${STAYING-}" ] || [ "$FAILOVER" != sentinel ] || extend_sentinel_timeout
+    announce_planned_stop
     record_aof_offset_now
   fi
   return 0

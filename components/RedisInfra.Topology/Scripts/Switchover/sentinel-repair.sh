@@ -23,7 +23,7 @@ monitor_again() {
 # correct_dissenting_sentinels PRIMARY [followed]: makes every sentinel name that primary, provided that a majority already does. With "followed" no majority
 # is needed, because the caller knows that the data nodes replicate from it.
 correct_dissenting_sentinels() {
-  local dissenting votes latest sentinel reply epoch sender id
+  local dissenting votes latest sentinel reply epoch
   dissenting='' votes=0 latest=0
   for sentinel in $SENTINELS; do
     reply=$(call "$sentinel" SENTINEL MASTER "$MASTER_NAME") || continue
@@ -36,13 +36,20 @@ correct_dissenting_sentinels() {
     fi
   done
   [ "${2-}" = followed ] || [ $((votes * 2)) -gt "$(count $SENTINELS)" ] || return 0
-  latest=$((latest + 1))
   for sentinel in $dissenting; do
-    # A sentinel ignores its own hello messages, so send this one in another sentinel's name.
-    sender=$(without "$sentinel" "$SENTINELS") sender=${sender%% *}
-    id=$(call "$sender" SENTINEL MYID) || continue
     log "sentinel $sentinel reports the wrong primary; correcting it"
-    call "$sentinel" PUBLISH __sentinel__:hello \
-      "${sender%:*},${sender##*:},$id,$latest,$MASTER_NAME,${1%:*},${1##*:},$latest" >/dev/null || :
+    announce_primary "$sentinel" "$1" $((latest + 1)) "$SENTINELS" >/dev/null
+  done
+}
+
+# announce_primary SENTINEL PRIMARY EPOCH SENTINELS: sends the sentinel a hello message that names the primary of that epoch. Prints the primary that it names
+# afterwards, if it answers. A sentinel ignores its own hello messages, so this one is sent in the name of another of SENTINELS.
+announce_primary() {
+  local sender id
+  for sender in $(without "$1" "$4"); do
+    id=$(call "$sender" SENTINEL MYID) || continue
+    printf '%s\n' "PUBLISH __sentinel__:hello ${sender%:*},${sender##*:},$id,$3,$MASTER_NAME,${2%:*},${2##*:},$3" "$(primary_query)" | call "$1" |
+      sed -n '2{N;s/\n/:/p;}'
+    return
   done
 }

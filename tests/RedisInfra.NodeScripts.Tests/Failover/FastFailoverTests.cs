@@ -1,0 +1,110 @@
+using System.Globalization;
+using RedisInfra.NodeScripts.Tests.Support;
+
+namespace RedisInfra.NodeScripts.Tests;
+
+/// <summary>A primary whose process has died is replaced without the detection time. These tests set that time so high that it cannot be the cause.</summary>
+public sealed class FastFailoverTests
+{
+    private const string Code = "[fast-failover]";
+
+    [RedisTheory(Effort.Ci, "busybox")]
+    [InlineData("sentinel", "sh")]
+    [InlineData("cluster", "sh")]
+    [InlineData("sentinel", "busybox ash")]
+    [ThoroughData("sentinel", "bash --posix")]
+    public async Task A_killed_primary_is_replaced_at_once_and_so_is_the_next(string failover, string shell)
+    {
+        using var lab = await Watched(failover is "cluster" ? Lab.Cluster(shell: shell) : Lab.Sentinel(shell: shell));
+        lab.Write(100);
+        for (var round = 0; round < 3; round++)
+        {
+            var primary = lab.Primary();
+            primary.Kill();
+            await Eventually.Equal(1, () => lab.FirstShard.Count(node => node.Role is "master"), story: lab.Logs);
+            primary.Start();
+            await lab.Form();
+            await UntilWatched(lab);
+            Assert.NotSame(primary, lab.Primary());
+        }
+        Assert.Equal(100, lab.Count());
+    }
+
+    [RedisFact(Effort.Ci)]
+    public async Task The_replica_with_the_most_data_takes_over_although_a_sentinel_died_too()
+    {
+        using var lab = await Watched(Lab.Sentinel());
+        var (behind, ahead) = (lab.Nodes[1], lab.Nodes[2]);
+        behind.Ask("CONFIG", "SET", "masterauth", "wrong");
+        behind.Ask("CLIENT", "KILL", "TYPE", "master");
+        lab.Write(100);
+        lab.Sentinels[0].Kill();
+        lab.First.Kill();
+
+        await Eventually.Equal(("master", ahead.Address), () => (ahead.Role, behind.PrimaryAddress), story: lab.Logs);
+        Assert.Equal(100, lab.Count());
+        Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(ahead.Address, Named(sentinel)));
+    }
+
+    [RedisFact(Effort.Ci)]
+    public async Task A_closed_connection_is_no_proof_while_the_primary_answers()
+    {
+        using var lab = await Watched(Lab.Sentinel());
+        foreach (var type in (string[])["replica", "normal", "pubsub"])
+            lab.First.Ask("CLIENT", "KILL", "TYPE", type);
+
+        await UntilWatched(lab);
+        Assert.Same(lab.First, lab.Primary());
+        Assert.DoesNotContain(Code, lab.Logs(), StringComparison.Ordinal);
+    }
+
+    [RedisTheory(Effort.Ci)]
+    [InlineData("turned off")]
+    [InlineData("paused")]
+    [InlineData("announced")]
+    public async Task In_other_cases_the_sentinels_replace_the_primary_after_the_detection_time(string how)
+    {
+        using var lab = await Watched(Lab.Sentinel(nodes: 2));
+        var replica = lab.Nodes[1];
+        if (how is "turned off")
+            await File.AppendAllTextAsync(Path.Combine(replica.Home, "conf", "node.env"), "FAST_FAILOVER='no'\n");
+        if (how is "announced")
+            await Functions.Run("sh", $"NODE_HOME='{lab.First.Home}'\nload node\nannounce_planned_stop");
+        SetDownAfter(lab, 5000);
+        if (how is "paused")
+            lab.First.Freeze();
+        else
+            lab.First.Kill();
+
+        await Eventually.Equal(("master", true), () => (replica.Role, lab.Sentinels.Exists(sentinel => sentinel.HasLogged("+elected-leader"))), story: lab.Logs);
+        Assert.False(replica.HasLogged(Code));
+    }
+
+    private static async Task<Lab> Watched(Lab lab)
+    {
+        await lab.Up();
+        await UntilWatched(lab);
+        return lab;
+    }
+
+    /// <summary>Raises the detection time, which <c>form</c> resets, and waits until every replica of the first shard watches its primary.</summary>
+    private static Task UntilWatched(Lab lab)
+    {
+        SetDownAfter(lab, 600_000);
+        foreach (var node in lab.Nodes)
+            node.Ask("CONFIG", "SET", "cluster-node-timeout", "600000");
+        var replicas = lab.FirstShard.Count() - 1;
+        return Eventually.Equal((replicas, replicas), () => (Watchers(lab.Primary()), lab.FirstShard.Count(node => node.Info("master_link_status") is "up")), story: lab.Logs);
+    }
+
+    private static int Watchers(Node primary) => int.Parse(
+        primary.Ask("PUBSUB", "NUMSUB", $"__redisinfra__:stopping:{primary.Info("master_replid")}")!.Split('\n')[1], CultureInfo.InvariantCulture);
+
+    private static void SetDownAfter(Lab lab, int milliseconds)
+    {
+        foreach (var sentinel in lab.Sentinels)
+            sentinel.Ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", milliseconds.ToString(CultureInfo.InvariantCulture));
+    }
+
+    private static string? Named(Node sentinel) => sentinel.Ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")?.Replace('\n', ':');
+}
