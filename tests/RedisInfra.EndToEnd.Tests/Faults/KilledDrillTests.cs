@@ -26,15 +26,17 @@ public sealed class KilledDrillTests
         Assert.True(up.ExitCode == 0, up.ToString());
         string DisturbedNodes() => JsonNode.Parse(File.ReadAllText(project.DeploymentPath("cache", "record.json")))!["disturbedNodes"]!.ToJsonString();
 
-        using (var drill = project.Start("verify", "--drill", "crash"))
+        // The crash drill restarts its node too soon to be killed reliably before that. The freeze drill lasts for `downAfter`.
+        using (var drill = project.Start("verify", "--drill", "freeze"))
         {
-            await Until(() => DisturbedNodes() != "[]" && project.Servers().Count() == 4);
+            await Until(() => DisturbedNodes() != "[]");
             drill.Kill();
             await drill.WaitForExitAsync();
         }
 
         Assert.Contains("cache-node-0", DisturbedNodes());
-        Assert.Equal(4, project.Servers().Count());
+        await Host.Control(project, "cache", 0, "crash");
+        await Until(() => project.Servers().Count() == 4);
 
         var recovery = await project.Run(next);
         Assert.True(recovery.ExitCode == 0, recovery.ToString());

@@ -37,7 +37,7 @@ public sealed partial class MonitoringTests
         await Prometheus.WaitUntilEmptyAsync(async () => queriedMetrics.Except(await prometheus.MetricsAsync(), StringComparer.Ordinal));
         await Prometheus.WaitUntilEmptyAsync(async () => await prometheus.FiringAsync());
 
-        foreach (var node in new[] { 0, 2, 3 }) // the primary, and two of three sentinels
+        foreach (var node in new[] { 2, 3, 0 }) // two of three sentinels, and then the primary, so that no sentinel dies during a failover
             await Host.Control(project, "sessions", node, "crash");
         await Host.Control(project, "events", 0, "freeze");
         const string Fill = "for i = 1, ARGV[1] * 0.85 / 100000 do redis.call('SET', KEYS[1] .. i, string.rep('x', 100000)) end";

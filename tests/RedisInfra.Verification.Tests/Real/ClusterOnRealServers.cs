@@ -33,7 +33,7 @@ public sealed class ClusterOnRealServers(ClusterOnRealServers.Fixture fixture) :
         Expect.Succeeded(await fixture.DrillAsync(DrillKind.Rebirth));
 
     [RedisFact(Effort.Ci)]
-    public async Task A_crash_is_detected_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
+    public async Task A_crash_is_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
 
     public sealed class Fixture() : RealFixture(new ClusterTopology(), Quick, 21100);
 }

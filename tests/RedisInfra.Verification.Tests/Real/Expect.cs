@@ -18,18 +18,19 @@ internal static class Expect
         Assert.Null(drill.DetectMs);
     }
 
-    /// <summary>Asserts a failover in which detection, promotion and the end of the write gap came in that order.</summary>
+    /// <summary>Asserts a failover that ended the write gap. A dead primary can be replaced without being declared down first.</summary>
     public static void FailedOver(DrillResult drill)
     {
         Measured(drill);
-        Assert.InRange(drill.DetectMs!.Value, 0, drill.PromoteMs!.Value);
+        Assert.InRange(drill.DetectMs ?? 0, 0, drill.PromoteMs!.Value);
         Assert.InRange(drill.PromoteMs.Value, 0, drill.WriteGapMs!.Value + 100);
     }
 
-    /// <summary>Asserts a failover from a frozen primary that was resumed afterwards.</summary>
+    /// <summary>Asserts a failover from a frozen primary that was declared down first, and resumed afterwards.</summary>
     public static void Thawed(DrillResult drill)
     {
         FailedOver(drill);
+        Assert.NotNull(drill.DetectMs);
         Assert.Contains(drill.Timeline!.Events, e => e.Kind == TimelineEventKind.FaultEnded);
     }
 

@@ -22,7 +22,7 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
         Expect.Succeeded(await fixture.DrillAsync(DrillKind.Rebirth));
 
     [RedisFact]
-    public async Task A_crash_is_detected_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
+    public async Task A_crash_is_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
 
     [RedisFact(Effort.Ci)]
     public async Task A_frozen_sentinel_is_reported_by_name()

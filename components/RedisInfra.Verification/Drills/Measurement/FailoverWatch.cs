@@ -24,13 +24,13 @@ internal sealed class FailoverWatch : IAsyncDisposable
         foreach (var replica in shard.Replicas)
             polls.Add(PollUntil(async () => (await context.Nodes.ReplicationAsync(replica)).IsPrimary, at => _promoted ??= (replica, at)));
         foreach (var hasDetected in detectors)
-            polls.Add(PollUntil(hasDetected, at => _detected ??= at));
+            polls.Add(PollUntil(hasDetected, RecordDetection));
         if (hasRestarted is not null)
             polls.Add(PollUntil(hasRestarted, _ => _hasRestarted = true));
         _running = new(polls);
     }
 
-    /// <summary>The timestamp at which the failure was first detected.</summary>
+    /// <summary>The timestamp at which the failure was first detected; null if a replica was promoted before that.</summary>
     public long? Detected
     {
         get
@@ -61,6 +61,13 @@ internal sealed class FailoverWatch : IAsyncDisposable
     }
 
     public ValueTask DisposeAsync() => _running.DisposeAsync();
+
+    // A dead primary can be replaced before any timeout expires. A cluster still marks it as failed later, but that did not cause the failover.
+    private void RecordDetection(long at)
+    {
+        if (_promoted is null)
+            _detected ??= at;
+    }
 
     /// <summary>Returns a task that polls until the event has happened, and then records its timestamp under the lock.</summary>
     private Func<CancellationToken, Task> PollUntil(Func<Task<bool>> happened, Action<long> recordTime) => async stop =>

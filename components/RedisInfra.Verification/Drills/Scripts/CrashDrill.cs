@@ -3,8 +3,8 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>
-/// Kills the primary, and starts it again after a replica has been promoted. If the platform restarts the primary before the failure is
-/// detected, it remains the primary with the data that it recovered.
+/// Kills the primary, and starts it again after a replica has been promoted. Its host refuses connections meanwhile, so the failover need not
+/// wait for a timeout. If the platform restarts the primary before a promotion, it remains the primary with the data that it recovered.
 /// </summary>
 internal sealed class CrashDrill : DrillScript
 {
@@ -15,7 +15,7 @@ internal sealed class CrashDrill : DrillScript
     public override bool FailsOver => true;
 
     // Lost writes are reported but not limited, because replication is asynchronous. Without automatic failover, the write gap is not limited
-    // either if it is the platform that restarts the primary.
+    // either if it is the platform that restarts the primary. The limit includes the detection time, because a failover falls back to the timeout.
     public override DrillBudget DefaultBudget(RunningDeployment deployment) =>
         deployment.Shape.Failover == FailoverMode.Manual && deployment.DataNodes.Any(n => n.Control?.Return is not null)
             ? new()

@@ -2,7 +2,10 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Suspends the primary, and resumes it after a replica has been promoted. Any write that the old primary accepts after that is lost.</summary>
+/// <summary>
+/// Suspends the primary, and resumes it after a replica has been promoted. Any write that the old primary accepts after that is lost. The
+/// primary is silent and refuses no connection, so this drill measures the write gap of a lost host.
+/// </summary>
 internal sealed class FreezeDrill : DrillScript
 {
     public override DrillKind Kind => DrillKind.Freeze;

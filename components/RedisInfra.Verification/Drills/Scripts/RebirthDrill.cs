@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>
-/// Kills the primary and restarts it with an empty data directory before the failure is detected. It must not return as the primary, because
+/// Kills the primary and restarts it at once with an empty data directory. It must not return as the primary, because
 /// its replicas would then discard their data.
 /// </summary>
 internal sealed class RebirthDrill : DrillScript
