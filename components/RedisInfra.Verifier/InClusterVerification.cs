@@ -35,7 +35,7 @@ internal static class InClusterVerification
         {
             var drill = await verifier.DrillAsync(deployment, kind, stop);
             failed |= Report(deployment, drill.Name, drill.Status, drill.WriteGapMs is { } gap
-                ? $"{drill.Detail}; write gap {gap:0} ms, {drill.AcknowledgedLost} of {drill.Acknowledged} acknowledged writes lost"
+                ? $"{drill.Detail}; write gap {gap:0} ms, {drill.TotalLost} of {drill.TotalAcknowledged} acknowledged writes lost"
                 : drill.Detail);
         }
 

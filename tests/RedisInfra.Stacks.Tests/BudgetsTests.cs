@@ -26,9 +26,13 @@ public sealed class BudgetsTests
             TwoPrimaries = TimeSpan.FromSeconds(5),
             AcknowledgedLost = 6,
             StaleReads = 7,
+            TotalLost = 8,
         },
         Read("""
-            { "writeGap": "1s", "serverGap": "2s", "readGap": "3ms", "redundancy": "4m", "twoPrimaries": "5s", "acknowledgedLost": 6, "staleReads": 7 }
+            {
+              "writeGap": "1s", "serverGap": "2s", "readGap": "3ms", "redundancy": "4m", "twoPrimaries": "5s",
+              "acknowledgedLost": 6, "staleReads": 7, "totalLost": 8
+            }
             """).All);
 
     [Fact]

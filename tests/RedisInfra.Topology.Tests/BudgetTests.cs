@@ -27,6 +27,16 @@ public sealed class BudgetTests
     private static DrillBudget Of(int bound)
     {
         var time = TimeSpan.FromSeconds(bound);
-        return new() { WriteGap = time, ServerGap = time, ReadGap = time, Redundancy = time, TwoPrimaries = time, StaleReads = bound, AcknowledgedLost = bound };
+        return new()
+        {
+            WriteGap = time,
+            ServerGap = time,
+            ReadGap = time,
+            Redundancy = time,
+            TwoPrimaries = time,
+            StaleReads = bound,
+            AcknowledgedLost = bound,
+            TotalLost = bound,
+        };
     }
 }

@@ -37,7 +37,7 @@ internal static class JUnitReport
     private static XElement Run(string deployment, DrillSummary summary, DrillResult run, int number)
     {
         var name = summary.IsRepeated ? string.Create(CultureInfo.InvariantCulture, $"{summary.Name} {number} of {summary.Runs.Length}") : summary.Name;
-        var drill = Case(deployment, "drills", name, run.Status, run.Detail, warning: null);
+        var drill = Case(deployment, "drills", name, run.Status, run.Detail, ResultText.LossOf(run));
         drill.AddFirst(Properties(DrillNumber.All.Select(n => (n.Name, n.Of(run)?.ToString(CultureInfo.InvariantCulture)))));
         return drill;
     }

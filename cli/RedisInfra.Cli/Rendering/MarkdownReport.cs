@@ -10,7 +10,7 @@ internal static class MarkdownReport
     private static readonly DrillNumber[] s_numbers =
     [
         DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.ServerGap, DrillNumber.ReadGap, DrillNumber.Redundancy,
-        DrillNumber.Acknowledged, DrillNumber.Lost, DrillNumber.ConfirmedLost,
+        DrillNumber.TotalAcknowledged, DrillNumber.TotalLost, DrillNumber.ConfirmedLost,
     ];
 
     public static string Write(VerificationReport report)

@@ -9,7 +9,8 @@ internal static class ReportText
     // These measurements fit a terminal of 120 columns. The report files have more.
     private static readonly DrillNumber[] s_numbers =
     [
-        DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.ServerGap, DrillNumber.ReadGap, DrillNumber.Redundancy, DrillNumber.Lost,
+        DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.ServerGap, DrillNumber.ReadGap, DrillNumber.Redundancy,
+        DrillNumber.TotalLost,
     ];
 
     public static void Write(IAnsiConsole console, VerificationReport report)

@@ -12,4 +12,9 @@ internal static class ResultText
     /// <summary>Formats a measured value with its unit, or <c>-</c> if nothing was measured.</summary>
     public static string Of(DrillNumber number, double? value) =>
         value is { } v ? v.ToString(number.IsTime ? "#,0 ms" : "#,0.#", CultureInfo.InvariantCulture) : "-";
+
+    /// <summary>Says how many acknowledged writes a drill lost, because a drill can pass despite a loss. Returns null if it lost none.</summary>
+    public static string? LossOf(DrillResult drill) => drill.TotalLost > 0
+        ? string.Create(CultureInfo.InvariantCulture, $"{drill.TotalLost} of {drill.TotalAcknowledged} acknowledged writes lost")
+        : null;
 }

@@ -137,7 +137,8 @@ internal sealed class VerificationRun(
             {
                 reporter.SetCurrentStep(deployment.Name, WireName.Of(kind));
                 var result = await DrillAsync(() => drill(deployment, kind, stop), kind, stop);
-                reporter.ReportResult($"drilled {deployment.Name}: {result.Name}: {ResultText.Of(result.Status)}");
+                var loss = ResultText.LossOf(result) is { } lost ? $", {lost}" : "";
+                reporter.ReportResult($"drilled {deployment.Name}: {result.Name}: {ResultText.Of(result.Status)}{loss}");
                 drilled.Add(result);
             }
 

@@ -75,6 +75,8 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
         var seen = Result(VerificationStatus.Failed, "") with
         {
             WriteGapMs = Math.Round(gap.TotalMilliseconds, 1),
+            TotalAcknowledged = tally?.Acknowledged,
+            TotalLost = tally?.AcknowledgedLost,
             Acknowledged = tally?.Acknowledged,
             AcknowledgedLost = tally?.AcknowledgedLost,
             UnacknowledgedFound = tally?.UnacknowledgedFound,
@@ -96,7 +98,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
     private string[] UnmeasurableBudgets() =>
     [
         .. from bound in typeof(DrillBudget).GetProperties()
-           where bound.Name is not (nameof(DrillBudget.WriteGap) or nameof(DrillBudget.AcknowledgedLost))
+           where bound.Name is not (nameof(DrillBudget.WriteGap) or nameof(DrillBudget.AcknowledgedLost) or nameof(DrillBudget.TotalLost))
            where bound.GetValue(budget) is not null
            select WireName.OfKey(bound),
     ];

@@ -32,11 +32,17 @@ public sealed record DrillNumber(string Name, string Title, string Meaning, bool
     public static DrillNumber TwoPrimaries { get; } =
         new("twoPrimariesMs", "Two primaries", "How long two nodes accepted writes for the same keys", IsTime: true, d => d.TwoPrimariesMs);
 
+    public static DrillNumber TotalAcknowledged { get; } =
+        new("totalAcknowledged", "Acknowledged", "Writes that were acknowledged to any client", IsTime: false, d => d.TotalAcknowledged);
+
+    public static DrillNumber TotalLost { get; } =
+        new("totalLost", "Lost", "Acknowledged writes of any client that could not be read back", IsTime: false, d => d.TotalLost);
+
     public static DrillNumber Acknowledged { get; } =
-        new("acknowledged", "Acknowledged", "Writes that were acknowledged", IsTime: false, d => d.Acknowledged);
+        new("acknowledged", "Application", "Writes that were acknowledged to the application", IsTime: false, d => d.Acknowledged);
 
     public static DrillNumber Lost { get; } =
-        new("acknowledgedLost", "Lost", "Acknowledged writes that could not be read back", IsTime: false, d => d.AcknowledgedLost);
+        new("acknowledgedLost", "Application, lost", "The application's acknowledged writes that could not be read back", IsTime: false, d => d.AcknowledgedLost);
 
     public static DrillNumber DirectLost { get; } =
         new("directLost", "Direct, lost", "Writes accepted on a raw connection that could not be read back", IsTime: false, d => d.DirectLost);
@@ -59,6 +65,6 @@ public sealed record DrillNumber(string Name, string Title, string Meaning, bool
     public static ImmutableArray<DrillNumber> All { get; } =
     [
         Detect, Promote, WriteGap, ServerGap, ReadGap, Redundancy, TwoPrimaries,
-        Acknowledged, Lost, DirectLost, Confirmed, ConfirmedLost, Found, Reads, StaleReads,
+        TotalAcknowledged, TotalLost, Acknowledged, Lost, DirectLost, Confirmed, ConfirmedLost, Found, Reads, StaleReads,
     ];
 }

@@ -9,7 +9,7 @@ public sealed record DrillResult
 
     public required string Detail { get; init; }
 
-    /// <summary>The time from the fault until the primary is declared down.</summary>
+    /// <summary>The time from the fault until the primary is declared down; null if a replica was promoted without that.</summary>
     public double? DetectMs { get; init; }
 
     /// <summary>The time from the fault until another node is the primary.</summary>
@@ -30,9 +30,19 @@ public sealed record DrillResult
     /// <summary>How long two nodes accepted writes for the same keys; 0 if that never happened.</summary>
     public double? TwoPrimariesMs { get; init; }
 
+    /// <summary>The acknowledged writes of all the drill's clients: the application, the raw connections, and the client on the isolated side.</summary>
+    public long? TotalAcknowledged { get; init; }
+
+    /// <summary>
+    /// All acknowledged writes that could not be read back: the sum of <see cref="AcknowledgedLost"/>, <see cref="DirectLost"/> and
+    /// <see cref="ConfirmedLost"/>.
+    /// </summary>
+    public long? TotalLost { get; init; }
+
+    /// <summary>The application's acknowledged writes.</summary>
     public long? Acknowledged { get; init; }
 
-    /// <summary>Acknowledged writes that could not be read back.</summary>
+    /// <summary>The application's acknowledged writes that could not be read back.</summary>
     public long? AcknowledgedLost { get; init; }
 
     /// <summary>Writes acknowledged on a raw connection that could not be read back. These are the writes that a replaced primary loses.</summary>

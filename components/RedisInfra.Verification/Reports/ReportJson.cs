@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Writes the report as JSON. Each schema version is a stable contract (docs/reference/formats.md#verification-report) with a fixed set of fields.</summary>
+/// <summary>Writes the report as JSON. Each schema version is a stable contract (docs/reference/formats.md#verification-report) that only gains fields.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ReportJson
 {
@@ -43,6 +43,8 @@ public static class ReportJson
                 r.DetectMs,
                 r.PromoteMs,
                 r.WriteGapMs,
+                r.TotalAcknowledged,
+                r.TotalLost,
                 r.Acknowledged,
                 r.AcknowledgedLost,
                 r.UnacknowledgedFound,

@@ -8,7 +8,7 @@ namespace RedisInfra.Stacks;
 internal static class VerificationSummary
 {
     private static readonly DrillNumber[] s_summarizedNumbers =
-        [DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.Lost];
+        [DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.TotalLost];
 
     /// <summary>Says how many checks passed, and which deployments were not verified and why.</summary>
     /// <param name="report">Holds the deployments that this machine can reach.</param>

@@ -59,6 +59,9 @@ internal sealed class CommandRig : IDisposable
     /// <summary>Whether that repair succeeds.</summary>
     public bool RepairSucceeds { get; set; } = true;
 
+    /// <summary>The writes that each drill loses on connections other than the application's.</summary>
+    public long LostWrites { get; set; }
+
     public ImmutableArray<DrillKind> DrillsOfStack { get; set; } = [DrillKind.Graceful, DrillKind.Crash];
 
     /// <summary>The planned persistence. The running deployment has an AOF.</summary>
@@ -241,6 +244,8 @@ internal sealed class CommandRig : IDisposable
             Status = Drill(kind),
             Detail = "as the rig says",
             WriteGapMs = 100 * DrillsRun.Count,
+            TotalAcknowledged = 3000,
+            TotalLost = LostWrites,
             Acknowledged = 1000,
             AcknowledgedLost = 0,
         };

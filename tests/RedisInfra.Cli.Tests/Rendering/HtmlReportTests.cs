@@ -24,6 +24,13 @@ public sealed class HtmlReportTests
     }
 
     [Fact]
+    public void The_key_figures_count_the_lost_writes_of_all_clients()
+    {
+        var page = Page(SampleReport.Of(("cache", SampleReport.Cache with { Drills = [SampleReport.CrashRun] })));
+        Assert.Contains(page.Descendants("dd"), figure => figure.Value == "762 of 2,904");
+    }
+
+    [Fact]
     public void A_drills_worst_run_and_its_failed_runs_are_drawn()
     {
         MessageAssert.Verify("crash ... 3", Assert.Single(Captions(SampleReport.Good)));

@@ -23,6 +23,16 @@ public sealed class ReportTests
     }
 
     [Fact]
+    public void JUnit_warns_of_the_writes_that_a_passed_drill_lost()
+    {
+        var suite = XDocument.Parse(JUnitReport.Write(SampleReport.Good)).Root!.Element("testsuite")!;
+        var crash = Case(suite, "crash 1 of 3");
+        Assert.Equal(("762", "2"), (Property(crash, "totalLost"), Property(crash, "acknowledgedLost")));
+        MessageAssert.Contains("762 ... 2904", crash.Element("system-err")!.Value);
+        Assert.Null(Case(suite, "graceful").Element("system-err"));
+    }
+
+    [Fact]
     public void JUnit_stays_well_formed_with_any_server_output()
     {
         var text = JUnitReport.Write(SampleReport.InjectionAttempt);

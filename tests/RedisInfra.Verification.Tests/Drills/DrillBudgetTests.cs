@@ -99,6 +99,16 @@ public sealed class DrillBudgetTests
         Assert.All(facts.Zip(exceeded), pair => MessageAssert.Verify(pair.First, pair.Second));
     }
 
+    [Fact]
+    public void Only_the_total_budget_limits_the_writes_that_an_isolated_client_lost()
+    {
+        var result = new DrillResult { Name = "partition", Status = VerificationStatus.Passed, Detail = "", AcknowledgedLost = 0, TotalLost = 762 };
+        Assert.Empty(new DrillBudget { AcknowledgedLost = 0 }.ExceededBy(result, durableLost: 0));
+        Assert.Empty(new DrillBudget { TotalLost = 762 }.ExceededBy(result, durableLost: 0));
+        Assert.Empty(new DrillBudget { TotalLost = 0 }.ExceededBy(result, durableLost: null));
+        MessageAssert.Verify("762 ... 761 ... [writes-lost]", Assert.Single(new DrillBudget { TotalLost = 761 }.ExceededBy(result, durableLost: 0)));
+    }
+
     private static TimeSpan Second => TimeSpan.FromSeconds(1);
 
     private static RunningDeployment Of(string topology) => new[] { Deployments.Sentinel, Deployments.Replication, Deployments.Cluster }

@@ -152,6 +152,17 @@ public sealed class DrillTests : IDisposable
     }
 
     [Fact]
+    public async Task The_total_loss_includes_the_writes_of_raw_connections()
+    {
+        var nodes = Deployments.Healthy();
+        nodes.RawReply = "+OK"; // the fake nodes store nothing, so each of these writes is lost
+        var result = await RunAsync(Disturbable("true"), nodes, DrillKind.Restart);
+        Assert.Equal(0, result.AcknowledgedLost);
+        Assert.True(result.DirectLost > 0, result.ToString());
+        Assert.Equal((result.DirectLost, result.Acknowledged + result.DirectLost), (result.TotalLost, result.TotalAcknowledged));
+    }
+
+    [Fact]
     public async Task Without_persistence_there_is_nothing_to_restart()
     {
         var withoutPersistence = Disturbable("true");

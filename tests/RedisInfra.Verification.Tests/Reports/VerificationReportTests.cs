@@ -29,6 +29,8 @@ public sealed class VerificationReportTests
                         DetectMs = 5012.3,
                         PromoteMs = 5400,
                         WriteGapMs = 9000.5,
+                        TotalAcknowledged = 2900,
+                        TotalLost = 762,
                         Acknowledged = 1000,
                         AcknowledgedLost = 0,
                         UnacknowledgedFound = 2,
@@ -50,7 +52,7 @@ public sealed class VerificationReportTests
     };
 
     [Fact]
-    public void Schema_1_is_unchanged()
+    public void Schema_1_has_the_main_measurements()
     {
         Assert.Equal(
             """
@@ -89,6 +91,8 @@ public sealed class VerificationReportTests
                       "detectMs": 5012.3,
                       "promoteMs": 5400,
                       "writeGapMs": 9000.5,
+                      "totalAcknowledged": 2900,
+                      "totalLost": 762,
                       "acknowledged": 1000,
                       "acknowledgedLost": 0,
                       "unacknowledgedFound": 2

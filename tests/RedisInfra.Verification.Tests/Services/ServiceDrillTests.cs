@@ -54,7 +54,7 @@ public sealed class ServiceDrillTests : IDisposable
         Assert.InRange(result.WriteGapMs!.Value, 1_000, 18_000);
         Assert.Contains("timeout", result.Detail, StringComparison.Ordinal);
         Assert.True(result.Acknowledged > 0);
-        Assert.Equal(0, result.AcknowledgedLost);
+        Assert.Equal((0, 0, result.Acknowledged), (result.AcknowledgedLost, result.TotalLost, result.TotalAcknowledged));
     }
 
     [Fact]

@@ -35,7 +35,7 @@ internal static class DeploymentSection
         var tiles = new List<XElement>();
         AddLongest("Longest write gap", DrillNumber.WriteGap);
         AddLongest("Longest read gap", DrillNumber.ReadGap);
-        AddLoss("Acknowledged writes lost", DrillNumber.Lost, DrillNumber.Acknowledged);
+        AddLoss("Acknowledged writes lost", DrillNumber.TotalLost, DrillNumber.TotalAcknowledged);
         AddLoss("Replica-confirmed writes lost", DrillNumber.ConfirmedLost, DrillNumber.Confirmed);
         return tiles.Count == 0 ? null : Element.Of("dl", "highlights", tiles);
 

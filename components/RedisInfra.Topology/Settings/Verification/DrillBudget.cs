@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RedisInfra.Topology;
 
 /// <summary>Upper limits on what one drill measures. A limit that is not set takes the default for the topology.</summary>
@@ -21,8 +23,15 @@ public sealed record DrillBudget
     /// <summary>The maximum number of reads that miss a write acknowledged earlier.</summary>
     public long? StaleReads { get; init; }
 
-    /// <summary>The maximum number of acknowledged writes that are lost.</summary>
+    /// <summary>The maximum number of acknowledged writes that the drill's StackExchange.Redis clients lose.</summary>
     public long? AcknowledgedLost { get; init; }
+
+    /// <summary>The maximum number of acknowledged writes that all of the drill's clients lose, including a client that is cut off with the primary.</summary>
+    /// <remarks>
+    /// <para>It has no default. Unlike <c>acknowledgedLost</c>, it also counts the recent writes that persistence may lose in the <c>restart</c> drill.</para>
+    /// </remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] // the names of Kubernetes Jobs are a hash of the settings
+    public long? TotalLost { get; init; }
 
     /// <summary>Returns this budget, with each unset limit taken from the other budget.</summary>
     public DrillBudget OrElse(DrillBudget other) => new()
@@ -33,6 +42,7 @@ public sealed record DrillBudget
         Redundancy = Redundancy ?? other.Redundancy,
         TwoPrimaries = TwoPrimaries ?? other.TwoPrimaries,
         AcknowledgedLost = AcknowledgedLost ?? other.AcknowledgedLost,
+        TotalLost = TotalLost ?? other.TotalLost,
         StaleReads = StaleReads ?? other.StaleReads,
     };
 }

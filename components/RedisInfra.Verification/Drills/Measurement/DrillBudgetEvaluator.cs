@@ -18,7 +18,7 @@ internal static class DrillBudgetEvaluator
     }
 
     /// <summary>Describes each budget that the drill exceeded.</summary>
-    /// <param name="durableLost">The number of lost writes that should have been durable; null to skip that comparison.</param>
+    /// <param name="durableLost">The number of the application's lost writes that should have been durable; null to skip both budgets for lost writes.</param>
     public static IEnumerable<string> ExceededBy(this DrillBudget budget, DrillResult result, long? durableLost)
     {
         (double? Took, TimeSpan? Bound, string What)[] times =
@@ -33,6 +33,8 @@ internal static class DrillBudgetEvaluator
             yield return $"{what} {took:0} ms, the budget is {bound!.Value.TotalMilliseconds:0} ms";
         if (durableLost > budget.AcknowledgedLost)
             yield return $"{durableLost} acknowledged writes were lost, the budget is {budget.AcknowledgedLost} [writes-lost]";
+        if (durableLost is not null && result.TotalLost > budget.TotalLost)
+            yield return $"{result.TotalLost} acknowledged writes were lost in total, the budget is {budget.TotalLost} [writes-lost]";
         if (result.StaleReads > budget.StaleReads)
             yield return $"{result.StaleReads} reads missed an acknowledged write, the budget is {budget.StaleReads} [stale-reads]";
     }

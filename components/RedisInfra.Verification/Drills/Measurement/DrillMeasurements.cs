@@ -40,6 +40,8 @@ internal sealed class DrillMeasurements(DrillRun run, Shard targetShard, DrillAp
         var confirmed = await application.TallyAsync(probe.Confirmed, run.MayBeLost);
         return (result with
         {
+            TotalAcknowledged = tally.Acknowledged + direct.Acknowledged + confirmed.Acknowledged,
+            TotalLost = tally.AcknowledgedLost + direct.AcknowledgedLost + confirmed.AcknowledgedLost,
             Acknowledged = tally.Acknowledged,
             AcknowledgedLost = tally.AcknowledgedLost,
             UnacknowledgedFound = tally.UnacknowledgedFound,

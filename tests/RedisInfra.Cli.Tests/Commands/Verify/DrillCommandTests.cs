@@ -32,6 +32,17 @@ public sealed class DrillCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_log_and_the_table_show_the_writes_that_a_passed_drill_lost()
+    {
+        await _rig.RunAsync("up", "--skip-drills");
+        _rig.LostWrites = 762;
+
+        Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "partition"));
+        MessageAssert.Contains("partition: passed, 762 of 3000", _rig.Out);
+        Assert.Matches(@"partition +passed .* 762\b", _rig.Out);
+    }
+
+    [Fact]
     public async Task Invalid_budgets_block_drills_but_not_checks()
     {
         await _rig.RunAsync("up", "--skip-drills");
