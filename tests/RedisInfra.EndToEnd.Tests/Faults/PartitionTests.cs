@@ -47,6 +47,31 @@ public sealed class PartitionTests
         }
     }
 
+    [RedisTheory(Effort.Ci), TimingSensitive]
+    [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "sessions-node-0")]
+    [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "sessions-node-0")]
+    [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "sessions-shard-0-0")]
+    public async Task At_default_timeouts_a_partition_never_has_two_writable_primaries_and_loses_no_confirmed_write(string topology, string node)
+    {
+        await using var project = new TestProject($$"""
+            config:
+              redisinfra:verification: { budgets: { writeGap: 3m } }
+              redisinfra:deployments:
+                sessions: { topology: {{topology}}, platform: { kind: local }, networking: { port: 12120 } }
+            """);
+        await project.Up();
+        await RequirePartitions(project, node);
+
+        var report = Path.Combine(project.Root, "report.json");
+        await project.Succeeds("verify", "--drill", "partition", "--json", report, "--json-schema", "2");
+
+        var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]!["sessions"]!["drills"]![0]!.AsObject();
+        drill.Remove("timeline"); // too long for a failure message
+        Assert.True((long?)drill["confirmed"] > 0 && (long?)drill["confirmedLost"] == 0, $"confirmed writes are missing: {drill}");
+        Assert.Equal((long)drill["acknowledgedLost"]! + (long)drill["directLost"]!, (long)drill["totalLost"]!);
+        Assert.True((double?)drill["twoPrimariesMs"] == 0, $"two primaries accepted writes: {drill}");
+    }
+
     [RedisFact(Effort.Thorough)]
     public async Task The_drill_does_not_apply_where_iptables_refuses()
     {
@@ -114,8 +139,8 @@ public sealed class PartitionTests
         Assert.NotEqual(0, await Host.Run("iptables", "-n", "-L", chain));
     }
 
-    private static async Task RequirePartitions(TestProject project) => Requires.That(
-        await RunPartitionScript(project, "sessions", "sessions-node-0", "may") == 0, "this user may not use iptables with a version 2 cgroup");
+    private static async Task RequirePartitions(TestProject project, string node = "sessions-node-0") => Requires.That(
+        await RunPartitionScript(project, "sessions", node, "may") == 0, "this user may not use iptables with a version 2 cgroup");
 
     private static Task<int> RunPartitionScript(TestProject project, string deployment, string node, string verb) =>
         Host.Run("sh", Path.Combine(project.DeploymentPath(deployment, node), "..", "bin", "partition.sh"), verb, project.DeploymentPath(deployment, node));
