@@ -17,6 +17,7 @@
 #   use                    starts the cluster if needed, prints the kubeconfig's path, and keeps the cluster until standard input ends
 #   down-if-unused         stops a cluster that `use` started, if no test is using it
 #   signal SIGNAL UID...   sends a signal to all processes of these pods, process 1 included
+#   signal-dns SIGNAL      sends a signal to CoreDNS
 #   address NAMESPACE POD ADDRESS|none|any
 #                          decides the address that this pod gets when it is next created. With none it waits.
 #
@@ -123,6 +124,7 @@ case $command in
   use) use ;;
   down-if-unused) down_if_unused ;;
   signal) [ $# -gt 1 ] || fail "signal needs a signal and a pod's uid"; require_up; signal_pods "$@" ;;
+  signal-dns) [ $# -eq 1 ] || fail "signal-dns needs a signal"; require_up; in_control_plane kill -s "$1" "$(cat "$state/dns.pid")" ;;
   address) [ $# -eq 3 ] || fail "address needs a namespace, a pod and an address"; require_up; set_address "$@" ;;
   *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac

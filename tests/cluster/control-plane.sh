@@ -98,6 +98,7 @@ start_dns() {
 }
 CONF
   in_background dns coredns -conf "$state/Corefile"
+  echo "$!" >"$state/dns.pid"
 }
 
 start_provisioner() {

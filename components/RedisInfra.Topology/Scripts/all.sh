@@ -41,6 +41,7 @@
 . "$SCRIPTS/monitor-replica.sh"
 . "$SCRIPTS/fast-failover.sh"
 . "$SCRIPTS/fence.sh"
+. "$SCRIPTS/sync-backoff.sh"
 . "$SCRIPTS/monitor-sentinel.sh"
 . "$SCRIPTS/monitor-pod.sh"
 . "$SCRIPTS/ready.sh"

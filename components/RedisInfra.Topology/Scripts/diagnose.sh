@@ -9,7 +9,7 @@ NL='
 '
 # Each of these holds "explanation NL log line" until a later line shows that the failure is over.
 startup='' link='' disk='' fork='' memory='' buffer=''
-serving=yes replica=no last1='' last2='' last3=''
+serving=yes replica=no pausing=no last1='' last2='' last3=''
 # A primary logs a sync as successful before the replica has loaded it, and the buffer can overflow again meanwhile. After such a relapse, a success
 # counts only once that link has ended without an overflow.
 overflow=none
@@ -26,10 +26,11 @@ while IFS= read -r line || [ -n "$line" ]; do
       ;;
     *'Connection with replica'*lost*) case $overflow in resolved | retried) buffer='' overflow=none ;; esac ;;
     *'sync: Finished with success'* | *'Successful partial resynchronization'* | *' MODE enabled'* | *'Failover election won'*)
-      serving=yes replica=no link='' memory=''
+      serving=yes replica=no pausing=no link='' memory=''
       ;;
     *'terminated with success'* | *'DB saved on disk'* | *'write error looks solved'*) disk='' fork='' ;;
-    *': starting as '*) serving=no replica=no link='' ;;
+    *': starting as '*) serving=no replica=no pausing=no link='' ;;
+    *'[sync-backoff]'*) pausing=yes ;;
     *': waiting for '* | *'Waiting for one'*) serving=no ;;
     *'Address already in use'* | *'Address in use'*)
       startup="another process uses its port. Stop that process, or change networking.port [port-in-use]$NL$line"
@@ -54,6 +55,8 @@ while IFS= read -r line || [ -n "$line" ]; do
       buffer="writes overflowed a replica's output buffer, which restarts its sync. Raise memory.replicaBuffer, or reduce writes until the replica has synchronized [replica-buffer-overflow]$NL${line%% laddr=*} ... ${line##*resp=? }"
       ;;
     *'Unable to AUTH to'* | *'reply to PSYNC'*NOAUTH* | *'reply to PSYNC'*NOPERM*)
+      # Between failed syncs, a replica logs in with a wrong user on purpose.
+      [ "$pausing" = no ] || continue
       link="its primary rejects the replication user. Undo any manual change to that user or to masterauth, or kill this replica and run the update, so that it reads its password again [replication-auth]$NL$line"
       ;;
     *'socket for SYNC'*SSL* | *'socket for SYNC'*certificate*)

@@ -11,6 +11,10 @@ internal static class ClientScripts
         cli=("$(command -v redis-cli || command -v valkey-cli)")
         [ ! -f /tls/ca.crt ] || cli+=(--tls --cacert /tls/ca.crt --cert /tls/tls.crt --key /tls/tls.key)
         primary() {
+          if [ -f /tmp/addresses ]; then
+            for address in $(</tmp/addresses); do timeout 0.5 "${cli[@]}" -h "$address" -p "$PORT" ROLE 2>/dev/null | grep -qx master && echo "$address" && return; done
+            return
+          fi
           [ -n "$SENTINELS" ] || { echo "$SERVICE"; return; }
           timeout 2 "${cli[@]}" -e -h "$SENTINELS" -p "$SENTINEL_PORT" SENTINEL GET-MASTER-ADDR-BY-NAME mymaster 2>/dev/null | { read -r host && echo "$host"; }
         }

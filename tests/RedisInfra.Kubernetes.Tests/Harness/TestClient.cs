@@ -116,6 +116,15 @@ internal sealed class TestClient
         return await ReportAsync(await _namespace.KubectlAsync("exec", Pod, "--", "cat", $"{files}.log"));
     }
 
+    /// <summary>Like <see cref="WriteWhileAsync"/>, for a client that needs no DNS because it asks the nodes at these addresses for their role.</summary>
+    public async Task<WriteReport> WriteByAddressWhileAsync(IEnumerable<string> addresses, Func<Task> work)
+    {
+        await BashAsync("""echo "$@" >/tmp/addresses""", [.. addresses]);
+        var report = await WriteWhileAsync(work);
+        await BashAsync("rm /tmp/addresses");
+        return report;
+    }
+
     /// <summary>Asserts that no write that this client had acknowledged is lost.</summary>
     public async Task AssertNoWriteLostAsync()
     {

@@ -65,6 +65,13 @@ internal sealed class TestCluster : IAsyncDisposable
         return ScriptAsync("stop-node", node);
     }
 
+    /// <summary>Sends a signal to CoreDNS. After <c>STOP</c>, lookups time out.</summary>
+    public Task SignalDnsAsync(string signal)
+    {
+        Assert.True(IsOwn, $"Other tests use this cluster. Get one from {nameof(StartOwnAsync)} to pause DNS.");
+        return ScriptAsync("signal-dns", signal);
+    }
+
     public Task StartNodeAsync(string node) => ScriptAsync("start-node", node);
 
     /// <summary>Runs a command of cluster.sh.</summary>

@@ -8,6 +8,10 @@ SCRIPTS=$(dirname -- "$0")
 set -- functions
 # shellcheck source=/dev/null
 . "$SCRIPTS/node.sh"
+# shellcheck source-path=SCRIPTDIR source=dns.sh
+. "$SCRIPTS/dns.sh"
+# shellcheck source-path=SCRIPTDIR source=passwords.sh
+. "$SCRIPTS/passwords.sh"
 LOG_PREFIX=$POD_NAME
 check_facts "$CONFIG/node.env"
 # The node's own copy stays as it was at the start. monitor.sh reads a raised maxclients from here.
@@ -15,11 +19,22 @@ export LATEST_CONF="$CONFIG/redis.conf"
 # For hashes_of.
 ACCEPTED=$PASSWORDS/accepted
 
+# watch_cluster_inputs: follows what Kubernetes changes under a running pod, until the container ends.
+watch_cluster_inputs() {
+  local pause=1
+  DNS_FAILS=unknown
+  while sleep "$pause"; do
+    [ ! -f "$CONFIG/users" ] || watch_passwords || :
+    if [ -n "${HOSTS_FILE-}" ]; then pause=3 && { watch_dns || :; }; else pause=10; fi
+  done
+}
+
 # run_node: runs the server as a child, and exits with its status. As process 1 it would ignore the SIGKILL and SIGSTOP of drills, which read server.pid.
 run_node() {
   local server status
   sh "$SCRIPTS/node.sh" start &
   server=$!
+  watch_cluster_inputs &
   trap 'kill "$server" 2>/dev/null || :' TERM INT
   echo "$server" >"$NODE_HOME/server.pid"
   # A trapped signal ends the wait early.
@@ -64,17 +79,6 @@ facts='$CONFIG/node.env'
 NODE_NAME='$POD_NAME'
 HOST='$host'
 EOF
-
-# password_of USER: prints the path of the user's password file, or logs a warning and fails. A missing file must not lock out the other users: the kubelet
-# mounts a new file only after a delay, and a Secret that someone else wrote may lack the key.
-password_of() {
-  local file
-  for file in "$PASSWORDS/$1" "${APPLICATIONS-}/redis-password-$1"; do
-    [ ! -f "$file" ] || { echo "$file" && return; }
-  done
-  echo "$POD_NAME: user $1 cannot log in because no password is mounted for it" >&2
-  return 1
-}
 
 if [ -f "$CONFIG/users" ]; then
   while read -r user rules; do

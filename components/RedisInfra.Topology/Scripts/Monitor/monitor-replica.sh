@@ -10,9 +10,10 @@ STALE_SECONDS=120
 #   LINK_REVIEWS, REVIEW_AT                 the number of reviews since the last change, and the time of the next
 #   DETACHED_AT, ORPHANED_AT, PREFERRED_AT  when the replica became detached, lost its primary, or got the priority 1
 #   STALE, STALE_OFFSET, EXCLUSION          see mark_stale
+#   SYNCS_BEFORE, SYNC_PAUSE, SYNCS_FROM    see limit_full_syncs, and the link that they refer to
 begin_watching_link() {
   LINK_SEEN='' LINK_REVISION=0 LINK_REVIEWS=0 REVIEW_AT='' DETACHED_AT='' ORPHANED_AT='' PREFERRED_AT=''
-  STALE=no STALE_OFFSET=0 EXCLUSION=''
+  STALE=no STALE_OFFSET=0 EXCLUSION='' SYNCS_BEFORE='' SYNC_PAUSE='' SYNCS_FROM=''
 }
 
 # watch_link ROLE STATUS OFFSET PRIORITY UPSTREAM: takes one sample. UPSTREAM is any text that changes with the link. Starts no process while nothing changes.
@@ -23,15 +24,19 @@ watch_link() {
     LINK_SEEN=$1/$2/$4/$5 LINK_REVISION=$((LINK_REVISION + 1)) LINK_REVIEWS=0 REVIEW_AT=$((TICKS + 50)) DETACHED_AT=''
   fi
   if [ "$STALE" = yes ] && { [ "$1" = master ] || [ "$2" = up ] || [ "$3" -gt "$STALE_OFFSET" ]; }; then clear_stale; fi
+  if [ "$2/$5" != "down/$SYNCS_FROM" ]; then
+    end_sync_pauses
+    [ -n "$SYNC_PAUSE" ] || SYNCS_FROM=$5
+  fi
   publish_sample "$LINK_REVISION" "$1" "$STALE"
   expire_preference "$4"
   [ "$1" = slave ] && [ -n "$REVIEW_AT" ] && [ "$TICKS" -ge "$REVIEW_AT" ] || return 0
   # Only in a pod can a name lead to the wrong node.
-  if [ -n "${IN_POD-}" ] || { [ "$2" = down ] && [ "$FAILOVER" != manual ]; }; then review_link; fi
+  if [ -n "${IN_POD-}" ] || [ "$2" = down ]; then review_link; fi
 }
 
 # review_link: asks the primary about this replica, acts on the answer, and schedules the next review. Updates REVIEW_AT, LINK_REVIEWS, DETACHED_AT and
-# ORPHANED_AT, and may mark or clear the stale state.
+# ORPHANED_AT, may mark or clear the stale state, and limits failing syncs.
 review_link() {
   local own verdict=''
   read_operator
@@ -51,6 +56,7 @@ review_link() {
       ;;
   esac
   [ "$verdict" != behind ] || mark_stale "$(offset "$own")"
+  case $verdict/$own in detached/*link_status:down* | behind/*) limit_full_syncs "$(primary_of "$own")" ;; esac
 }
 
 # judge_link INFO: prints LINK as in replica-link.sh, or "behind" if the replica lacks writes, or "last-resort" if it is stale and nothing better is left. It

@@ -1,0 +1,56 @@
+# shellcheck shell=sh
+# Reads the mounted passwords. If someone else manages their Secret, it applies changes between updates. The previous password stays valid for a while,
+# because applications get the new one at different times.
+
+PASSWORD_OVERLAP_SECONDS=3600
+
+# password_of USER: prints the path of the user's password file, or logs a warning and fails. A missing file must not lock out the other users: the kubelet
+# mounts a new file only after a delay, and a Secret that someone else wrote may lack the key.
+password_of() {
+  local file
+  for file in "$PASSWORDS/$1" "${APPLICATIONS-}/redis-password-$1"; do
+    [ ! -f "$file" ] || { echo "$file" && return; }
+  done
+  echo "$POD_NAME: user $1 cannot log in because no password is mounted for it" >&2
+  return 1
+}
+
+# watch_passwords: starts no process until a mounted password changes or the overlap ends. Keeps the passwords that it has applied in APPLIED_PASSWORDS, and the
+# end of the overlap in OVERLAP_ENDS.
+watch_passwords() {
+  local file password mounted=''
+  for file in "$PASSWORDS/default" "${APPLICATIONS-}"/redis-password-*; do
+    password=''
+    read -r password 2>/dev/null <"$file" || :
+    mounted="$mounted$password$NL"
+  done
+  ticks
+  if [ "$mounted" != "${APPLIED_PASSWORDS-}" ]; then
+    (set_external_passwords overlap) || return 0
+    [ -z "${APPLIED_PASSWORDS-}" ] || log "the mounted passwords have changed [passwords-changed]"
+    APPLIED_PASSWORDS=$mounted OVERLAP_ENDS=$((TICKS + PASSWORD_OVERLAP_SECONDS * 100))
+  elif [ -n "$OVERLAP_ENDS" ] && [ "$TICKS" -ge "$OVERLAP_ENDS" ]; then
+    ! (set_external_passwords alone) || OVERLAP_ENDS=''
+  fi
+}
+
+# set_external_passwords overlap|alone: gives each user whose password is not rotated by an update its mounted password, and with "overlap" also its latest
+# other one. A pod that has just started learns that one from a peer. Fails if the server does not confirm it.
+set_external_passwords() {
+  local users user file acl peer others='' current previous=''
+  users=$(cut -d ' ' -f 1 "$CONFIG/users" | while read -r user; do
+    [ "$user" != default ] && within "$user" "$BUILT_IN_USERS" || grep -qs "^$user " "$ACCEPTED" || echo "$user"
+  done)
+  [ -n "$users" ] || return 0
+  load node
+  acl=$(call "$LOOPBACK:$PORT" ACL LIST) || return 1
+  if [ -z "${APPLIED_PASSWORDS-}" ]; then
+    for peer in $PEERS; do ! others=$(call "$peer" ACL LIST) || break; done
+  fi
+  for user in $(among "$users" "$(echo "$acl" | user_names_in)"); do
+    file=$(password_of "$user") || continue
+    current=$(hashes_of "$user" "$file")
+    [ "$1" = alone ] || previous=$(printf '%s\n' "$acl" "$others" | hashes_in "$user" | tr ' ' '\n' | grep -vxF "${current% }" | tail -n 1)
+    [ "$(echo "ACL SETUSER $user resetpass $previous $current" | call "$LOOPBACK:$PORT")" = OK ] || return 1
+  done
+}
