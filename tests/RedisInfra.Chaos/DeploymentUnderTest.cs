@@ -71,6 +71,13 @@ internal sealed class DeploymentUnderTest : IAsyncDisposable
         return wasRunning;
     }
 
+    /// <summary>Kills the nodes together. The last writes before that may be lost, unless only sentinels are killed.</summary>
+    public Task KillAsync(params IReadOnlyList<LocalNode> victims)
+    {
+        Task KillAllAsync() => Task.WhenAll(victims.Select(victim => victim.KillAsync()));
+        return victims.All(victim => victim.IsSentinel) ? KillAllAsync() : Ledger.AllowLossDuringAsync(KillAllAsync);
+    }
+
     /// <summary>Stops the client, and returns the acknowledged writes that are missing although their loss was not allowed.</summary>
     public async Task<IReadOnlyList<(string Key, TimeSpan At)>> FindLostWritesAsync()
     {

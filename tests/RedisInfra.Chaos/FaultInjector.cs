@@ -11,7 +11,6 @@ internal sealed class FaultInjector(DeploymentUnderTest deployment, HostClock? c
     private const string ImportingSlot = "-<-";
 
     // How long after each kind of fault a write may be lost without failing the scenario.
-    private static readonly TimeSpan s_lossAfterKill = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_lossAfterOverload = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_lossAfterClockJump = TimeSpan.FromSeconds(20);
 
@@ -37,6 +36,16 @@ internal sealed class FaultInjector(DeploymentUnderTest deployment, HostClock? c
                 return await KillSomeAsync(random, await FindExpendableNodesAsync(random));
             case StepKind.DamageFile:
                 return await DamageAsync(random, step.Damage);
+            case StepKind.PrimaryKilledDuringFullSync:
+                return await PrimaryKill.RunAsync(deployment, step, kill => kill.DuringFullSyncAsync());
+            case StepKind.PrimaryKilledDuringSwitchover:
+                return await PrimaryKill.RunAsync(deployment, step, kill => kill.DuringSwitchoverAsync());
+            case StepKind.PrimaryKilledTwice:
+                return await PrimaryKill.RunAsync(deployment, step, kill => kill.TwiceAsync());
+            case StepKind.PrimaryKilledWithSentinel:
+                return await PrimaryKill.RunAsync(deployment, step, kill => kill.WithSentinelAsync());
+            case StepKind.PrimaryKilledWhileReplicaLags:
+                return await PrimaryKill.RunAsync(deployment, step, kill => kill.WhileReplicaLagsAsync());
             case StepKind.ClockJump when clock is not null:
                 deployment.Ledger.AllowLoss(s_lossAfterClockJump);
                 return await clock.JumpAsync(random);
@@ -96,8 +105,7 @@ internal sealed class FaultInjector(DeploymentUnderTest deployment, HostClock? c
             await Task.Delay(100);
             if (await FindPrimaryWithOpenSlotAsync(slotMarker) is not { } victim)
                 continue;
-            deployment.Ledger.AllowLoss(s_lossAfterKill);
-            await victim.KillAsync();
+            await deployment.KillAsync(victim);
             return $"killed {victim.Name}; {await DescribeOutcomeAsync(up)}";
         }
 
@@ -128,9 +136,7 @@ internal sealed class FaultInjector(DeploymentUnderTest deployment, HostClock? c
     private async Task<string> KillSomeAsync(Random random, IEnumerable<LocalNode> candidates)
     {
         var victims = candidates.Where(_ => random.Next(2) == 0).ToList();
-        if (victims.Exists(victim => !victim.IsSentinel))
-            deployment.Ledger.AllowLoss(s_lossAfterKill);
-        await Task.WhenAll(victims.Select(victim => victim.KillAsync()));
+        await deployment.KillAsync(victims);
         return victims.Count == 0 ? "killed no node" : $"killed {string.Join(", ", victims.Select(victim => victim.Name))}";
     }
 
@@ -142,8 +148,7 @@ internal sealed class FaultInjector(DeploymentUnderTest deployment, HostClock? c
         if (!deployment.IsDurable || candidates.Count == 0)
             return "skipped, because no other node has a durable copy of the data";
         var victim = candidates[fixedDamage is null ? random.Next(candidates.Count) : 0];
-        deployment.Ledger.AllowLoss(s_lossAfterKill);
-        await victim.KillAsync();
+        await deployment.KillAsync(victim);
         deployment.IsDurable = false;
         return $"killed {victim.Name}; {victim.Damage(random, fixedDamage)}";
     }

@@ -49,6 +49,12 @@ internal sealed class LocalNode(string directory)
             await Task.Delay(10);
     }
 
+    /// <summary>Sends a signal, such as <c>STOP</c>, to the server alone. The node's scripts keep running.</summary>
+    public Task SignalAsync(string signal) => Tool.RunAsync("kill", null, $"-{signal}", $"{Pid}");
+
+    /// <summary>Restarts the node as an update does, with a switchover if it is a primary. Ignores a failure.</summary>
+    public Task RestartAsync() => Tool.RunAsync("sh", null, Path.Combine(Path.GetDirectoryName(directory)!, "bin", "local.sh"), "restart", directory);
+
     /// <summary>Returns the fields of INFO replication, or none if the node does not answer.</summary>
     public async Task<ILookup<string, string>> InfoAsync()
     {

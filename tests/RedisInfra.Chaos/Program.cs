@@ -20,7 +20,7 @@ command.SetAction(async (parsed, stop) =>
 {
     if (parsed.GetValue(regressions))
     {
-        Console.WriteLine(string.Join('\n', Regression.All.Select(r => r.Seed)));
+        Console.WriteLine(string.Join('\n', Regression.All.Select(r => r.Seed).Concat(Scenario.Scripted.Select(s => s.Seed))));
         return 0;
     }
 

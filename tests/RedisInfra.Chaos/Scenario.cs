@@ -19,7 +19,33 @@ internal sealed record Scenario(int Seed, DeploymentSettings InitialSettings, Im
         StepKind.MigrationSourceKilled, StepKind.MigrationSourceKilled, StepKind.MigrationTargetKilled, StepKind.MigrationTargetKilled,
     ];
 
-    public static Scenario Of(int seed)
+    /// <summary>
+    /// The scenarios that kill a primary at the worst moments, which random steps would rarely hit. The thorough run repeats them. Their seeds are above
+    /// those that the program picks by itself.
+    /// </summary>
+    public static ImmutableArray<Scenario> Scripted { get; } =
+    [
+        Script(
+            20_000_001, "sentinel",
+            StepKind.PrimaryKilledWhileReplicaLags, StepKind.PrimaryKilledDuringFullSync, StepKind.PrimaryKilledDuringSwitchover,
+            StepKind.PrimaryKilledWithSentinel, StepKind.PrimaryKilledTwice),
+        Script(
+            20_000_002, "cluster",
+            StepKind.PrimaryKilledWhileReplicaLags, StepKind.PrimaryKilledDuringFullSync, StepKind.PrimaryKilledDuringSwitchover,
+            StepKind.PrimaryKilledTwice),
+    ];
+
+    public static Scenario Of(int seed) => Scripted.FirstOrDefault(scenario => scenario.Seed == seed) ?? Draw(seed);
+
+    /// <summary>Runs the steps on shards with two replicas and the default failover timeout.</summary>
+    private static Scenario Script(int seed, string topology, params StepKind[] kinds)
+    {
+        var random = new Random(seed);
+        var settings = new DeploymentSettings { Kind = topology, Persistence = "aof", FailoverSeconds = 5 };
+        return new(seed, settings, [.. kinds.Select(kind => new Step(kind, settings, random.Next(), Damage: null))]);
+    }
+
+    private static Scenario Draw(int seed)
     {
         var random = new Random(seed);
         var regression = Regression.All.FirstOrDefault(r => r.Seed == seed);

@@ -7,9 +7,9 @@ namespace RedisInfra.Chaos;
 /// <param name="Damage">The damage that a damage step does to the primary. Null for a random choice.</param>
 internal sealed record Step(StepKind Kind, DeploymentSettings Settings, int RandomSeed, FileDamage? Damage)
 {
-    public override string ToString()
-    {
-        var changesSettings = Kind is not (StepKind.KillNodes or StepKind.DamageFile or StepKind.ClockJump or StepKind.Pause);
-        return changesSettings ? $"{Kind} ({Settings})" : $"{Kind}";
-    }
+    /// <summary>Whether the step applies its settings with <c>redisinfra up</c>.</summary>
+    public bool ChangesSettings => Kind is StepKind.Up or StepKind.UpKilled or StepKind.UpWhileNodesAreKilled or StepKind.UpWhileBusy
+        or StepKind.UpAtMaxClients or StepKind.MigrationSourceKilled or StepKind.MigrationTargetKilled;
+
+    public override string ToString() => ChangesSettings ? $"{Kind} ({Settings})" : $"{Kind}";
 }

@@ -35,4 +35,19 @@ internal enum StepKind
 
     /// <summary>A shard is added or removed, and a primary is killed while it imports a slot.</summary>
     MigrationTargetKilled,
+
+    /// <summary>A primary is killed while one of its replicas is in a full sync.</summary>
+    PrimaryKilledDuringFullSync,
+
+    /// <summary>A primary is killed after it has paused writes for a switchover.</summary>
+    PrimaryKilledDuringSwitchover,
+
+    /// <summary>A primary is killed, and then the new primary as soon as it is promoted.</summary>
+    PrimaryKilledTwice,
+
+    /// <summary>The primary and a sentinel are killed together.</summary>
+    PrimaryKilledWithSentinel,
+
+    /// <summary>A primary is killed while one of its replicas lacks writes that the other has confirmed.</summary>
+    PrimaryKilledWhileReplicaLags,
 }

@@ -24,17 +24,29 @@ internal sealed class WriteLedger
         }
     }
 
-    public void RecordAcknowledged(string key)
+    /// <param name="sentAt">When the write was sent. Its reply may be handled much later on a busy host, even after the server's death.</param>
+    public void RecordAcknowledged(string key, TimeSpan sentAt)
     {
         lock (_lock)
-            _writes.Add((key, Now));
+            _writes.Add((key, sentAt));
     }
 
-    /// <summary>Allows the loss of writes from just before a crash until <paramref name="after"/> from now.</summary>
-    public void AllowLoss(TimeSpan after = default)
+    /// <summary>Allows the loss of writes from just before a fault until <paramref name="after"/> from now.</summary>
+    public void AllowLoss(TimeSpan after)
     {
         lock (_lock)
             _lossPeriods.Add((Now - s_lossBeforeCrash, Now + after));
+    }
+
+    /// <summary>
+    /// Allows the loss of writes from just before a kill until it is complete. Later writes must survive, because a new primary may accept them at once.
+    /// </summary>
+    public async Task AllowLossDuringAsync(Func<Task> kill)
+    {
+        var began = Now;
+        await kill();
+        lock (_lock)
+            _lossPeriods.Add((began - s_lossBeforeCrash, Now));
     }
 
     public bool IsLossAllowed(TimeSpan at) => _lossPeriods.Exists(e => e.From <= at && at <= e.To);

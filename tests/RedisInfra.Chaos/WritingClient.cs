@@ -74,11 +74,12 @@ internal sealed class WritingClient(Func<ConfigurationOptions?> options, WriteLe
         while (!_stop.IsCancellationRequested && ledger.Now - lastAcknowledged < s_reconnectAfter)
         {
             var key = $"chaos:{_sequence++}";
+            var sentAt = ledger.Now;
             try
             {
                 if (await database.StringSetAsync(key, key, flags: CommandFlags.DemandMaster).WaitAsync(s_timeout))
                 {
-                    ledger.RecordAcknowledged(key);
+                    ledger.RecordAcknowledged(key, sentAt);
                     lastAcknowledged = ledger.Now;
                 }
             }
