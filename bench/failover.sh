@@ -1,114 +1,105 @@
 #!/bin/sh
-# Compares the cost of a switchover and of a crash under our failover settings and under the defaults of Redis and of popular charts and operators.
-# Each preset in turn gets a primary, two replicas and three sentinels on this machine, and `redisinfra verify` drills them. Three repeats take half an hour.
-# usage: failover.sh [REPEATS [PRESET...]]
+# Compares the cost of a switchover, a crash and a partition under our defaults, under the defaults of Redis and of popular charts and operators, and at the
+# limit, where a failover is forced at the moment of the crash. Prints one Markdown table for Sentinel and one for a cluster. Needs root, iptables and jq.
+#
+# usage: failover.sh [--keys COUNT] [REPEATS [ROW...]]
+#   --keys   load that many keys first, and measure only the crash, for RedisInfra, the limit and the fastest chart. A cluster has a third in each shard.
+#   REPEATS  how often each drill runs; 3 by default
+#   ROW      a topology, a preset or both, such as `cluster`, `bitnami` or `sentinel/limit`; all rows by default
+#
+# Drills with short gaps run one at a time, so that they do not compete for CPU. The others mostly wait for a timeout, and run LANES (default 6) at a time.
+# On two cores, three repeats take about 14 minutes, or about 7 with `--keys 3000000`. Set REPORTS to a directory to keep the JSON reports and logs.
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)
+keys=0
+if [ "${1-}" = --keys ]; then
+  keys=${2:?--keys needs a number}
+  shift 2
+fi
 repeats=${1:-3}
 [ $# -eq 0 ] || shift
+selection=$*
+case $keys$repeats in *[!0-9]*) sed -n 's/^# \(usage: \)/\1/p' "$0" >&2 && exit 2 ;; esac
+[ "$(id -u)" -eq 0 ] || { echo "failover.sh: a partition needs iptables, so run this as root" >&2 && exit 2; }
+
 work=$(mktemp -d)
-# Seconds before a stopped or killed node starts again, which is the least that a scheduler needs. If the node started at once, some sentinels would still
-# name it as the primary, and it would run as a second primary beside the promoted replica.
-away=5
-
-finish() {
-  for pid in "$work"/*/pid; do [ ! -f "$pid" ] || kill -KILL "$(cat "$pid")" 2>/dev/null || :; done
-  [ ! -d "$work/ours" ] || (cd "$work/ours" && "$here/../redisinfra" destroy --yes --delete-data >/dev/null 2>&1) || :
-  rm -rf "$work"
-}
-trap finish EXIT
+trap 'rm -rf "$work"' EXIT
 trap 'exit 143' TERM INT
+reports=${REPORTS:-$work}
+mkdir -p "$reports"
+reports=$(cd "$reports" && pwd)
 
-# preset NAME: prints that chart's or operator's defaults: down-after (ms), failover timeout (ms), parallel syncs, the kind of switchover at stop, and
-# min-replicas-max-lag (s; 0 if writes need no replica). The preset `redis` has the defaults of redis.conf and sentinel.conf.
-preset() {
-  case $1 in
-    redis) echo 30000 180000 1 none 0 ;;
-    bitnami) echo 60000 180000 1 pause 0 ;;
-    redis-ha) echo 10000 180000 5 failover 5 ;;
-    ot-operator) echo 5000 10000 1 failover 0 ;;
-    cloudpirates) echo 1500 15000 1 pause 0 ;;
-  esac
+# all_rows: prints each row's name, its settings (see failover-row.sh), the drills that run alone, the drills that share the machine, and its label.
+all_rows() {
+  cat <<ROWS
+sentinel/redisinfra     5000                      graceful,crash,partition -                        RedisInfra
+sentinel/limit          5000,forced,10000,1,0     crash                    -                        The limit: \`SENTINEL FAILOVER\` at once
+sentinel/cloudpirates   1500,pause,15000,1,0      graceful,crash,partition -                        CloudPirates' chart
+sentinel/ot-operator    5000,failover,10000,1,0   graceful                 crash,partition          OT's operator
+sentinel/redis-ha       10000,failover,180000,5,5 -                        graceful,crash,partition redis-ha
+sentinel/redis          30000,none,180000,1,0     -                        graceful,crash,partition Redis' defaults, no switchover
+sentinel/bitnami        60000,pause,180000,1,0    graceful                 crash,partition          Bitnami's chart
+cluster/redisinfra      5000                      graceful,crash,partition -                        RedisInfra
+cluster/limit           5000,forced               crash                    -                        The limit: \`CLUSTER FAILOVER FORCE\` at once
+cluster/valkey-operator 2000,await                graceful,crash,partition -                        Valkey's operator
+cluster/ot-operator     15000,request             -                        graceful,crash,partition OT's operator
+cluster/bitnami         15000,none                -                        graceful,crash,partition Bitnami's chart and Redis' defaults, no switchover
+ROWS
 }
 
-# node NAME PORT KIND: creates the node's home directory with the current preset's settings, and starts the node.
-node() {
-  home=$work/$1
-  mkdir "$home"
-  cat >"$home/facts" <<FACTS
-KIND=$3 PORT=$2 FIRST=17000 SENTINELS='17010 17011 17012' HANDOVER=$handover AWAY=$away
-FACTS
-  if [ "$3" = sentinel ]; then
-    cat >"$home/conf" <<CONF
-port $2
-sentinel monitor mymaster 127.0.0.1 17000 2
-sentinel down-after-milliseconds mymaster $down
-sentinel failover-timeout mymaster $timeout
-sentinel parallel-syncs mymaster $syncs
-CONF
-  else
-    printf 'port %s\nappendonly yes\nsave ""\n' "$2" >"$home/conf"
-    [ "$lag" -eq 0 ] || printf 'min-replicas-to-write 1\nmin-replicas-max-lag %s\n' "$lag" >>"$home/conf"
-  fi
-  sh "$here/plain.sh" start "$home"
+# is_selected ROW: whether the command line names the row, or names no row.
+is_selected() {
+  for wanted in ${selection:-$1}; do
+    case /$1/ in */"$wanted"/*) return 0 ;; esac
+  done
+  return 1
 }
 
-# described NAME PORT KIND ROLE: prints the node's JSON for `--targets`.
-described() {
-  control() { printf 'sh %s/plain.sh %s %s/%s' "$here" "$2" "$work" "$1"; }
-  printf '{"name":"%s","kind":"%s","role":"%s","host":"127.0.0.1","port":%s,"control":{"crash":"%s","freeze":"%s","thaw":"%s","restart":"%s"}}' \
-    "$1" "$3" "$4" "$2" "$(control "$1" crash)" "$(control "$1" freeze)" "$(control "$1" thaw)" "$(control "$1" restart)"
+selected_rows() {
+  all_rows | while read -r row settings alone shared label; do
+    is_selected "$row" || continue
+    if [ "$keys" -gt 0 ]; then
+      case $alone in *crash*) alone=crash shared=- ;; *) continue ;; esac
+    fi
+    echo "$row $settings $alone $shared $label"
+  done
 }
 
-targets() {
-  printf '{"name":"%s","topology":"sentinel","platform":"plain","sentinelMaster":"mymaster","shape":' "$1"
-  printf '{"failover":"sentinel","primaries":1,"replicasPerPrimary":2,"sentinels":3,"quorum":2,"detection":"00:%02d:%02d","handover":"00:00:30"},"nodes":[' \
-    "$((down / 60000))" "$(((down + 999) / 1000 % 60))"
-  for i in 0 1 2; do described "node-$i" "1700$i" data "$([ "$i" -eq 0 ] && echo primary || echo replica)" && printf ,; done
-  for i in 0 1 2; do described "sentinel-$i" "1701$i" sentinel sentinel && { [ "$i" -eq 2 ] || printf ,; }; done
-  printf ']}'
+# list_jobs alone|shared: prints the arguments of failover-row.sh for each job. Each shared drill is a job of its own, which keeps the longest job short.
+list_jobs() {
+  while read -r row settings alone shared _; do
+    if [ "$1" = alone ]; then groups=$alone; else groups=$(echo "$shared" | tr , ' '); fi
+    for drills in $groups; do
+      [ "$drills" = - ] || echo "${row%/*}-${row#*/}.$drills $row $settings $drills"
+    done
+  done <"$work/rows"
 }
 
-# drill NAME ARGUMENT...: runs the drills and prints their results. Ignores a failure, because a preset may exceed the drill budgets.
-drill() {
-  echo "== $1"
-  shift
-  "$here/../redisinfra" verify "$@" --drill graceful --drill crash --repeat "$repeats" 2>&1 | grep -E "graceful|crash|error" || :
+# run_jobs LANES: runs the jobs on standard input, each in namespaces of its own. A job that fails leaves its cells empty, and fails the benchmark at the end.
+run_jobs() {
+  xargs -r -L 1 -P "$1" sh "$here/../build/isolate.sh" sh "$here/failover-row.sh" "$work" "$reports" "$repeats" "$keys"
 }
 
-theirs() {
-  # shellcheck disable=SC2046
-  set -- "$1" $(preset "$1")
-  down=$2 timeout=$3 syncs=$4 handover=$5 lag=$6
-  for i in 0 1 2; do node "node-$i" "1700$i" data; done
-  for i in 0 1 2; do node "sentinel-$i" "1701$i" sentinel; done
-  printf '{"%s":"%s"}' "$1" "$(targets "$1" | sed 's/"/\\"/g')" >"$work/targets.json"
-  drill "$1" --targets "$work/targets.json"
-  for home in "$work"/node-* "$work"/sentinel-*; do kill -KILL "$(cat "$home/pid")"; done
-  rm -rf "$work"/node-* "$work"/sentinel-*
+# results: prints a JSON object for each row, with the runs of all its drills.
+results() {
+  while read -r row settings alone shared label; do
+    for drills in $alone $(echo "$shared" | tr , ' '); do
+      report=$reports/${row%/*}-${row#*/}.$drills.json
+      [ ! -f "$report" ] || cat "$report"
+    done | jq -s --arg topology "${row%/*}" --arg title "$label" --argjson timeout "${settings%%,*}" \
+      '{$topology, $title, $timeout, runs: [.[].deployments[].drills[] | del(.timeline)]}'
+  done <"$work/rows"
 }
 
-ours() {
-  mkdir -p "$work/ours"
-  cp "$here/../Pulumi.yaml" "$work/ours"
-  cat >"$work/ours/Pulumi.local.yaml" <<STACK
-config:
-  redisinfra:deployments:
-    redisinfra:
-      topology: { kind: sentinel, replicas: 2, sentinels: 3 }
-      platform: { kind: local }
-      networking: { port: 17000, sentinelPort: 17010 }
-STACK
-  cd "$work/ours"
-  "$here/../redisinfra" up --skip-drills >"$work/up" || { cat "$work/up" >&2 && return 1; }
-  drill redisinfra
-  "$here/../redisinfra" destroy --yes --delete-data >/dev/null
-  cd "$here"
-  rm -rf "$work/ours"
-}
+selected_rows >"$work/rows"
+[ -s "$work/rows" ] || { echo "failover.sh: no row matches '$selection'. The rows are: $(all_rows | cut -d ' ' -f 1 | paste -s -d ' ')" >&2 && exit 2; }
+# Build the CLI now, because the namespaces have no network.
+"$here/../redisinfra" --version >&2
 
-[ $# -gt 0 ] || set -- redisinfra cloudpirates ot-operator redis-ha redis bitnami
-for each; do
-  if [ "$each" = redisinfra ]; then ours; else theirs "$each"; fi
-done
+status=0
+list_jobs alone | run_jobs 1 || status=1
+# The longest timeouts start first.
+list_jobs shared | sort -s -k 3,3nr | run_jobs "${LANES:-6}" || status=1
+results | jq -r -s --argjson keys "$keys" --argjson repeats "$repeats" -f "$here/failover-tables.jq"
+exit "$status"
