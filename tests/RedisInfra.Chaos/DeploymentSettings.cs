@@ -27,6 +27,8 @@ internal sealed record DeploymentSettings
 
     public int FailoverSeconds { get; init; } = 2;
 
+    public bool FastFailover { get; init; } = true;
+
     /// <summary>Whether acknowledged writes survive a crash of all processes.</summary>
     public bool IsDurable => Persistence is "aof" or "both";
 
@@ -98,10 +100,12 @@ internal sealed record DeploymentSettings
 
     private string FailoverYaml => Kind switch
     {
-        "sentinel" => string.Create(CultureInfo.InvariantCulture, $", failover: {{ downAfter: {FailoverSeconds}s }}"),
-        "cluster" => string.Create(CultureInfo.InvariantCulture, $", failover: {{ nodeTimeout: {FailoverSeconds}s }}"),
+        "sentinel" => string.Create(CultureInfo.InvariantCulture, $", failover: {{ downAfter: {FailoverSeconds}s{FastFailoverYaml} }}"),
+        "cluster" => string.Create(CultureInfo.InvariantCulture, $", failover: {{ nodeTimeout: {FailoverSeconds}s{FastFailoverYaml} }}"),
         _ => "",
     };
+
+    private string FastFailoverYaml => FastFailover ? "" : ", fast: false";
 
     private string TopologyYaml => string.Create(CultureInfo.InvariantCulture, $"{{ kind: {Kind}{NodeCountsYaml} }}");
 

@@ -50,7 +50,7 @@ internal sealed record Scenario(int Seed, DeploymentSettings InitialSettings, Im
         var random = new Random(seed);
         var regression = Regression.All.FirstOrDefault(r => r.Seed == seed);
         var drawsTls = regression is not { BeforeTls: true };
-        var initial = DeploymentSettings.Draw(random, drawsTls);
+        var initial = DeploymentSettings.Draw(random, drawsTls) with { FastFailover = regression is not { NeedsSlowFailover: true } };
         var settings = initial;
         var steps = ImmutableArray.CreateBuilder<Step>();
         var kinds = (regression, initial.Kind) switch
