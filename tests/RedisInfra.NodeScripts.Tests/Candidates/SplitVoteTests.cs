@@ -8,7 +8,7 @@ public sealed class SplitVoteTests
     [RedisFact(Effort.Thorough)]
     public async Task Two_sentinels_that_voted_for_themselves_elect_a_leader_without_waiting_for_the_failover_timeout()
     {
-        using var lab = await Lab.Sentinel(nodes: 2).Up();
+        using var lab = await Lab.Sentinel(nodes: 2).WithoutFastFailover().Up();
         var voters = lab.Sentinels[..2];
         // Force a split vote: each of the two sentinels decides alone that the primary is down, and cannot hear the other until it has voted.
         foreach (var sentinel in voters)

@@ -14,6 +14,7 @@ public sealed class SyncBackOffTests
         using var lab = await Lab.Sentinel(nodes: 2, auth: auth).WithPersistence("none").Up();
         var (primary, replica) = (lab.First, lab.Nodes[1]);
         lab.Write(20);
+        replica.LoseDataset();
         var obstacle = Directory.CreateDirectory(Path.Combine(replica.DataDirectory, "dump.rdb"));
         // A write of its own makes the node's next sync a full one.
         replica.Ask("REPLICAOF", "NO", "ONE");

@@ -36,7 +36,7 @@ public sealed partial class ClusterIdentityTests
     [RedisFact(Effort.Ci)]
     public async Task A_primary_that_lost_its_disk_becomes_a_replica_without_a_reconcile()
     {
-        using var lab = await Lab.Cluster().Up();
+        using var lab = await Lab.Cluster().WithoutFastFailover().Up();
         lab.Write(Keys);
         var primary = lab.Primary();
         primary.Kill();
@@ -66,7 +66,7 @@ public sealed partial class ClusterIdentityTests
     [RedisFact(Effort.Thorough)]
     public async Task A_primary_that_lost_its_data_before_learning_of_its_replica_loses_no_keys()
     {
-        using var lab = await Lab.Cluster().Up();
+        using var lab = await Lab.Cluster().WithoutFastFailover().Up();
         lab.Write(Keys);
         var primary = lab.Primary();
         primary.Kill();
@@ -81,7 +81,7 @@ public sealed partial class ClusterIdentityTests
     [RedisFact(Effort.Thorough)]
     public async Task An_empty_primary_waits_for_a_node_that_is_down_and_may_be_its_replica()
     {
-        using var lab = await Lab.Cluster().Up();
+        using var lab = await Lab.Cluster().WithoutFastFailover().Up();
         lab.Write(Keys);
         var primary = lab.Primary();
         var replica = lab.FirstShard.Single(node => node != primary);

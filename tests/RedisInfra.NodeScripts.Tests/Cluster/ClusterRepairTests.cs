@@ -45,7 +45,7 @@ public sealed class ClusterRepairTests
     [RedisFact(Effort.Thorough)]
     public async Task A_replica_reconnects_to_a_primary_whose_new_address_it_learned_by_gossip()
     {
-        using var lab = await Lab.Cluster().Up();
+        using var lab = await Lab.Cluster().WithoutFastFailover().Up();
         lab.Write(Keys);
         var (primary, replica, witness) = (lab.Nodes[0], lab.Nodes[1], lab.Nodes[2]);
         primary.Kill();

@@ -67,7 +67,7 @@ public sealed class FastFailoverTests
         using var lab = await Watched(Lab.Sentinel(nodes: 2));
         var replica = lab.Nodes[1];
         if (how is "turned off")
-            await File.AppendAllTextAsync(Path.Combine(replica.Home, "conf", "node.env"), "FAST_FAILOVER='no'\n");
+            lab.WithoutFastFailover();
         if (how is "announced")
             await Functions.Run("sh", $"NODE_HOME='{lab.First.Home}'\nload node\nannounce_planned_stop");
         SetDownAfter(lab, 5000);

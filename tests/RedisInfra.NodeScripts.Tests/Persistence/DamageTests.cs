@@ -26,7 +26,7 @@ public sealed class DamageTests
     [ThoroughMemberData(nameof(OtherTopologies))]
     public async Task A_node_with_damaged_files_takes_all_data_from_its_peers(string failover, string damage, bool leads)
     {
-        using var lab = await Lab.Small(failover).WithPersistence(ModeOf(damage)).Up();
+        using var lab = await Lab.Small(failover).WithPersistence(ModeOf(damage)).WithoutFastFailover().Up();
         lab.Write(Keys);
         var node = leads ? lab.Primary() : lab.FirstShard.Single(other => other.Role is "slave");
         node.Ask("SAVE");

@@ -19,7 +19,7 @@ public sealed class TruncatedAofTests
     [ThoroughData("cluster", "crash", WithinAWrite)]
     public async Task Replicas_keep_the_writes_that_the_primarys_AOF_lost(string failover, string replicas, int where)
     {
-        using var lab = await Lab.Small(failover).Up();
+        using var lab = await Lab.Small(failover).WithoutFastFailover().Up();
         var (primary, replica) = (lab.Primary(), lab.FirstShard.Single(node => node.Role is "slave"));
         await Write(lab, Keys);
         primary.Kill();

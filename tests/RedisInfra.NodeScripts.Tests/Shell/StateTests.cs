@@ -14,7 +14,7 @@ public sealed partial class StateTests
         quarantine query_nodes read_complete read_move_limits read_operator read_peer_view rebalance repair_around_primary
         repair_sentinel_disagreement replace_unreachable_primary report_condition report_incomplete report_unmet require_server restore_identity restore_priority
         save_now set_min_replicas set_replication_login set_secret set_slot slots survey_cluster survey_replication switch_over switch_over_dropped_primaries switch_over_from_dropped
-        switch_persistence_mode ticks user_queries write_key_names
+        switch_persistence_mode take_over_in_cluster take_over_with_sentinels ticks user_queries write_key_names
         """;
 
     private static readonly string s_folder = Path.Combine(AppContext.BaseDirectory, "States");

@@ -50,7 +50,7 @@ public sealed class EmptyGuardTests
 
     private static async Task AssertRejoinsAsReplica(string failover, Action<Node> lose)
     {
-        using var lab = await Lab.Of(failover).Up();
+        using var lab = await Lab.Of(failover).WithoutFastFailover().Up();
         var old = lab.Primary();
         Assert.True(old.WriteAndReplicate("{b}", "kept"));
         old.Kill();

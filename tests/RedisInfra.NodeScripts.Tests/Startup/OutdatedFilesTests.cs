@@ -142,7 +142,7 @@ public sealed class OutdatedFilesTests
     /// <summary>Deploys nodes whose snapshots hold only half of the keys.</summary>
     private static async Task<Lab> HalfSaved(string failover)
     {
-        var lab = await Lab.Small(failover).WithPersistence("rdb").Up();
+        var lab = await Lab.Small(failover).WithPersistence("rdb").WithoutFastFailover().Up();
         lab.Write(Keys / 2);
         Assert.All(lab.Nodes, node => Assert.Equal("OK", node.Ask("SAVE")));
         lab.Write(Keys);

@@ -8,7 +8,7 @@ public sealed class RestartTests
     [RedisFact(Effort.Ci)]
     public async Task A_replica_starts_while_the_sentinels_name_no_primary_yet()
     {
-        using var lab = await Lab.Sentinel().Up();
+        using var lab = await Lab.Sentinel().WithoutFastFailover().Up();
         var replica = lab.Nodes.First(node => node.Role is "slave");
         foreach (var node in lab.Nodes)
             node.Kill();
@@ -73,7 +73,7 @@ public sealed class RestartTests
     [RedisFact(Effort.Thorough)]
     public async Task A_restarted_primary_does_not_replicate_from_a_stale_former_primary_that_resumes()
     {
-        using var lab = await Lab.Sentinel().Up();
+        using var lab = await Lab.Sentinel().WithoutFastFailover().Up();
         var frozen = lab.First;
         frozen.Freeze();
         await Eventually.Equal(1, () => lab.Nodes[1..].Count(node => node.Role is "master"));

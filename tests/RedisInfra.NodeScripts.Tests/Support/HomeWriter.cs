@@ -96,7 +96,7 @@ internal static class HomeWriter
         KEEPS='{lab.PersistenceMode}'
         AUTH='{(lab.Auth ? "yes" : "no")}'
 
-        """);
+        """) + (lab.FastFailover ? "" : "FAST_FAILOVER='no'\n");
 
     private static string RedisConf(Node node, string failover, Lab lab) => string.Create(CultureInfo.InvariantCulture, $"""
         bind 127.0.0.1

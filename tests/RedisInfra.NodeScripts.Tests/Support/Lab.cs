@@ -17,6 +17,8 @@ internal sealed class Lab : IDisposable
     /// <summary>The planned persistence mode.</summary>
     public string PersistenceMode { get; private set; } = "aof";
 
+    public bool FastFailover { get; private set; } = true;
+
     public List<Node> Nodes { get; } = [];
 
     public List<Node> Sentinels { get; } = [];
@@ -57,6 +59,14 @@ internal sealed class Lab : IDisposable
     public Lab WithPersistence(string mode)
     {
         PersistenceMode = mode;
+        WriteConfiguration();
+        return this;
+    }
+
+    /// <summary>Makes a killed primary keep its role for the detection time, as one on a lost host does.</summary>
+    public Lab WithoutFastFailover()
+    {
+        FastFailover = false;
         WriteConfiguration();
         return this;
     }
