@@ -36,7 +36,7 @@ public sealed class PodFaultTests(ITestOutputHelper output)
 
     [ClusterFact(Effort.Thorough)]
     public Task A_node_with_a_full_volume_backs_off_and_recovers_when_there_is_room() =>
-        Deployments.OnNewAsync(Stacks.Of(Stacks.Sentinel, "memory: { limit: 256Mi, maxMemory: 64Mi }").Replace("size: 1Gi", "size: 160Mi", StringComparison.Ordinal), async data =>
+        Deployments.OnNewAsync(Stacks.Of(Stacks.Sentinel, "memory: { limit: 256Mi, maxmemory: 64Mi }").Replace("size: 1Gi", "size: 160Mi", StringComparison.Ordinal), async data =>
         {
             var ns = data.Namespace;
             var client = await data.StartClientAsync();
