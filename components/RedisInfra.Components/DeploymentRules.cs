@@ -46,8 +46,9 @@ public static partial class DeploymentRules
             }
             else if (settings.Auth.ExistingSecret is { } secret)
             {
+                var key = settings.Auth.Users[user].PasswordKey ?? SecretLayout.PasswordKeyOf(user);
                 yield return new SettingError($"auth.users.{user}.password", Found: null,
-                    $"cannot be combined with `existingSecret`; store the password in {secret} under the key `redis-password-{user}`, and remove this setting")
+                    $"cannot be combined with `existingSecret`; store the password in {secret} under the key `{key}`, and remove this setting")
                 { Code = "conflicting-settings" };
             }
         }

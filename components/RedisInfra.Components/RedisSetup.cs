@@ -41,7 +41,8 @@ internal sealed class RedisSetup
     /// <summary>Whether <see cref="Args"/> may still change, because a reference is an output.</summary>
     public bool HasOutputs => _references.HasOutputs;
 
-    public ComponentResourceOptions Options => _children.AddTo(ReplaceableChildren.Unprotect(Args.Platform, _options));
+    public ComponentResourceOptions Options =>
+        _children.AddTo(ReplaceableChildren.Unprotect(Args.Platform, _options), (child, args) => Args.Platform.Patch(_name, child, args));
 
     private bool IsDeferred { get; }
 

@@ -155,6 +155,9 @@ public abstract record RedisPlatform
     /// <summary>Returns whether ordinary updates replace a child, so that it must not inherit the component's protection.</summary>
     internal virtual bool IsReplacedByUpdates(Resource child) => false;
 
+    /// <summary>Returns a child's arguments with the user's patches, or null if none applies.</summary>
+    internal virtual ResourceArgs? Patch(string deployment, Resource child, ResourceArgs args) => null;
+
     /// <summary>What a new stack file needs for this platform.</summary>
     internal virtual StarterSettings Starter => new();
 

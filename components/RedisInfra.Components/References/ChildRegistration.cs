@@ -16,8 +16,14 @@ internal sealed class ChildRegistration
     private ResolvedReferences? Running { get => _lock.IsHeldByCurrentThread ? field : null; set; }
 
     /// <summary>Returns the component's options with the transformation that sees its children.</summary>
-    public ComponentResourceOptions AddTo(ComponentResourceOptions? options) =>
-        ComponentResourceOptions.Merge(options, new() { ResourceTransformations = { Transform } });
+    /// <param name="patch">Returns other arguments for a child, or null. It runs last, because the other transformations need the child's own argument type.</param>
+    public ComponentResourceOptions AddTo(ComponentResourceOptions? options, Func<Resource, ResourceArgs, ResourceArgs?>? patch = null)
+    {
+        ResourceTransformationResult? Patch(ResourceTransformationArgs child) =>
+            Running is not null && patch?.Invoke(child.Resource, child.Args) is { } patched ? new(patched, child.Options) : null;
+
+        return ComponentResourceOptions.Merge(options, new() { ResourceTransformations = { Transform, Patch } });
+    }
 
     /// <summary>Runs the code that constructs the children.</summary>
     public T Register<T>(ResolvedReferences references, Func<T> construct)

@@ -18,6 +18,9 @@ public static class SettingsInputs
     {
         /// <summary><see cref="TlsSettings.Source"/> from another resource's output. It replaces that value.</summary>
         public Input<string>? SourceFrom { get => (Input<string>?)settings.SourceInput; set => settings.SourceInput = value; }
+
+        /// <summary><see cref="TlsSettings.CaSecret"/> from another resource's output. It replaces that value.</summary>
+        public Input<string>? CaSecretFrom { get => (Input<string>?)settings.CaSecretInput; set => settings.CaSecretInput = value; }
     }
 
     extension(BackupTarget settings)

@@ -29,6 +29,7 @@ public static class SettingsRules
             .Concat(BudgetRules.Validate(settings.Verification.Budgets))
             .Concat(UserRules.Validate(settings.Auth))
             .Concat(TlsRules.Validate(settings.Tls))
+            .Concat(ExistingSecretRules.Validate(settings))
             .Concat(NetworkRules.Validate(settings.Networking))
             .Concat(ValidateAlertNames(settings.Monitoring.Alerts))
             .Concat(BackupRules.Validate(settings.Backup))

@@ -51,6 +51,7 @@ internal static class ReferenceSamples
             {
                 ImagePullSecrets = ["registry"],
                 PriorityClass = "high",
+                Patches = [new() { Patch = "{ metadata: { labels: { tier: cache } }, spec: { containers: [{ name: redis, env: [{ name: TZ, value: UTC }] }] } }" }],
                 Labels = s_team,
                 Annotations = s_team,
                 Storage = new() { Class = "fast" },
@@ -70,9 +71,9 @@ internal static class ReferenceSamples
             Backup(new() { Pvc = "backups" }) with
             {
                 Auth = new() { ExistingSecret = "passwords" },
-                Tls = new() { Enabled = true, Issuer = TlsIssuer.CertManager, Source = "company" },
+                Tls = new() { Enabled = true, Issuer = TlsIssuer.CertManager, Source = "company", CaSecret = "company-ca" },
             },
-            Kubernetes() with { Storage = new() { ExistingClaim = "earlier" } }),
+            Kubernetes() with { Storage = new() { ExistingClaim = "earlier" }, ServiceAccount = "pods", BackupServiceAccount = "backups" }),
         "kubernetes-blob" => Redis(new ClusterTopology(), Backup(new() { AzureBlob = "https://shop.blob.core.windows.net/backups" }), Kubernetes()),
         "docker" => Redis(
             new ReplicationTopology(),

@@ -24,14 +24,15 @@ internal sealed class TestClient
     public string Password { get; }
 
     /// <param name="node">The Kubernetes node that the client runs on. Default: any.</param>
-    public static async Task<TestClient> StartAsync(TestNamespace ns, string deployment = "data", string? node = null)
+    /// <param name="secret">A Secret with the client's password and certificate, under the generated Secrets' keys. Default: the generated Secrets.</param>
+    public static async Task<TestClient> StartAsync(TestNamespace ns, string deployment = "data", string? node = null, string? secret = null)
     {
         var services = (await ns.ListAsync("services")).ToDictionary(service => service.Name());
         var sentinels = services.GetValueOrDefault($"{deployment}-sentinel");
         var entry = services.GetValueOrDefault($"{deployment}-seed")
             ?? services.GetValueOrDefault($"{deployment}-primary")
             ?? services[$"{deployment}-replicas"];
-        var password = (string?)(await ns.GetAsync("secrets", $"{deployment}-auth"))?["data"]?["redis-password"] ?? "";
+        var password = (string?)(await ns.GetAsync("secrets", secret ?? $"{deployment}-auth"))?["data"]?["redis-password"] ?? "";
         var client = new TestClient(ns, Encoding.UTF8.GetString(Convert.FromBase64String(password)), services.ContainsKey($"{deployment}-seed"));
 
         await ns.Cluster.LoadImageAsync(TestImage.Name);
@@ -46,13 +47,13 @@ internal sealed class TestClient
               terminationGracePeriodSeconds: 0
               automountServiceAccountToken: false
               securityContext: { runAsNonRoot: true, runAsUser: 999, seccompProfile: { type: RuntimeDefault } }
-              volumes: [{ name: tls, secret: { secretName: {{deployment}}-certificate, optional: true } }]
+              volumes: [{ name: tls, secret: { secretName: {{secret ?? $"{deployment}-certificate"}}, optional: true } }]
               containers:
                 - name: client
                   image: {{TestImage.Name}}
                   imagePullPolicy: Never
                   command: [sleep, infinity]
-                  resources: { requests: { cpu: 200m } }
+                  resources: { requests: { cpu: 200m, memory: 64Mi }, limits: { cpu: 2, memory: 512Mi } }
                   securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
                   volumeMounts: [{ name: tls, mountPath: /tls }]
                   env:

@@ -140,14 +140,55 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <summary>When pods restart to apply a change that needs a restart. Default: immediately, one at a time.</summary>
     public UpdateStrategy UpdateStrategy { get; init; } = UpdateStrategy.RollingUpdate;
 
-    /// <summary>How strictly a shard's pods are spread over Kubernetes nodes and zones. Default: best effort.</summary>
+    /// <summary>How strictly a shard's pods are spread over Kubernetes nodes. Default: best effort.</summary>
     /// <remarks>
     /// <para>
-    /// With <c>required</c>, a pod stays pending instead of sharing a Kubernetes node with another pod of its shard. Zone spread is always a preference,
-    /// because a requirement would exclude Kubernetes nodes without a zone label.
+    /// With <c>required</c>, a pod stays pending instead of sharing a Kubernetes node with another pod of its shard.
     /// </para>
     /// </remarks>
     public Spread Spread { get; init; } = Spread.Preferred;
+
+    /// <summary>How strictly a shard's pods, the sentinels and the proxies are spread over zones. Default: best effort.</summary>
+    /// <remarks>
+    /// <para>
+    /// With <c>required</c>, the pods use at least two zones, and no zone gets two pods more than another. Kubernetes nodes without the label
+    /// <c>topology.kubernetes.io/zone</c> run none of them. Kubernetes 1.26 does not enforce the two zones.
+    /// </para>
+    /// <para>Set it before the first deployment. A zonal volume cannot move, so a pod whose volume is in the wrong zone would stay pending.</para>
+    /// </remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public Spread ZoneSpread { get; init; }
+
+    /// <summary>An existing ServiceAccount for the pods. It needs no rights, and its token is not mounted. Default: the deployment creates one.</summary>
+    /// <remarks>
+    /// <para>With <c>drillPods</c>, the verification Job keeps its own account, so that no other pod gets its rights.</para>
+    /// </remarks>
+    /// <example>redis-pods</example>
+    [Reference]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? ServiceAccount { get; init; }
+
+    /// <summary><see cref="ServiceAccount"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? ServiceAccountFrom { get; init; }
+
+    /// <summary>
+    /// An existing ServiceAccount for the pods of scheduled backups alone, such as one with a cloud identity that may write to the backup storage. Default:
+    /// the account of the other pods.
+    /// </summary>
+    /// <example>redis-backups</example>
+    [Reference]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? BackupServiceAccount { get; init; }
+
+    /// <summary><see cref="BackupServiceAccount"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? BackupServiceAccountFrom { get; init; }
+
+    /// <summary>Changes to the generated objects, for fields that have no setting. They are applied in order.</summary>
+    /// <example>[{ "role": "jobs", "kind": "Pod", "patch": "metadata: { annotations: { linkerd.io/inject: disabled } }" }]</example>
+    [JsonIgnore] // JobRevision adds them, because an empty list in this record's JSON would run the Jobs of existing deployments again
+    public ImmutableArray<KubernetesPatch> Patches { get; init; } = [];
 
     public NetworkPolicySettings NetworkPolicy { get; init; } = new();
 
@@ -222,6 +263,8 @@ public sealed record KubernetesPlatform : NodePlatform
 
     internal override bool IsReplacedByUpdates(Resource child) => child is Pulumi.Kubernetes.Batch.V1.Job;
 
+    internal override ResourceArgs? Patch(string deployment, Resource child, ResourceArgs args) => PatchedArgs.Of(Patches, deployment, child, args);
+
     /// <summary>The cluster that the preflight reads. Null if it is not known, and always under mocks and the embedded engine.</summary>
     internal KubernetesCluster? Cluster { get; init; }
 
@@ -251,12 +294,18 @@ public sealed record KubernetesPlatform : NodePlatform
     public override IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings) =>
         new KubernetesRules(this, topology, settings).Errors();
 
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public override IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) =>
+        [.. base.Check(plan, settings), .. ServiceAccountRules.Errors(this, plan.Deployment)];
+
     private protected override IEnumerable<SettingError> Validate(BackupSettings backup) => ScheduledBackupRules.Errors(this, backup);
 
     public override IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) =>
         [
             .. KubernetesDrills.Advise(this, settings.Verification),
             .. new ExternalAccessRules(this, topology.Shape(settings), settings.Networking).Advice(),
+            .. ServiceAccountRules.Advise(this, settings.Backup),
+            .. PatchRules.Advise(this, topology.Shape(settings), settings),
         ];
 
     [JsonIgnore]

@@ -11,7 +11,7 @@ internal static class MountedSecrets
     /// <summary>The error code for a Secret or a key that does not exist.</summary>
     public const string Missing = "secret-missing";
 
-    private const string Volume = "passwords";
+    private static readonly string[] s_volumes = ["passwords", "applications"];
 
     /// <summary>Returns the name of the file with the password of an application's user.</summary>
     public static string FileOf(string user) => $"redis-password-{user}";
@@ -26,7 +26,9 @@ internal static class MountedSecrets
 
         // Fall back to a pod's spec, because the StatefulSet is missing while it is being recreated.
         var pod = sets.FirstOrDefault()?.Spec.Template.Spec ?? (await access.Pods.ListAsync()).FirstOrDefault()?.Spec;
-        var sources = pod?.Volumes?.FirstOrDefault(volume => volume.Name == Volume)?.Projected?.Sources ?? [];
+        var sources = (pod?.Volumes ?? [])
+            .Where(volume => s_volumes.Contains(volume.Name, StringComparer.Ordinal))
+            .SelectMany(volume => volume.Projected?.Sources ?? []);
         var projectionsBySecret = sources
             .Select(source => source.Secret)
             .OfType<V1SecretProjection>()
@@ -42,10 +44,11 @@ internal static class MountedSecrets
             var holdsUsers = items.Exists(item => item.Path == AclUsers.Application);
             foreach (var (key, value) in data ?? new Dictionary<string, string>(StringComparer.Ordinal))
             {
-                if (items.Find(item => item.Key == key) is { } item)
+                // One key may be mounted under several names, such as a PEM file that holds both the certificate and its private key.
+                foreach (var item in items.Where(item => item.Key == key))
                     files[item.Path] = value;
-                else if (holdsUsers && key.StartsWith(FileOf(""), StringComparison.Ordinal))
-                    files[key] = value;
+                if (holdsUsers && key.StartsWith(FileOf(""), StringComparison.Ordinal))
+                    files.TryAdd(key, value);
             }
         }
 

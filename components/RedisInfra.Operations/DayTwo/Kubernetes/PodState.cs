@@ -46,7 +46,7 @@ internal static class PodState
     private static V1PodCondition? ConditionOf(V1Pod pod, string type) => pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == type);
 
     private static V1ContainerStatus? ServerOf(V1Pod pod) =>
-        pod.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == pod.Spec.Containers[0].Name);
+        pod.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == PodClient.ServerSpecOf(pod).Name);
 
     private static string ReasonOf(V1ContainerStatus? container)
     {

@@ -40,7 +40,7 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
     {
         var secrets = await _objects.ReadSecretsAsync(stop);
         var accepted = SecretContent.Of(secrets.Internal).GetValueOrDefault(SecretLayout.AcceptedKey, "");
-        var authorities = SecretContent.Of(secrets.Certificate).GetValueOrDefault("ca.crt", "");
+        var authorities = (await MountedSecrets.ReadAsync(access)).GetValueOrDefault("ca.crt", "");
         await WaitForPodsAsync("has not received the current Secrets", async (pod, isFirstTry) =>
         {
             var mounted = (await access.Pods.ExecAsync(pod, ["sh", "-c", PrintMounted], stop)).Output;

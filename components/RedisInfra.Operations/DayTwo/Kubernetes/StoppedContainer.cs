@@ -40,7 +40,7 @@ internal static class StoppedContainer
 
     private static V1EphemeralContainer RepairContainerFor(V1Pod pod, string verb)
     {
-        var server = pod.Spec.Containers[0];
+        var server = PodClient.ServerSpecOf(pod);
         var scripts = server.VolumeMounts.First(mount => mount.Name == "scripts").MountPath;
         return new()
         {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
@@ -17,6 +18,11 @@ public sealed record AuthSettings
     public string? ExistingSecret { get; init; }
 
     internal object? ExistingSecretInput { get; set; }
+
+    /// <summary>The key of the default user's password in <see cref="ExistingSecret"/>. Default <c>redis-password</c>.</summary>
+    /// <example>password</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? PasswordKey { get; init; }
 
     /// <summary>ACL users for applications, by user name. Default: none, so all applications share the user <see cref="AclUsers.Application"/>.</summary>
     /// <example>{ "shop": { "keys": ["shop:*"], "commands": "readwrite" } }</example>

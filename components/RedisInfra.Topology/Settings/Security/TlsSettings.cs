@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RedisInfra.Topology;
 
 /// <summary>TLS for client connections and connections between nodes. With TLS, no port accepts plain text.</summary>
@@ -15,13 +17,33 @@ public sealed record TlsSettings
 
     /// <summary>
     /// For <see cref="TlsIssuer.ExistingSecret"/>, the Secret with <c>tls.crt</c>, <c>tls.key</c> and <c>ca.crt</c>. For
-    /// <see cref="TlsIssuer.CertManager"/>, the ClusterIssuer that signs the certificates. Not allowed with other issuers.
+    /// <see cref="TlsIssuer.CertManager"/>, the ClusterIssuer or Issuer that signs the certificates. Not allowed with other issuers.
     /// </summary>
     /// <example>redis-tls</example>
     [Reference]
     public string? Source { get; init; }
 
     internal object? SourceInput { get; set; }
+
+    /// <summary>For <see cref="TlsIssuer.CertManager"/>, the kind of <see cref="Source"/>. Default <c>ClusterIssuer</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public CertManagerIssuerKind SourceKind { get; init; }
+
+    /// <summary>
+    /// For <see cref="TlsIssuer.ExistingSecret"/> and <see cref="TlsIssuer.CertManager"/>, a separate Secret that holds the CA's certificate. Default: the
+    /// CA is in the certificate's Secret.
+    /// </summary>
+    /// <example>company-ca</example>
+    [Reference]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? CaSecret { get; init; }
+
+    internal object? CaSecretInput { get; set; }
+
+    /// <summary>The key names in the Secrets of <see cref="Source"/> and <see cref="CaSecret"/>. Default: those that cert-manager writes.</summary>
+    /// <example>{ "certificate": "cert.pem", "key": "key.pem", "authority": "ca.pem" }</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TlsSecretKeys? SecretKeys { get; init; }
 
     /// <summary>For <see cref="TlsIssuer.Files"/>, the paths of the PEM files. Not allowed with other issuers.</summary>
     /// <remarks>

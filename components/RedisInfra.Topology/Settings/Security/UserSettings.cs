@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
@@ -67,4 +68,12 @@ public sealed record UserSettings
 
     /// <summary>Whether nodes still accept this user's previous password. Default: the value of <c>auth.acceptFormer</c>.</summary>
     public bool? AcceptFormer { get; init; }
+
+    /// <summary>
+    /// The key of this user's password in <c>auth.existingSecret</c>. Setting, changing or removing it restarts the pods one at a time. Default
+    /// <c>redis-password-NAME</c>.
+    /// </summary>
+    /// <example>shop-password</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? PasswordKey { get; init; }
 }

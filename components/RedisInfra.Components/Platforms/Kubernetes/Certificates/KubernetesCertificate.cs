@@ -49,14 +49,14 @@ internal static class KubernetesCertificate
                     StringData = Output.CreateSecret(credentials.Secrets.Apply(s => FilesOf(s.Certificates[Name]))),
                 }, request.Child());
                 break;
-            case { Enabled: true, Issuer: TlsIssuer.CertManager, Source: { } issuer }:
+            case { Enabled: true, Issuer: TlsIssuer.CertManager, Source: { } issuer, SourceKind: var kind }:
                 yield return new ManagedCertificate($"{request.Name}-certificate", new ManagedCertificateArgs
                 {
                     Metadata = metadata.Of(names.Certificate, "certificate"),
                     Spec = new ManagedCertificateSpecArgs
                     {
                         SecretName = names.Certificate,
-                        IssuerRef = new InputMap<string> { { "kind", "ClusterIssuer" }, { "name", issuer } },
+                        IssuerRef = new InputMap<string> { { "kind", WireName.Of(kind) }, { "name", issuer } },
                         DnsNames = [.. hosts.Where(h => !IPAddress.TryParse(h, out _))],
                         IpAddresses = [.. hosts.Where(h => IPAddress.TryParse(h, out _))],
                     },

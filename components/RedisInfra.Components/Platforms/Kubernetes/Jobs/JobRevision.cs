@@ -14,7 +14,8 @@ internal static class JobRevision
     public static Output<string> Of(RedisPlan plan, KubernetesPlatform platform, RedisSettings settings, Credentials credentials)
     {
         var scripts = string.Concat(KubernetesFiles.AllScripts.Values);
-        return credentials.Fingerprint($"{plan.Fingerprint} {JsonSerializer.Serialize(platform)} {JsonSerializer.Serialize(settings)} {scripts}");
+        var patches = string.Concat(platform.Patches);
+        return credentials.Fingerprint($"{plan.Fingerprint} {JsonSerializer.Serialize(platform)} {JsonSerializer.Serialize(settings)} {scripts}{patches}");
     }
 
     /// <summary>Under the Pulumi CLI, returns a value that changes with <paramref name="revision"/> and never returns to an earlier one.</summary>

@@ -14,7 +14,8 @@ namespace RedisInfra.Components.Kubernetes;
 /// <summary>Registers the backup CronJob. Its pods have the same restrictions as all others, plus egress to the backup storage.</summary>
 internal sealed class KubernetesBackup(PlatformRequest request, KubernetesPlatform platform, KubernetesNames names, Metadata metadata)
 {
-    private const string Purpose = "backup";
+    public const string Purpose = "backup";
+
     private const string Volume = "/backups";
     private const string CredentialsPath = "/etc/redis-backup";
     private const int Retries = 2;

@@ -32,7 +32,7 @@ internal sealed class KubernetesJobs(
     /// <summary>Registers the Job that bootstraps, repairs and rescales the deployment.</summary>
     public (Job Job, TrackedInput? Revision) Form(IEnumerable<Resource> after)
     {
-        var container = _pods.Container("form", platform.Image, "64Mi", "50m");
+        var container = _pods.Container("form", platform.Image, platform.Resources.Form ?? new(), "64Mi", "50m");
         container.Command = ["sh", $"{Pods.ScriptsPath}/push.sh"];
         var (revision, input) = JobRevision.NeverRepeating(request, Revision);
 
@@ -129,7 +129,7 @@ internal sealed class KubernetesJobs(
             .. _pods.PasswordsMount(),
             .. _pods.ApplicationsMount(),
         ]);
-        var spec = _pods.Spec(restartPolicy);
+        var spec = _pods.Spec(restartPolicy, purpose == KubernetesBackup.Purpose ? platform.BackupServiceAccount : null);
         if (account is not null)
         {
             spec.ServiceAccountName = account;

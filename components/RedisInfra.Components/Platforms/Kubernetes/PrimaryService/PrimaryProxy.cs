@@ -51,7 +51,7 @@ internal sealed class PrimaryProxy(PlatformRequest request, RedisPlan plan, Kube
     private PodTemplateSpecArgs Template(string configMap, string restartHash)
     {
         var spec = _pods.Spec("Always");
-        var placement = new Placement(platform.Spread, metadata, Component, shard: null);
+        var placement = new Placement(platform, metadata, Component, shard: null);
         spec.Affinity = placement.AntiAffinity();
         spec.TopologySpreadConstraints = [placement.OverZones(), placement.OverHosts()];
         spec.Containers = [Container()];

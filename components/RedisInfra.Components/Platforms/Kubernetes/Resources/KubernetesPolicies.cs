@@ -16,7 +16,8 @@ internal sealed class KubernetesPolicies(
 {
     public IEnumerable<Resource> Register()
     {
-        yield return Account(request, request.Name, metadata.Of(names.Deployment, "account"), platform);
+        if (platform.ServiceAccount is null)
+            yield return Account(request, request.Name, metadata.Of(names.Deployment, "account"), platform);
 
         // All data pods share one budget, so a drain evicts them one at a time even if a Redis Cluster has one StatefulSet per shard.
         yield return Budget("data");

@@ -13,7 +13,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         .. new ExternalAccessRules(platform, topology.Shape(settings), settings.Networking).Errors(),
         .. PrimaryServiceRules.Errors(platform, topology.Shape(settings)), .. PodIdentity.Errors(platform.SecurityContext),
         .. PodAdditionRules.Errors(platform, topology.Shape(settings)), .. ResourceRules.Errors(platform),
-        .. ModuleBundle.ValidateImage(platform.Image, settings),
+        .. ModuleBundle.ValidateImage(platform.Image, settings), .. PatchRules.Errors(platform),
     ];
 
     private IEnumerable<SettingError> Allowed()
@@ -42,7 +42,8 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
                 ("platform.storage.class", platform.Storage.Class),
                 ("platform.storage.existingClaim", platform.Storage.ExistingClaim),
                 ("platform.priorityClass", platform.PriorityClass),
-                ("auth.existingSecret", settings.Auth.ExistingSecret),
+                ("auth.existingSecret", settings.Auth.ExistingSecret), ("tls.caSecret", settings.Tls.CaSecret),
+                ("platform.serviceAccount", platform.ServiceAccount), ("platform.backupServiceAccount", platform.BackupServiceAccount),
                 ("platform.service.host", platform.Service.Host), ("platform.clusterDomain", platform.ClusterDomain),
                 .. platform.ImagePullSecrets.Select((n, i) => ($"platform.imagePullSecrets[{i}]", (string?)n)),
             ]),
@@ -53,13 +54,15 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         where setting.Found is not null && !pattern.IsMatch(setting.Found)
         select new SettingError(setting.Path, setting.Found, $"must be a Kubernetes name: {allowed}");
 
-    private IEnumerable<SettingError> Images() =>
-        from setting in ((string Path, string? Image)[])
+    private IEnumerable<SettingError> Images() => UnpinnedImages(
         [
             ("platform.image", platform.Image), ("platform.exporterImage", platform.ExporterImage),
             ("platform.verificationImage", platform.VerificationImage), ("platform.primaryService.image", platform.PrimaryService.Image),
             .. platform.Sidecars.Select((s, i) => ($"platform.sidecars[{i}].image", (string?)s.Image)),
-        ]
+        ]);
+
+    public static IEnumerable<SettingError> UnpinnedImages(IEnumerable<(string Path, string? Image)> images) =>
+        from setting in images
         where setting.Image is not null && !IsPinned(setting.Image)
         select new SettingError(setting.Path, setting.Image,
             "must be pinned to a version; use a tag other than `latest`, preferably with a digest, as in `redis:8.8.3@sha256:…`");
@@ -106,7 +109,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
             || label.Key.StartsWith("redisinfra.io/", StringComparison.Ordinal)
         select new SettingError($"platform.labels.{label.Key}", label.Value, "is reserved for redisinfra; remove this label");
 
-    private static IEnumerable<SettingError> Syntax(string path, IEnumerable<KeyValuePair<string, string>> pairs, bool values) =>
+    public static IEnumerable<SettingError> Syntax(string path, IEnumerable<KeyValuePair<string, string>> pairs, bool values) =>
         from pair in pairs
         where !KeyPattern().IsMatch(pair.Key) || (values && !ValuePattern().IsMatch(pair.Value))
         select new SettingError($"{path}.{pair.Key}", pair.Value,

@@ -62,7 +62,9 @@ internal static class PodAdditionRules
         }
     }
 
-    private static bool IsFreeMountPath(string? path) =>
+    public static bool IsOwnVolume(string? name) => s_volumes.Contains(name, StringComparer.Ordinal);
+
+    public static bool IsFreeMountPath(string? path) =>
         path is not null
         && path.StartsWith('/')
         && !path.Contains(':', StringComparison.Ordinal)

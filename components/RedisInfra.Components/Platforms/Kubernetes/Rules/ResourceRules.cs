@@ -15,18 +15,16 @@ internal static partial class ResourceRules
             ("exporter", platform.Resources.Exporter, MemorySize.Mebibytes(32)),
             ("proxy", platform.Resources.Proxy, MemorySize.Mebibytes(64)),
             ("jobs", platform.Resources.Jobs, MemorySize.Mebibytes(128)),
+            ("form", platform.Resources.Form ?? new(), MemorySize.Mebibytes(64)),
         ];
-        (string Path, string? Cpu)[] cpus =
+        SettingError[] cpuErrors =
         [
-            ("platform.cpu.request", platform.Cpu.Request), ("platform.cpu.limit", platform.Cpu.Limit),
-            .. roles.Select(r => ($"platform.resources.{r.Role}.cpu", r.Requested.Cpu)),
-            .. platform.Sidecars.Select((s, i) => ($"platform.sidecars[{i}].cpu", (string?)s.Cpu)),
+            .. CpuErrors(("platform.cpu.request", platform.Cpu.Request), ("platform.cpu.limit", platform.Cpu.Limit)),
+            .. roles.SelectMany(r => CpuErrors($"platform.resources.{r.Role}", r.Requested.Cpu, r.Requested.CpuLimit)),
+            .. platform.Sidecars.SelectMany((s, i) => CpuErrors($"platform.sidecars[{i}]", s.Cpu, s.CpuLimit)),
         ];
-        foreach (var (path, cpu) in cpus)
-        {
-            if (cpu is not null && !CpuPattern().IsMatch(cpu))
-                yield return new(path, cpu, "must be a Kubernetes CPU quantity, such as 2, 0.5 or 500m");
-        }
+        foreach (var error in cpuErrors)
+            yield return error;
 
         foreach (var (role, requested, minimum) in roles)
         {
@@ -36,14 +34,26 @@ internal static partial class ResourceRules
                     $"must be at least {minimum}, or the container would run out of memory");
             }
         }
-
-        if (platform.Cpu is { Limit: { } limit, Request: { } request } && IsLessCpu(limit, request))
-            yield return new("platform.cpu.limit", limit, $"must be at least `platform.cpu.request`, {request}");
     }
 
     /// <summary>Returns false if either value is not a CPU quantity, which another rule reports.</summary>
-    private static bool IsLessCpu(string left, string right) =>
+    public static bool IsLessCpu(string left, string right) =>
         CpuPattern().IsMatch(left) && CpuPattern().IsMatch(right) && Millicores(left) < Millicores(right);
+
+    private static IEnumerable<SettingError> CpuErrors(string container, string? request, string? limit) =>
+        CpuErrors(($"{container}.cpu", request), ($"{container}.cpuLimit", limit));
+
+    private static IEnumerable<SettingError> CpuErrors((string Path, string? Cpu) request, (string Path, string? Cpu) limit)
+    {
+        foreach (var (path, cpu) in new[] { request, limit })
+        {
+            if (cpu is not null && !CpuPattern().IsMatch(cpu))
+                yield return new(path, cpu, "must be a Kubernetes CPU quantity, such as 2, 0.5 or 500m");
+        }
+
+        if (request.Cpu is not null && limit.Cpu is not null && IsLessCpu(limit.Cpu, request.Cpu))
+            yield return new(limit.Path, limit.Cpu, $"must be at least `{request.Path}`, {request.Cpu}");
+    }
 
     private static decimal Millicores(string cpu) =>
         cpu.EndsWith('m') ? decimal.Parse(cpu[..^1], CultureInfo.InvariantCulture) : 1000 * decimal.Parse(cpu, CultureInfo.InvariantCulture);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RedisInfra.Components;
 
 /// <summary>Memory and CPU for the containers that hold no data.</summary>
@@ -12,6 +14,10 @@ public sealed record RoleResources
     /// <summary>Each proxy of <c>primaryService</c>. Default 128Mi and 100m.</summary>
     public ContainerResources Proxy { get; init; } = new();
 
-    /// <summary>The verification and backup Jobs. Default 256Mi and 100m. Increase these if the deployment has many keys. The form Job always has 64Mi and 50m.</summary>
+    /// <summary>The verification and backup Jobs. Default 256Mi and 100m. Increase these if the deployment has many keys.</summary>
     public ContainerResources Jobs { get; init; } = new();
+
+    /// <summary>The form Job. Default 64Mi and 50m.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ContainerResources? Form { get; init; }
 }

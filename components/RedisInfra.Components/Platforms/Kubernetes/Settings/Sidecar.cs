@@ -38,6 +38,11 @@ public sealed record Sidecar
     /// <summary>The CPU request. Default 20m.</summary>
     public string Cpu { get; init; } = "20m";
 
+    /// <summary>The CPU limit. Default: no limit.</summary>
+    /// <example>200m</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? CpuLimit { get; init; }
+
     /// <summary>Whether the node's data volume is mounted read-only at <c>/data</c>. Default: no.</summary>
     public bool ReadsData { get; init; }
 }
