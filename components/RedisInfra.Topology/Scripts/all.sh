@@ -39,6 +39,9 @@
 # Monitor
 . "$SCRIPTS/monitor.sh"
 . "$SCRIPTS/monitor-replica.sh"
+. "$SCRIPTS/fast-failover.sh"
+. "$SCRIPTS/fence.sh"
+. "$SCRIPTS/sync-backoff.sh"
 . "$SCRIPTS/monitor-sentinel.sh"
 . "$SCRIPTS/monitor-pod.sh"
 . "$SCRIPTS/ready.sh"
