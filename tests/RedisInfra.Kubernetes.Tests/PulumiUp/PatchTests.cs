@@ -9,7 +9,7 @@ public sealed class PatchTests
         patches: [
                 { role: jobs, patch: "metadata: { annotations: { example.com/inject: 'false' } }" },
                 { role: data, patch: "spec: { affinity: null, containers: [{ name: redis, env: [{ name: TEAM, value: checkout }], readinessProbe: { periodSeconds: 5 } }] }" },
-                { kind: PodDisruptionBudget, patch: "spec: { maxUnavailable: null, minAvailable: 0 }" } ]
+                { kind: PodDisruptionBudget, patch: "spec: { maxUnavailable: 0 }" } ]
         """;
 
     [ClusterFact(Effort.Thorough)]

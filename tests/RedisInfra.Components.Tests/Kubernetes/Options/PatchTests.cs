@@ -81,13 +81,13 @@ public sealed class PatchTests
         var plain = await DeployAsync();
         var patched = await DeployAsync(
             Patch(role: null, PatchKind.NetworkPolicy, "spec: { egress: [{ ports: [{ port: 15012 }] }] }"),
-            Patch(PatchRole.Sentinel, PatchKind.PodDisruptionBudget, "spec: { maxUnavailable: null, minAvailable: 2 }"));
+            Patch(PatchRole.Sentinel, PatchKind.PodDisruptionBudget, "spec: { maxUnavailable: 2 }"));
 
         var rules = Manifests(patched, "NetworkPolicy").Single().List("egress");
         Assert.Equal(Manifests(plain, "NetworkPolicy").Single().List("egress").Count + 1, rules.Count);
         Assert.Equal(15012, (int?)rules[^1]["ports"]![0]!["port"]);
         var budget = Manifests(patched, "PodDisruptionBudget").Last()["spec"]!;
-        Assert.Equal((null, 2), ((int?)budget["maxUnavailable"], (int?)budget["minAvailable"]));
+        Assert.Equal(2, (int?)budget["maxUnavailable"]);
         Assert.NotEqual(RevisionOf(Manifests(plain, "Job").First()), RevisionOf(Manifests(patched, "Job").First()));
     }
 
@@ -116,7 +116,8 @@ public sealed class PatchTests
     [InlineData(PatchKind.StatefulSet, "metadata: { name: other }", ".metadata.name", "patch-refused")]
     [InlineData(PatchKind.Service, "spec: { selector: { a: b } }", ".spec.selector", "patch-refused")]
     [InlineData(PatchKind.NetworkPolicy, "spec: { ingress: null }", ".spec.ingress", "patch-refused")]
-    [InlineData(PatchKind.PodDisruptionBudget, "spec: { minAvailable: 2 }", ".spec.minAvailable", "conflicting-settings")]
+    [InlineData(PatchKind.PodDisruptionBudget, "spec: { minAvailable: 2 }", ".spec.minAvailable", "patch-refused")]
+    [InlineData(PatchKind.PodDisruptionBudget, "spec: { maxUnavailable: null }", ".spec.maxUnavailable", "patch-refused")]
     public void A_malformed_or_unsafe_patch_is_refused(PatchKind kind, string patch, string path, string code)
     {
         var error = Assert.Single(ErrorsOf(Patch(role: null, kind, patch)));

@@ -21,7 +21,7 @@ public sealed record KubernetesPatch
     /// with an <c>image</c> is added as written, so give it the <c>securityContext</c> and <c>resources</c> that your namespace requires.
     /// </para>
     /// <para>
-    /// A patch cannot change selectors, commands, hooks, ports, the checks of the startup and readiness probes, or the generated variables, volumes and
+    /// A patch cannot change selectors, commands, hooks, ports, what the probes check, or the generated variables, volumes and
     /// mounts. It also cannot change images, limits, user ids or the ServiceAccount, which have their own settings.
     /// </para>
     /// </remarks>

@@ -13,7 +13,7 @@ public enum PatchKind
     [JsonStringEnumMemberName("StatefulSet")]
     StatefulSet,
 
-    /// <summary>The proxies. Accepts <c>minReadySeconds</c>, <c>revisionHistoryLimit</c> and <c>strategy</c>.</summary>
+    /// <summary>The proxies. Accepts <c>minReadySeconds</c> and <c>revisionHistoryLimit</c>.</summary>
     [JsonStringEnumMemberName("Deployment")]
     Deployment,
 
@@ -29,7 +29,7 @@ public enum PatchKind
     [JsonStringEnumMemberName("Service")]
     Service,
 
-    /// <summary>Accepts <c>maxUnavailable</c>, <c>minAvailable</c> and <c>unhealthyPodEvictionPolicy</c>.</summary>
+    /// <summary>Accepts <c>maxUnavailable</c> and <c>unhealthyPodEvictionPolicy</c>.</summary>
     [JsonStringEnumMemberName("PodDisruptionBudget")]
     PodDisruptionBudget,
 

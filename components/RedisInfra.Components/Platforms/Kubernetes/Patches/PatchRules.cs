@@ -40,15 +40,14 @@ internal static class PatchRules
     private static (PatchRole[] Roles, string[] Fields) Allowed(PatchKind kind) => kind switch
     {
         PatchKind.StatefulSet => ([PatchRole.Data, PatchRole.Sentinel], ["minReadySeconds", "revisionHistoryLimit"]),
-        PatchKind.Deployment => ([PatchRole.Proxy], ["minReadySeconds", "revisionHistoryLimit", "strategy"]),
+        PatchKind.Deployment => ([PatchRole.Proxy], ["minReadySeconds", "revisionHistoryLimit"]),
         PatchKind.Job => ([PatchRole.Jobs], ["activeDeadlineSeconds", "backoffLimit"]),
         PatchKind.CronJob => (
             [PatchRole.Jobs, PatchRole.Backup],
             ["suspend", "timeZone", "startingDeadlineSeconds", "successfulJobsHistoryLimit", "failedJobsHistoryLimit"]),
         PatchKind.Service => ([PatchRole.Data, PatchRole.Sentinel], ["sessionAffinity", "sessionAffinityConfig", "trafficDistribution"]),
-        PatchKind.PodDisruptionBudget => (
-            [PatchRole.Data, PatchRole.Sentinel, PatchRole.Proxy],
-            ["maxUnavailable", "minAvailable", "unhealthyPodEvictionPolicy"]),
+        // Not minAvailable, which excludes maxUnavailable: the dry run of a preview keeps a removed field, so the API server would see both.
+        PatchKind.PodDisruptionBudget => ([PatchRole.Data, PatchRole.Sentinel, PatchRole.Proxy], ["maxUnavailable", "unhealthyPodEvictionPolicy"]),
         PatchKind.NetworkPolicy => ([], ["ingress", "egress"]),
         _ => (Enum.GetValues<PatchRole>(), []),
     };
@@ -110,9 +109,8 @@ internal static class PatchRules
                 yield return member.Refusal($"{Needed} or a setting decides it; a {kind} accepts {string.Join(", ", allowed)}");
             else if (kind == PatchKind.NetworkPolicy && member.Removes)
                 yield return member.Refusal("the nodes need the generated rules; list only the rules to add");
+            else if (member is { Name: "maxUnavailable", Removes: true })
+                yield return member.Refusal("a budget without it would block every drain; set a number or a percentage");
         }
-
-        if (kind == PatchKind.PodDisruptionBudget && spec["minAvailable"] is { Removes: false } minimum && spec["maxUnavailable"] is not { Removes: true })
-            yield return minimum.Error("cannot be combined with the budget's `maxUnavailable`; add `maxUnavailable: null`", "conflicting-settings");
     }
 }

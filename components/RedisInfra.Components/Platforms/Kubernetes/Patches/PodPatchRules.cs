@@ -48,8 +48,9 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
             [
                 "startupProbe.exec", "startupProbe.httpGet", "startupProbe.tcpSocket", "startupProbe.grpc",
                 "readinessProbe.exec", "readinessProbe.httpGet", "readinessProbe.tcpSocket", "readinessProbe.grpc",
+                "livenessProbe.exec", "livenessProbe.httpGet", "livenessProbe.tcpSocket", "livenessProbe.grpc",
             ],
-            "this check decides when a drain or a rollout may take the next pod; change only the probe's timing"),
+            "the checks decide when a server is restarted, and when a drain may take the next pod; change only the probe's timing"),
     ];
 
     /// <summary>The containers of <c>platform.sidecars</c> and of earlier patches, which a patch may change freely.</summary>
