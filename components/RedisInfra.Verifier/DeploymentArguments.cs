@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Verifier;
 
@@ -38,7 +39,7 @@ internal sealed class DeploymentArguments
         var json = await File.ReadAllTextAsync(parsed.GetRequiredValue(_target).FullName, stop);
         var deployment = RunningDeployment.FromJson(json) with { ReachableFromHere = true };
         if (parsed.GetValue(_password) is { } password)
-            deployment = deployment with { Password = (await File.ReadAllTextAsync(password.FullName, stop)).Trim() };
+            deployment = deployment.WithPasswordFile(AclUsers.Application, await File.ReadAllTextAsync(password.FullName, stop));
         if (parsed.GetValue(_certificates) is { } certificates)
         {
             Task<string> Read(string file) => File.ReadAllTextAsync(Path.Combine(certificates.FullName, file), stop);
@@ -49,11 +50,7 @@ internal sealed class DeploymentArguments
         }
 
         foreach (var userAndFile in (parsed.GetValue(_userPasswords) ?? []).Select(w => w.Split('=', 2)))
-        {
-            var user = deployment.Users![userAndFile[0]] with { Password = (await File.ReadAllTextAsync(userAndFile[1], stop)).Trim() };
-            deployment = deployment with { Users = deployment.Users.SetItem(userAndFile[0], user) };
-        }
-
+            deployment = deployment.WithPasswordFile(userAndFile[0], await File.ReadAllTextAsync(userAndFile[1], stop));
         return deployment;
     }
 }

@@ -30,6 +30,8 @@ internal sealed class RollingRestart(
         var maintenance = NodeMaintenance.Of(deployment, time);
         await maintenance.RequireSteadyAsync(stop);
         var healthy = await WaitUntilHealthyAsync(stop);
+        if (healthy.Problems.FirstOrDefault(problem => nodes.Any(node => FullDisk.IsAbout(node, problem))) is { } full)
+            throw CommandException.Failed("restart-failed", $"{full}. Nothing was stopped, because the node could neither save its data nor synchronize");
         var primariesLast = healthy.Nodes.OrderBy(current => current.Role == NodeRole.Primary);
         var ordered = primariesLast.SelectMany(current => nodes.Where(node => node.Name == current.Name)).ToList();
         foreach (var node in ordered)
@@ -49,13 +51,13 @@ internal sealed class RollingRestart(
     private async Task<DeploymentStatus> WaitUntilHealthyAsync(CancellationToken stop)
     {
         static bool IsHealthy(DeploymentStatus status) => status.Problems.All(status.ServiceProblems.Contains);
-        static bool CannotRecover(DeploymentStatus status) => status.Problems.Any(problem => problem.Contains(Diagnosis.ExpiredCertificate, StringComparison.Ordinal));
+        static bool Has(DeploymentStatus status, string code) => status.Problems.Any(problem => problem.Contains(code, StringComparison.Ordinal));
+        static bool CannotRecover(DeploymentStatus status) => Has(status, Diagnosis.ExpiredCertificate) || Has(status, FullDisk.Code);
 
         var current = await Polling.UntilAsync(() => status(deployment), read => IsHealthy(read) || CannotRecover(read), _timeout, s_pause, time, stop);
-        return IsHealthy(current)
-            ? current
-            : throw CommandException.Failed(
-                "deployment-unhealthy",
-                $"{deployment.Name}: {string.Join("; ", current.Problems)}. No further node was stopped. Run `{upCommand}` to repair the deployment");
+        if (IsHealthy(current))
+            return current;
+        var remedy = Has(current, FullDisk.Code) ? "A restart frees no space" : $"Run `{upCommand}` to repair the deployment";
+        throw CommandException.Failed("deployment-unhealthy", $"{deployment.Name}: {string.Join("; ", current.Problems)}. No further node was stopped. {remedy}");
     }
 }

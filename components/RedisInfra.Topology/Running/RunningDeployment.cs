@@ -90,6 +90,9 @@ public sealed record RunningDeployment
         (SentinelMaster is null ? DataNodes : Sentinels).Select(n => n.Address),
         SentinelMaster, User, Password, Tls, failsOver: Service is null && Shape.ReplicasPerPrimary > 0);
 
+    /// <summary>The users whose password ends in a newline in the platform's secret. The nodes and this description have it without.</summary>
+    internal ImmutableArray<string> UsersWithTrimmedPassword { get; init; } = [];
+
     public string ToJson() => JsonSerializer.Serialize(this, s_json);
 
     public static RunningDeployment FromJson(string json) =>

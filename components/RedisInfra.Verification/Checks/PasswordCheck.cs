@@ -22,7 +22,7 @@ internal sealed class PasswordCheck() : Check("password")
         var summary = context.Deployment.Service is null
             ? $"{Count(nodes.Length, "node")} rejected missing and wrong passwords, and denied admin commands to the default user"
             : $"{Count(nodes.Length, "endpoint")} rejected missing and wrong passwords";
-        return new Finding(problems, summary);
+        return new Finding(problems, summary) { Warning = PasswordFiles.FindNewlines(context.Deployment) };
     }
 
     private static async Task<IEnumerable<string>> CheckNodeAsync(VerificationContext context, RunningNode node)

@@ -12,7 +12,8 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
     /// <summary>The code of a problem that neither waiting nor a restart solves.</summary>
     public const string ExpiredCertificate = "[certificate-expired]";
 
-    private const int LogLines = 300;
+    // A replica without a link logs five lines a second, which must not hide the cause while it backs off for some minutes.
+    private const int LogLines = 3000;
 
     private static readonly TimeSpan s_logTimeout = TimeSpan.FromSeconds(10);
 
@@ -33,22 +34,17 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
     });
 
     /// <summary>Explains replicas without a link. The cause is as often in the primary's log as in the replica's.</summary>
-    public Task<string[]> OfBrokenLinksAsync()
+    public async Task<string[]> OfBrokenLinksAsync()
     {
-        var shards = readings.Where(r => r.Replication is { IsPrimary: false, LinkUp: false }).Select(r => r.Node.Shard).ToHashSet();
-        return CollectAsync(readings.Where(r => shards.Contains(r.Node.Shard) && r.Replication is { LinkUp: false }), async reading =>
-        {
-            if (reading.Node.Control?.Log is null)
-                return [.. DetectResyncLoop(reading)];
-            return await FindCausesInLogAsync(reading.Node, isFailing: !reading.Replication!.IsPrimary);
-        });
+        var shards = readings.Where(r => r.Replication is { LinkUp: false })
+            .GroupBy(r => r.Node.Shard)
+            .Where(shard => shard.Any(r => !r.Replication!.IsPrimary));
+        return [.. (await Task.WhenAll(shards.Select(OfBrokenLinksInAsync))).SelectMany(causes => causes)];
     }
 
     public Task<string[]> OfFailedSavesAsync() => CollectAsync(
         readings.Where(r => r.Info is not null && PersistenceCheck.FailedSaves(r.Node, r.Info).Any()),
-        async reading => IsDiskFull(reading.Node)
-            ? [$"{reading.Node.Name}: the disk that holds {reading.Node.Data} is full. Free space [disk-full]"]
-            : await FindCausesInLogAsync(reading.Node, isFailing: true));
+        reading => FindCausesAsync(reading.Node, isFailing: true));
 
     private async Task<CheckResult> WithCausesAsync(CheckResult result)
     {
@@ -67,10 +63,19 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
     private static async Task<string[]> CollectAsync(IEnumerable<NodeReading> suspects, Func<NodeReading, Task<string[]>> causes) =>
         [.. (await Task.WhenAll(suspects.Select(causes))).SelectMany(c => c)];
 
-    // Checks the disk directly, because a local node's log is on the same disk and cannot record that it is full.
-    private static bool IsDiskFull(RunningNode node) => Directory.Exists(node.Data) && new DriveInfo(node.Data).AvailableFreeSpace < 1024 * 1024;
+    /// <param name="shard">The primary, and the replicas that have no link to it.</param>
+    private async Task<string[]> OfBrokenLinksInAsync(IGrouping<int?, NodeReading> shard)
+    {
+        var causes = await CollectAsync(shard, reading => FindCausesAsync(reading.Node, isFailing: !reading.Replication!.IsPrimary));
 
-    // Without a log, a high sync_full count is the only sign that the replica output buffer overflows.
+        // A full volume makes the syncs repeat too.
+        return causes.Length > 0 ? causes : [.. shard.Where(r => r.Node.Control?.Log is null).SelectMany(DetectResyncLoop)];
+    }
+
+    private async Task<string[]> FindCausesAsync(RunningNode node, bool isFailing) =>
+        FullDisk.FindOnThisMachine(node) is { } full ? [full] : await FindCausesInLogAsync(node, isFailing);
+
+    // Without the diagnosis script, a high sync_full count is the only sign that the replica output buffer overflows.
     private IEnumerable<string> DetectResyncLoop(NodeReading reading)
     {
         if (reading.Info!.Number("sync_full") is { } syncs && syncs > context.Shape.DataNodes)
@@ -102,6 +107,7 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
             {
                 _ when RedisFailure.IsTimedOut(failure) => "The node is frozen, overloaded or cut off, or a long command blocks it",
                 AuthenticationException => "The TLS handshake failed. Check the certificates' CA and expiry",
+                GatewayException => "The server is not running, or the machine that runs it is down",
                 IOException => "It closes the connection. It is at maxclients, or its TLS settings differ from the plan",
                 _ => "Run the update to start it",
             };
@@ -137,11 +143,19 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
     private async Task<string[]> FindCausesInLogAsync(RunningNode node, bool isFailing)
     {
         if (node.Control?.Log is not { } log)
-            return [];
+            return await FindFullVolumeAsync(node) is { } full ? [full] : [];
         var readLog = string.Create(CultureInfo.InvariantCulture, $"(LINES={LogLines} FOLLOW=; {log}) 2>&1");
         var script = NodeScripts.All[NodeScripts.Diagnosis];
         var command = $"{readLog} | sh -c {ShellWord.Of(script)} sh {ShellWord.Of(node.Name)} {(isFailing ? "failing" : "")}";
         var result = await ShellProcess.ReadAsync(command, s_logTimeout, context.Time, CancellationToken.None);
         return result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
+
+    private async Task<string?> FindFullVolumeAsync(RunningNode node)
+    {
+        if (context.Deployment.Gateway is not INodeLogs logs)
+            return null;
+        using var timeout = new CancellationTokenSource(s_logTimeout, context.Time);
+        return FullDisk.FindInLog(node, await logs.ReadLogAsync(node, LogLines, timeout.Token));
     }
 }

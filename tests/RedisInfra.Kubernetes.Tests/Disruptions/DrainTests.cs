@@ -40,6 +40,12 @@ public sealed class DrainTests(ITestOutputHelper output)
                     $"{pod.Name()} to be ready",
                     async () => (await data.Namespace.ExecAsync(pod.Name(), "sh", "/opt/redis-node/node.sh", "ready")).ExitCode == 0);
             }
+
+            var status = await data.Namespace.UntilAsync(
+                async () => (await data.RunAsync("status", "--json")).ToString(),
+                text => text.Contains("[node-not-ready]", StringComparison.Ordinal));
+            Assert.Contains($"{primary}: its Kubernetes node {node} ", status, StringComparison.Ordinal);
+            Assert.DoesNotContain("maxclients", status, StringComparison.Ordinal);
         });
     }
 

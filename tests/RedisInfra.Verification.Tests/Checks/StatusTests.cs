@@ -81,6 +81,38 @@ public sealed class StatusTests
         MessageAssert.Contains("d-0 ... 35 ... memory.replicaBuffer ... [resync-loop]", (await ReadAsync(Deployments.Replication, nodes)).Problems[^1]);
     }
 
+    [Theory]
+    [InlineData("# Unable to AUTH to MASTER: -WRONGPASS", "d-1: ... [disk-full]")]
+    [InlineData("* MASTER <-> REPLICA sync: Finished with success", "d-0 ... [resync-loop]")]
+    public async Task Repeated_syncs_are_explained_by_a_full_volume_until_a_write_succeeds(string laterLine, string expected)
+    {
+        var gateway = new LogGateway("d-1", $"# Write error or short write writing to the DB dump file: No space left on device\n{laterLine}\n");
+        var nodes = Healthy().Answer("d-0 INFO", $"{Deployments.PrimaryInfo}sync_full:35\r\n").Answer("d-1 INFO", "role:slave\r\nmaster_link_status:down\r\n");
+        var problems = (await ReadAsync(Deployments.Replication with { Gateway = gateway }, nodes)).Problems;
+        MessageAssert.Contains(expected, Assert.Single(problems, problem => !problem.Contains("[link-down]", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_node_that_the_gateway_cannot_reach_is_not_said_to_be_at_maxclients()
+    {
+        var failure = new RedisNodeException("d-0", "can't be reached", refused: false, new GatewayException("pod d-0 has no host"));
+        var problem = (await ReadAsync(Deployments.Standalone with { OperatorPassword = null }, Healthy().Answer("d-0", failure))).Problems[0];
+        MessageAssert.Contains("pod d-0 has no host ... [no-answer]", problem);
+        Assert.DoesNotContain("maxclients", problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_password_file_that_ends_in_a_newline_is_trimmed_and_reported_without_blocking_a_restart()
+    {
+        Assert.Empty((await ReadAsync(Deployments.Replication.WithPasswordFile("default", "secret"), Healthy())).Problems);
+
+        var deployment = Deployments.Replication.WithPasswordFile("default", "secret\n");
+        var status = await ReadAsync(deployment, Healthy());
+        Assert.Equal("secret", deployment.Password);
+        MessageAssert.Contains("default ... [password-newline]", Assert.Single(status.Problems));
+        Assert.Equal(status.Problems[0], Assert.Single(status.ServiceProblems));
+    }
+
     private static FakeNodes Healthy() => Deployments.Healthy()
         .Answer("* INFO", Deployments.ReplicaInfo).Answer("d-0 INFO", Deployments.PrimaryInfo).Answer("d-2 INFO", Deployments.PrimaryInfo)
         .Answer($"* EVAL {WriteHealth.Probe} 0", "1");

@@ -1,7 +1,7 @@
-using System.Collections.Immutable;
 using k8s;
 using k8s.Models;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -62,16 +62,20 @@ internal static class MountedSecrets
             return running;
 
         var files = await ReadAsync(access);
+        if (usesAuth && running.Password is null)
+            running = running.WithPasswordFile(AclUsers.Application, Required(AclUsers.Application));
+        foreach (var (name, user) in running.Users?.AsEnumerable() ?? [])
+        {
+            if (user.Password is null && files.TryGetValue(FileOf(name), out var content))
+                running = running.WithPasswordFile(name, content);
+        }
+
         return running with
         {
-            Password = usesAuth ? running.Password ?? Required(AclUsers.Application).Trim() : null,
+            Password = usesAuth ? running.Password : null,
             OperatorPassword = usesAuth ? running.OperatorPassword ?? Required(AclUsers.Operator).Trim() : null,
-            Users = running.Users?.ToImmutableSortedDictionary(user => user.Key, user => WithPassword(user.Key, user.Value), StringComparer.Ordinal),
             Certificates = running.Tls ? running.Certificates ?? MountedCertificates() : null,
         };
-
-        RunningUser WithPassword(string name, RunningUser user) =>
-            user with { Password = user.Password ?? files.GetValueOrDefault(FileOf(name))?.Trim() };
 
         RunningCertificates MountedCertificates() =>
             new() { Authority = Required("ca.crt"), Certificate = Required("tls.crt"), Key = Required("tls.key") };

@@ -14,12 +14,14 @@ internal static class PodState
         problem = null;
         if (pod is null)
             problem = "its pod does not exist. `kubectl describe statefulset` shows why [pod-missing]";
+        else if (IsOnLostNode(pod))
+            problem = $"its Kubernetes node {pod.Spec.NodeName} is not ready. `kubectl describe node {pod.Spec.NodeName}` shows why [node-not-ready]";
         else if (pod.Metadata?.DeletionTimestamp is not null)
             problem = "its pod is terminating [pod-terminating]";
         else if (ConditionOf(pod, "PodScheduled") is { Status: "False" } scheduled)
             problem = $"its pod cannot be scheduled: {scheduled.Message?.TrimEnd('.')} [pod-pending]";
         else if (pod.Status?.Phase != "Running")
-            problem = $"its pod is {pod.Status?.Phase ?? "Pending"}{ReasonOf(ServerOf(pod))} [pod-pending]";
+            problem = $"its pod is {pod.Status?.Phase ?? "Pending"}{ReasonOf(pod)} [pod-pending]";
         else if (IsStopped(pod))
             problem = $"its container is not running{ReasonOf(ServerOf(pod))}. `redisinfra logs --node {pod.Name()}` shows why [container-stopped]";
         return problem is not null;
@@ -43,17 +45,34 @@ internal static class PodState
         return problems;
     }
 
+    // The control plane marks such a pod as not ready. Only the kubelet updates the containers' status, which therefore still says that they are ready.
+    private static bool IsOnLostNode(V1Pod pod) => pod is { Status.Phase: "Running", Spec.ReadinessGates: null or [] }
+        && ConditionOf(pod, "Ready") is { Status: "False" }
+        && ConditionOf(pod, "ContainersReady") is { Status: "True" };
+
     private static V1PodCondition? ConditionOf(V1Pod pod, string type) => pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == type);
 
     private static V1ContainerStatus? ServerOf(V1Pod pod) =>
         pod.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == pod.Spec.Containers[0].Name);
+
+    /// <summary>Explains a pod that does not run, such as one that the kubelet evicted or whose init container fails.</summary>
+    private static string ReasonOf(V1Pod pod)
+    {
+        if (pod.Status?.Reason is { } reason)
+            return $" ({WithMessage(reason, pod.Status.Message)})";
+        var unfinished = pod.Status?.InitContainerStatuses?.FirstOrDefault(status => !status.Ready);
+        return unfinished is null ? ReasonOf(ServerOf(pod)) : $" at the init container {unfinished.Name}{ReasonOf(unfinished)}";
+    }
+
+    private static string WithMessage(string reason, string? message) => message is null ? reason : $"{reason}: {message.Trim().TrimEnd('.')}";
 
     private static string ReasonOf(V1ContainerStatus? container)
     {
         var exit = container?.State?.Terminated ?? container?.LastState?.Terminated;
         string?[] reasons =
         [
-            container?.State?.Waiting?.Reason,
+            // The message of a crash loop only repeats the names of the pod and the container.
+            container?.State?.Waiting is { Reason: { } reason } waiting ? WithMessage(reason, exit is null ? waiting.Message : null) : null,
             exit is null ? null : FormattableString.Invariant($"last exit: {exit.Reason}, code {exit.ExitCode}"),
         ];
         return string.Join("; ", reasons.OfType<string>()) is { Length: > 0 } text ? $" ({text})" : "";

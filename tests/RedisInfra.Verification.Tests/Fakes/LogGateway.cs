@@ -1,0 +1,16 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification.Tests;
+
+/// <summary>A gateway that only has the log of one node.</summary>
+internal sealed class LogGateway(string name, string log) : INodeGateway, INodeLogs
+{
+    public string Description => "a test gateway";
+
+    public Task<string> ReadLogAsync(RunningNode node, int lines, CancellationToken cancellation) => Task.FromResult(node.Name == name ? log : "");
+
+    public Task<Stream> ConnectAsync(string host, int port, CancellationToken cancellation) => throw new NotSupportedException();
+
+    public Task<(string Output, string? Failed)> RunAsync(string command, TimeSpan timeout, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+}
