@@ -128,6 +128,17 @@ public sealed partial class RenderTests : IDisposable
     }
 
     [Theory]
+    [InlineData(1, "data-data data-shard-1 data-shard-2")]
+    [InlineData(0, "data-data")]
+    public async Task Shards_have_their_own_disruption_budgets_only_if_they_can_switch_over(int replicas, string budgets)
+    {
+        await RenderAsync(Stack($"{{ kind: cluster, shards: 3, replicasPerShard: {replicas} }}"));
+        var files = Files().Where(f => f.Contains("-poddisruptionbudget-", StringComparison.Ordinal)).ToList();
+        Assert.Equal(budgets, string.Join(' ', files.Select(f => Path.GetFileNameWithoutExtension(f).Split("-redis-")[1])));
+        Assert.All(files, f => Assert.Equal(replicas > 0, File.ReadAllText(f).Contains("redisinfra.io/shard", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData("{ kind: sentinel, replicas: 4 }", "memory: { limit: 128Mi }")]
     [InlineData("{ kind: sentinel }", "memory: { limit: 512Mi }")]
     public async Task Replicas_and_memory_change_in_place(string topology, string settings)

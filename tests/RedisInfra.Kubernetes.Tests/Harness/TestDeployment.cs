@@ -81,6 +81,13 @@ internal sealed partial class TestDeployment : IAsyncDisposable
         return await UntilJobsSucceedAsync();
     }
 
+    /// <summary>Asserts that applying the rendered directory again would change nothing.</summary>
+    public async Task AssertNoDiffAsync(params string[] options)
+    {
+        var diff = await Namespace.Cluster.TryKubectlAsync(["diff", "--filename", Path.Combine(Project.Root, "manifests"), .. options]);
+        Assert.True(diff.ExitCode == 0, diff.ToString());
+    }
+
     /// <summary>Waits for the Jobs that were applied last, and returns their logs.</summary>
     public async Task<string> UntilJobsSucceedAsync()
     {

@@ -241,6 +241,51 @@ spec:
       app.kubernetes.io/component: data
       app.kubernetes.io/instance: data
       app.kubernetes.io/name: redis
+      redisinfra.io/shard: "0"
+--- # 06-poddisruptionbudget-redis-data-shard-1.yaml
+# Rendered by redisinfra: change the stack, not this file.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: data-shard-1
+  labels:
+    app.kubernetes.io/component: data
+    app.kubernetes.io/instance: data
+    app.kubernetes.io/managed-by: redisinfra
+    app.kubernetes.io/name: redis
+    app.kubernetes.io/part-of: data
+    redisinfra.io/topology: cluster
+  namespace: redis
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: data
+      app.kubernetes.io/instance: data
+      app.kubernetes.io/name: redis
+      redisinfra.io/shard: "1"
+--- # 06-poddisruptionbudget-redis-data-shard-2.yaml
+# Rendered by redisinfra: change the stack, not this file.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: data-shard-2
+  labels:
+    app.kubernetes.io/component: data
+    app.kubernetes.io/instance: data
+    app.kubernetes.io/managed-by: redisinfra
+    app.kubernetes.io/name: redis
+    app.kubernetes.io/part-of: data
+    redisinfra.io/topology: cluster
+  namespace: redis
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: data
+      app.kubernetes.io/instance: data
+      app.kubernetes.io/name: redis
+      redisinfra.io/shard: "2"
 --- # 07-service-redis-data-exporter.yaml
 # Rendered by redisinfra: change the stack, not this file.
 apiVersion: v1
@@ -624,7 +669,9 @@ spec:
       partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:
@@ -936,7 +983,9 @@ spec:
       partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:
@@ -1248,7 +1297,9 @@ spec:
       partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:
@@ -1388,4 +1439,3 @@ spec:
                     - key: accepted
                       path: accepted
                   optional: true
-  ttlSecondsAfterFinished: 600

@@ -249,4 +249,3 @@ spec:
           secret:
             defaultMode: 288
             secretName: data-verification
-  ttlSecondsAfterFinished: 86400

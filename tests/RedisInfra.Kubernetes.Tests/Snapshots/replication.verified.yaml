@@ -619,7 +619,9 @@ spec:
       partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:
@@ -759,4 +761,3 @@ spec:
                     - key: accepted
                       path: accepted
                   optional: true
-  ttlSecondsAfterFinished: 600

@@ -723,7 +723,9 @@ spec:
       partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:
@@ -1027,7 +1029,9 @@ spec:
       partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:
@@ -1167,4 +1171,3 @@ spec:
                     - key: accepted
                       path: accepted
                   optional: true
-  ttlSecondsAfterFinished: 600

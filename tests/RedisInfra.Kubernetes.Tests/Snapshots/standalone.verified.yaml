@@ -593,7 +593,9 @@ spec:
       partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:
@@ -733,4 +735,3 @@ spec:
                     - key: accepted
                       path: accepted
                   optional: true
-  ttlSecondsAfterFinished: 600

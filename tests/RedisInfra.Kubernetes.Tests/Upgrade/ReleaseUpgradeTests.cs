@@ -16,14 +16,15 @@ public sealed class ReleaseUpgradeTests
         Requires.That(Release.IsInHistory, "this clone does not have the released commit: run `git fetch --unshallow`");
         var stack = Stacks.Of(topology, Stacks.Tls);
         await using var data = await TestDeployment.CreateAsync();
-        async Task<List<string>> VolumesAsync() => [.. (await data.Namespace.ListAsync("persistentvolumeclaims")).Select(claim => claim.Uid())];
+        async Task<List<string>> UidsAsync(string resource) => [.. (await data.Namespace.ListAsync(resource)).Select(item => item.Uid())];
         await data.Namespace.WithDiagnosticsAsync(async () =>
         {
             data.Project.Cli = await Release.CliAsync(release);
             await data.DeployAsync(stack);
             var client = await data.StartClientAsync();
             await client.WriteAsync(50);
-            var volumes = await VolumesAsync();
+            var volumes = await UidsAsync("persistentvolumeclaims");
+            var statefulSets = await UidsAsync("statefulsets");
             Assert.NotEmpty(volumes);
 
             // The client keeps the password that the release generated.
@@ -33,7 +34,15 @@ public sealed class ReleaseUpgradeTests
             Assert.Equal(0, writes.Lost);
             await client.AssertNoWriteLostAsync();
             await data.UntilFormedAsync();
-            Assert.Equal(volumes, await VolumesAsync());
+            Assert.Equal(volumes, await UidsAsync("persistentvolumeclaims"));
+            Assert.Equal(statefulSets, await UidsAsync("statefulsets"));
+            await data.AssertNoDiffAsync();
+
+            // The release had one budget for all shards. The API server refuses to evict a pod that two budgets cover.
+            int[] podsPerBudget = topology == Stacks.Cluster ? [2, 2, 2] : [3, 3];
+            Assert.Equal(podsPerBudget, await data.Namespace.UntilBudgetsAllowEvictionsAsync());
+            foreach (var pod in await data.Namespace.ListAsync("pods", Deployments.DataPods))
+                ChildProcess.AssertSucceeded(await data.Namespace.TryEvictAsync(pod.Name(), isDryRun: true), ["evict", pod.Name()]);
         });
     }
 }

@@ -32,7 +32,7 @@ internal sealed class RenderUpdate(Session session, StackEngine engine, string d
             session.With(draining.Select(DrainingOverride)).Configure();
 
         var resources = RenderedChanges.WithGrownVolumes(await RecordAsync(), updates);
-        resources = [.. RenderedJobNames.Assign(resources, directory)];
+        resources = [.. RenderedJobNames.Assign(resources, directory, RenderedChanges.LiveJobs(updates))];
         var rendered = Writers.Select(writer => writer.Write([.. resources.Where(r => PackageOf(r) == writer.Package)], secrets is not null)).ToList();
         var files = rendered.SelectMany(result => result.Files).ToList();
         if (files.Count == 0)

@@ -68,7 +68,7 @@ internal sealed class KubernetesWriter : PackageWriter
         return data.Concat(stringData).Select(entry => entry.Key).Order(StringComparer.Ordinal);
     }
 
-    /// <summary>Copies a resource's inputs for <c>kubectl</c>: with a name, without Pulumi's annotations, and with a lifetime if it is a Job.</summary>
+    /// <summary>Copies a resource's inputs for <c>kubectl</c>: with a name, without Pulumi's annotations, and with typed claim templates.</summary>
     private static JsonObject ToManifest(RecordedResource resource)
     {
         var manifest = (JsonObject)resource.Inputs.DeepClone();
@@ -83,11 +83,12 @@ internal sealed class KubernetesWriter : PackageWriter
                 metadata.Remove("annotations");
         }
 
-        // Pulumi deletes the Job that it replaces, but `kubectl apply` does not.
-        if ((string?)manifest["kind"] is "Job")
+        // The API server adds these fields, so GitOps tools would report a difference for ever. The program leaves them out, because Pulumi's provider
+        // replaces a StatefulSet if its claim template changes in any way.
+        foreach (var claim in manifest["spec"]?["volumeClaimTemplates"] as JsonArray ?? [])
         {
-            var isFormJob = (string?)metadata["labels"]?["app.kubernetes.io/component"] is "form";
-            manifest["spec"]!["ttlSecondsAfterFinished"] = isFormJob ? 600 : 24 * 3600;
+            claim!["apiVersion"] = "v1";
+            claim["kind"] = "PersistentVolumeClaim";
         }
 
         return manifest;

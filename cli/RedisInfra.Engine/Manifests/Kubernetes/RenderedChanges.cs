@@ -45,6 +45,9 @@ internal static class RenderedChanges
         return [.. resources];
     }
 
+    /// <summary>Returns the rendered Jobs that exist in the cluster, each deployment's newest first.</summary>
+    public static ImmutableArray<RenderedJob> LiveJobs(IEnumerable<DeploymentUpdate> updates) => [.. updates.SelectMany(update => Decision(update).Facts.Jobs)];
+
     private static RenderedUpdate Decision(DeploymentUpdate update) => (RenderedUpdate)update.OfPlatform!;
 
     private static IEnumerable<(string, NodeKind, int?, int)> LayoutOf(IEnumerable<StatefulSetFacts> sets) =>

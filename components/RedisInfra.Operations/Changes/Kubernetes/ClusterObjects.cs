@@ -69,6 +69,20 @@ internal sealed class ClusterObjects(KubernetesAccess access)
                 Apps, Version, Namespace, StatefulSets, name, options, cancellationToken: stop));
     }
 
+    /// <summary>Lists the Jobs that were applied from rendered manifests, newest first.</summary>
+    public async Task<IReadOnlyList<RenderedJob>> ListRenderedJobsAsync()
+    {
+        var list = await Cluster.CallAsync(
+            new("list", "jobs", Namespace) { Group = "batch" },
+            (api, stop) => api.BatchV1.ListNamespacedJobAsync(Namespace, labelSelector: Selector, cancellationToken: stop));
+        return
+        [
+            .. list.Items.OrderByDescending(job => job.CreationTimestamp())
+                .Select(job => new RenderedJob(job.Name(), job.GetAnnotation(RenderedJob.ChecksumAnnotation)))
+                .Where(job => job.Checksum is not null),
+        ];
+    }
+
     /// <summary>Lists all claims in the namespace, because one that was made by hand has none of the deployment's labels.</summary>
     public async Task<IReadOnlyList<ClaimFacts>> ListClaimsAsync()
     {

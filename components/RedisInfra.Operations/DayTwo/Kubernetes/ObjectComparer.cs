@@ -8,7 +8,7 @@ internal static class ObjectComparer
 {
     private const int LongestShownValue = 100;
 
-    /// <summary>Compares a deployment's lasting objects. Jobs are left out, because they are deleted after they finish.</summary>
+    /// <summary>Compares a deployment's lasting objects. Jobs are left out, because their names are not part of the settings.</summary>
     public static async Task<IReadOnlyList<ObjectDifference>> CompareAsync(
         KubernetesAccess access, IEnumerable<JsonObject> manifests, CancellationToken stop)
     {

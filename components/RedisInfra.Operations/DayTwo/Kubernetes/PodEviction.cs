@@ -6,7 +6,7 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
-/// <summary>Stops a pod within the PodDisruptionBudget, so that a restart and a node drain never take two pods down at once.</summary>
+/// <summary>Stops a pod within the PodDisruptionBudget, so that a restart and a node drain never take two pods of a shard down at once.</summary>
 internal static class PodEviction
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);

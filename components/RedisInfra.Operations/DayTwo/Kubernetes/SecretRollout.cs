@@ -14,6 +14,9 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
     // A node writes tls.sum when it loads its certificate.
     private const string IsCertificateLoaded = """cd "$PASSWORDS" && [ "$(cat tls.crt tls.key ca.crt | cksum)" = "$(cat "$DATA_DIR/tls.sum")" ]""";
 
+    // No manifest describes the rotation's Job, so nothing else would delete it.
+    private const int JobLifetimeSeconds = 600;
+
     // Up to nine sentinels restart for a new certificate, one each minute.
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
@@ -102,6 +105,7 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
         var job = KubernetesJson.Deserialize<V1Job>(manifest.ToJsonString());
         job.Metadata.Name = null;
         job.Metadata.GenerateName = $"{access.Name}-form-";
+        job.Spec.TtlSecondsAfterFinished = JobLifetimeSeconds;
         job = await access.Cluster.CallAsync(
             JobRight("create"),
             (api, token) => api.BatchV1.CreateNamespacedJobAsync(job, access.Namespace, cancellationToken: token),

@@ -13,4 +13,7 @@ internal sealed record ClusterFacts(ImmutableArray<StatefulSetFacts> StatefulSet
 
     /// <summary>The StatefulSets that an interrupted update had begun to recreate.</summary>
     public ImmutableArray<string> Interrupted { get; init; } = [];
+
+    /// <summary>The rendered Jobs that exist in the cluster, newest first. Read only for a rendering.</summary>
+    public ImmutableArray<RenderedJob> Jobs { get; init; } = [];
 }

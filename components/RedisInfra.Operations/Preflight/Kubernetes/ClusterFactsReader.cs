@@ -14,7 +14,8 @@ internal sealed class ClusterFactsReader(KubernetesAccess access)
         var listingSaved = new StatefulSetRecreation(access).ListSavedAsync();
         var readingClaims = ReadClaimsAsync(next, needs);
         var checkingKinds = Task.WhenAll(needs.CustomKinds.Select(IsMissingAsync));
-        await Task.WhenAll(listingLive, listingSaved, readingClaims, checkingKinds);
+        var listingJobs = ListRenderedJobsAsync(needs);
+        await Task.WhenAll(listingLive, listingSaved, readingClaims, checkingKinds, listingJobs);
 
         // A saved manifest takes precedence only over a StatefulSet that is being deleted.
         var live = await listingLive;
@@ -30,8 +31,12 @@ internal sealed class ClusterFactsReader(KubernetesAccess access)
             Claims = await readingClaims,
             MissingKinds = [.. needs.CustomKinds.Where((_, index) => isMissing[index])],
             Interrupted = [.. saved.Select(ClusterObjects.NameOf)],
+            Jobs = await listingJobs,
         };
     }
+
+    private async Task<ImmutableArray<RenderedJob>> ListRenderedJobsAsync(KubernetesNeeds needs) =>
+        needs.Earlier is not null && await UnlessForbiddenAsync(_objects.ListRenderedJobsAsync()) is { } jobs ? [.. jobs] : [];
 
     private async Task<ImmutableDictionary<string, ClaimFacts>?> ReadClaimsAsync(DeploymentSpec next, KubernetesNeeds needs)
     {

@@ -14,12 +14,15 @@ namespace RedisInfra.Components.Kubernetes;
 internal sealed class KubernetesPolicies(
     PlatformRequest request, RedisPlan plan, KubernetesPlatform platform, KubernetesNames names, Metadata metadata)
 {
-    public IEnumerable<Resource> Register()
+    public IEnumerable<Resource> Register(IEnumerable<NodeGroup> groups)
     {
         yield return Account(request, request.Name, metadata.Of(names.Deployment, "account"), platform);
 
-        // All data pods share one budget, so a drain evicts them one at a time even if a Redis Cluster has one StatefulSet per shard.
-        yield return Budget("data");
+        foreach (var budget in DataBudgets(groups))
+        {
+            yield return budget;
+        }
+
         if (plan.Sentinels.Any())
         {
             yield return Budget("sentinel");
@@ -46,15 +49,34 @@ internal sealed class KubernetesPolicies(
 
     public static NetworkPolicyPortArgs Port(InputUnion<int, string> port, string protocol = "TCP") => new() { Port = port, Protocol = protocol };
 
-    private PodDisruptionBudget Budget(string component) => new($"{request.Name}-{component}", new PodDisruptionBudgetArgs
+    /// <summary>
+    /// Registers a budget for each shard. With one for all shards, an evicted pod that cannot leave its volume's Kubernetes node would block the rest of the
+    /// drain. The cluster keeps its majority, because a primary switches over before it stops. Shards without replicas cannot, so they share one budget.
+    /// </summary>
+    private List<PodDisruptionBudget> DataBudgets(IEnumerable<NodeGroup> groups)
     {
-        Metadata = metadata.Of(names.With(component), component),
-        Spec = BudgetOf(component),
-    }, request.Child());
+        var shards = groups.Where(group => group.Shard is not null).ToList();
+        if (shards.Count == 0 || plan.Shape.ReplicasPerPrimary == 0)
+        {
+            return [Budget("data")];
+        }
 
-    private PodDisruptionBudgetSpecArgs BudgetOf(string component)
+        // The first shard's budget may have covered all shards so far. It is narrowed first, because a pod with two budgets cannot be evicted.
+        // Rendered files are applied in the order of their names, which has the same effect.
+        var first = Budget("data", shard: 0);
+        return [first, .. shards.Where(group => group.Shard > 0).Select(group => Budget("data", group.Shard, group.Name, [first]))];
+    }
+
+    private PodDisruptionBudget Budget(string component, int? shard = null, string? name = null, IEnumerable<Resource>? after = null) =>
+        new(name ?? $"{request.Name}-{component}", new PodDisruptionBudgetArgs
+        {
+            Metadata = metadata.Of(name ?? names.With(component), component),
+            Spec = BudgetOf(component, shard),
+        }, request.Child(after ?? []));
+
+    private PodDisruptionBudgetSpecArgs BudgetOf(string component, int? shard)
     {
-        var spec = new PodDisruptionBudgetSpecArgs { MaxUnavailable = 1, Selector = metadata.SelectorArgs(component) };
+        var spec = new PodDisruptionBudgetSpecArgs { MaxUnavailable = 1, Selector = metadata.SelectorArgs(component, shard) };
         if (plan.DataNodes.Count() == 1 || component == PrimaryProxy.Component)
         {
             // Otherwise a single pod with damaged data, or proxies that find no primary, would block every drain of their Kubernetes nodes.

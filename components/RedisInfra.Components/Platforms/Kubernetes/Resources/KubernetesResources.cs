@@ -49,7 +49,7 @@ internal sealed class KubernetesResources
         var services = new KubernetesServices(_request, _plan, _platform, _names, _metadata);
         List<Resource> before =
         [
-            .. new KubernetesPolicies(_request, _plan, _platform, _names, _metadata).Register(),
+            .. new KubernetesPolicies(_request, _plan, _platform, _names, _metadata).Register(Groups()),
             .. files.Register(),
             .. services.Register(Groups()),
         ];
