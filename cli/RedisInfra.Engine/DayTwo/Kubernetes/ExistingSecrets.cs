@@ -96,7 +96,7 @@ internal sealed class ExistingSecrets(EngineSession session, StackConfig config,
             var owner = await DeploymentOwner.FindAsync(access, either.Token);
             var refusal = owner?.RefusalFor(access, session.Project.Name, session.Stack, isNamed);
             if (!isNamed && (owner is null || refusal?.Code == DeploymentOwner.OtherStack))
-                return answer with { WhyUnread = $"the stack is not deployed in the current {access.Cluster.Description}, and --context names no other" };
+                return answer with { WhyUnread = $"the stack is not deployed in {access.Cluster.Description}, and --context names no other" };
 
             answer = answer with { MayBeDeployed = owner is not null };
             if (refusal is not null)
