@@ -16,10 +16,9 @@ internal sealed class SentinelCheck() : Check("sentinels")
         var problems = await EachAsync(context.Deployment.Sentinels, async sentinel =>
         {
             var master = context.Deployment.SentinelMaster!;
-            var address = await context.Nodes.ListAsync(sentinel, Login.Application, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
-            if (address is not [var host, var port])
+            if (await context.Nodes.SentinelPrimaryAsync(sentinel, Login.Application, master) is not { } address)
                 return [$"{sentinel.Name} knows no primary named {master} [primary-unknown]"];
-            named[sentinel.Name] = $"{host}:{port}";
+            named[sentinel.Name] = address;
             return await CheckSentinelAsync(context, sentinel, master);
         });
 

@@ -114,6 +114,32 @@ internal sealed class DrillRun(
     public Task WaitForPromotionAsync() =>
         WaitUntilAsync(() => _watch?.Promoted is not null, $"no replica took over from {targetShard.Primary.Name} [no-promotion]");
 
+    /// <summary>
+    /// Waits until a sentinel names the promoted replica, which takes up to a second. If the old primary answered again before that, another sentinel could
+    /// undo the promotion.
+    /// </summary>
+    public async Task WaitForSentinelsAsync()
+    {
+        if (context.Deployment.SentinelMaster is not { } master)
+            return;
+        var promoted = _watch!.Promoted!.Value.Node;
+        async Task<bool> NamesPromotedAsync(RunningNode sentinel)
+        {
+            try
+            {
+                return string.Equals(await context.Nodes.SentinelPrimaryAsync(sentinel, Login.Operator, master), promoted.Address.ToString(), StringComparison.Ordinal);
+            }
+            catch (RedisNodeException)
+            {
+                return false;
+            }
+        }
+
+        await WaitUntilAsync(
+            async () => (await Task.WhenAll(context.Deployment.Sentinels.Select(NamesPromotedAsync))).Contains(true),
+            $"no sentinel names {promoted.Name} as the primary [no-promotion]");
+    }
+
     /// <summary>Waits for a promotion or, if the platform restarts nodes by itself, for the killed node to return as the primary.</summary>
     public Task WaitForPromotionOrRestartAsync()
     {
@@ -250,10 +276,12 @@ internal sealed class DrillRun(
     }
 
     /// <param name="problem">The step's failure if the timeout expires first.</param>
-    private async Task WaitUntilAsync(Func<bool> condition, string problem)
+    private Task WaitUntilAsync(Func<bool> condition, string problem) => WaitUntilAsync(() => Task.FromResult(condition()), problem);
+
+    private async Task WaitUntilAsync(Func<Task<bool>> condition, string problem)
     {
         var timeout = StepTimeoutFor(context.Shape);
-        if (!await Polling.UntilAsync(() => Task.FromResult(condition()), timeout, s_pause, time, cancellation))
+        if (!await Polling.UntilAsync(condition, timeout, s_pause, time, cancellation))
             throw new DrillStepException(problem);
     }
 }

@@ -22,6 +22,7 @@ internal sealed class FreezeDrill : DrillScript
         await run.StepAsync(() => run.Faults.FreezeAsync(run.TargetNode));
         await run.StepAsync(run.WaitForPromotionAsync);
         await run.StepAsync(run.WaitForWritesOnAllShardsAsync);
+        await run.StepAsync(run.WaitForSentinelsAsync);
         await run.StepAsync(() => run.Faults.ThawAsync(run.TargetNode));
         run.EndFault();
         await run.WaitForRecoveryAsync();

@@ -23,6 +23,7 @@ internal sealed class PartitionDrill : DrillScript
         await run.StepAsync(() => run.Faults.IsolateAsync(run.TargetNode));
         await run.StepAsync(run.WaitForPromotionAsync);
         await run.StepAsync(run.WaitForWritesOnAllShardsAsync);
+        await run.StepAsync(run.WaitForSentinelsAsync);
         await run.StepAsync(run.WaitForRejectedWritesAsync);
         await run.StepAsync(() => run.Faults.ReconnectAsync(run.TargetNode));
         run.EndFault();
