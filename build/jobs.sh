@@ -78,8 +78,8 @@ passes_on_other_images() {
 }
 
 further_passes() {
-  # One seed damages a primary's files, and the other runs updates on overloaded nodes.
-  seeds='83003 900098'
+  # The seeds damage a primary's files, run updates on overloaded nodes, and kill primaries at bad moments.
+  seeds='83003 900098 20000001'
   [ -z "${THOROUGH:-}" ] || seeds=$(dotnet "$chaos" --list-regressions)
   for seed in $seeds; do
     job "chaos-$seed" '' "$isolate dotnet $chaos --seed $seed --sequences 1"

@@ -58,8 +58,8 @@ public sealed class StackSettingsTests
             Snapshot.HasMessage($"{path}: {refusal}");
         Assert.Equal(
             [
-                "platform.sku", "platform.hostAddress", "platform.storage.existingClaim", "backup.to.credentials", "backup.to.endpoint",
-                "backup.to.region", "tls.files", "tls.source",
+                "platform.sku", "platform.hostAddress", "platform.storage.existingClaim", "auth.passwordKey", "auth.users.NAME.passwordKey",
+                "backup.to.credentials", "backup.to.endpoint", "backup.to.region", "tls.caSecret", "tls.files", "tls.secretKeys", "tls.source",
             ],
             refused.Select(r => r.Path));
     }

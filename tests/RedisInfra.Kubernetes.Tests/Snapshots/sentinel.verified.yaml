@@ -513,6 +513,8 @@ spec:
               value: "yes"
             - name: DNS_SECONDS
               value: "45"
+            - name: HOSTS_FILE
+              value: "/etc/hosts"
           image: "docker.io/library/redis:8.8.3"
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -575,6 +577,9 @@ spec:
             - name: home
               mountPath: "/run/redis-node"
               readOnly: false
+            - name: home
+              mountPath: "/etc/hosts"
+              subPath: hosts
             - name: data
               mountPath: "/data"
               readOnly: false
@@ -639,6 +644,31 @@ spec:
           - name: attempts
             value: "1"
       enableServiceLinks: false
+      initContainers:
+        - name: hosts
+          command:
+            - cp
+            - "/etc/hosts"
+            - "/run/redis-node/hosts"
+          image: "docker.io/library/redis:8.8.3"
+          imagePullPolicy: IfNotPresent
+          resources:
+            limits:
+              memory: "128Mi"
+            requests:
+              cpu: "100m"
+              memory: "128Mi"
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - name: home
+              mountPath: "/run/redis-node"
+              readOnly: false
       nodeSelector: {}
       restartPolicy: Always
       securityContext:
@@ -819,6 +849,8 @@ spec:
               value: "yes"
             - name: DNS_SECONDS
               value: "45"
+            - name: HOSTS_FILE
+              value: "/etc/hosts"
           image: "docker.io/library/redis:8.8.3"
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -881,6 +913,9 @@ spec:
             - name: home
               mountPath: "/run/redis-node"
               readOnly: false
+            - name: home
+              mountPath: "/etc/hosts"
+              subPath: hosts
             - name: data
               mountPath: "/data"
               readOnly: false
@@ -945,6 +980,31 @@ spec:
           - name: attempts
             value: "1"
       enableServiceLinks: false
+      initContainers:
+        - name: hosts
+          command:
+            - cp
+            - "/etc/hosts"
+            - "/run/redis-node/hosts"
+          image: "docker.io/library/redis:8.8.3"
+          imagePullPolicy: IfNotPresent
+          resources:
+            limits:
+              memory: "64Mi"
+            requests:
+              cpu: "50m"
+              memory: "64Mi"
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - name: home
+              mountPath: "/run/redis-node"
+              readOnly: false
       nodeSelector: {}
       restartPolicy: Always
       securityContext:
