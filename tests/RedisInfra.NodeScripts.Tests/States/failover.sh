@@ -22,8 +22,6 @@ state_is_best_replica() {
   reports a:1 role:slave master_link_status:up slave_repl_offset:5; fails is_best_replica b:1 a:1 b:1
   reports a:1 role:master master_repl_offset:5; fails is_best_replica b:1 a:1 b:1
   rm "$WORK/a:1"; fails is_best_replica b:1 a:1 b:1
-  cli() { echo 'Could not connect to Redis at a:1: Connection refused'; }
-  holds is_best_replica b:1 a:1 b:1
 }
 
 state_most_primaries_lost() {
@@ -59,6 +57,16 @@ state_is_isolated() {
   reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=1 end; fails is_isolated
   reports "$LOOPBACK:$PORT" "$(sentinel_client a 0)" "$(sentinel_client b 0)" role:master; fails is_isolated
   reports "$LOOPBACK:$PORT" role:slave; fails is_isolated
+  reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=2 slave1:state=wait_bgsave,lag=0 end; holds is_isolated
+}
+
+state_is_in_contact() {
+  FAILOVER=sentinel
+  fails is_in_contact
+  reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=2 end; fails is_in_contact
+  FAILOVER=manual; holds is_in_contact
+  FAILOVER=sentinel
+  reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=1 end; holds is_in_contact
 }
 
 state_is_superseded() {

@@ -37,7 +37,7 @@ watch_passwords() {
 # set_external_passwords overlap|alone: gives each user whose password is not rotated by an update its mounted password, and with "overlap" also its latest
 # other one. A pod that has just started learns that one from a peer. Fails if the server does not confirm it.
 set_external_passwords() {
-  local users user file acl peer others='' current previous=''
+  local users user file acl peer others='' current previous hash
   users=$(cut -d ' ' -f 1 "$CONFIG/users" | while read -r user; do
     [ "$user" != default ] && within "$user" "$BUILT_IN_USERS" || grep -qs "^$user " "$ACCEPTED" || echo "$user"
   done)
@@ -49,8 +49,10 @@ set_external_passwords() {
   fi
   for user in $(among "$users" "$(echo "$acl" | user_names_in)"); do
     file=$(password_of "$user") || continue
-    current=$(hashes_of "$user" "$file")
-    [ "$1" = alone ] || previous=$(printf '%s\n' "$acl" "$others" | hashes_in "$user" | tr ' ' '\n' | grep -vxF "${current% }" | tail -n 1)
+    # An empty password would let anyone in.
+    [ -n "$(cat "$file")" ] || continue
+    current=$(hashes_of "$user" "$file") previous=''
+    for hash in $(printf '%s\n' "$acl" "$others" | hashes_in "$user"); do [ "$1" = alone ] || within "$hash" "$current" || previous=$hash; done
     [ "$(echo "ACL SETUSER $user resetpass $previous $current" | call "$LOOPBACK:$PORT")" = OK ] || return 1
   done
 }

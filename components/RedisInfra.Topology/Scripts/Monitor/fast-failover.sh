@@ -86,13 +86,13 @@ may_take_over() {
   esac
 }
 
-# is_best_replica SELF REPLICA...: whether all these replicas have lost their primary, and SELF is the first with the highest offset. A replica that is silent
+# is_best_replica SELF REPLICA...: whether all these replicas have lost their primary, and SELF is the first with the highest offset. One that does not answer
 # may have more data. The priority 1 shows that a switchover has chosen a replica already.
 is_best_replica() {
-  local ANSWER CONDITION self="$1" best='' most=-1 replica reply reached
+  local self="$1" best='' most=-1 replica reply reached
   shift
   for replica in "$@"; do
-    reply=$(info "$replica") || { diagnose "$replica" && [ "$CONDITION" = refused ] && continue; } || return 1
+    reply=$(info "$replica") || return 1
     case $reply in *role:master* | *master_link_status:up* | *"slave_priority:1$CR"*) return 1 ;; esac
     reached=$(offset "$reply")
     if [ "$reached" -gt "$most" ]; then best=$replica most=$reached; fi

@@ -17,32 +17,57 @@ watch_isolation() {
   esac
   [ -n "$alone" ] && [ -n "$UNACKNOWLEDGED" ] || return 0
   if [ "$FENCED" = yes ]; then
-    (load node && ! is_isolated && ! is_superseded && set_min_replicas "$LEAST_REPLICAS") || return 0
-    FENCED=''
-    log "this node is still the primary, and accepts writes again [unfenced]"
+    lift_or_renew_fence
   elif [ $((TICKS - previous)) -ge 200 ] && (load node && is_superseded); then
     fence "was unresponsive, and the sentinels are replacing it"
   # A replica that has been away for long is stale, and so is not promoted at once.
   elif [ "$UNACKNOWLEDGED" -gt 0 ] && { [ "$UNACKNOWLEDGED" -le 30 ] || [ $((UNACKNOWLEDGED % 10)) -eq 0 ]; } && (load node && is_isolated); then
     fence "hears neither from a replica nor from a majority of the nodes that elect a primary"
   fi
+  # The time that these checks took is no pause of the server.
+  ticks
+  SAMPLED_AT=$TICKS
 }
 
 # fence REASON: blocks writes, and sets FENCED.
 fence() {
-  set_min_replicas "$UNREACHABLE_REPLICA_COUNT" || return 0
+  # A command that times out may still take effect, and the next sample repeats it.
+  set_min_replicas "$UNREACHABLE_REPLICA_COUNT" || :
   FENCED=yes
   log "refusing writes, because this primary $1 [fenced]"
 }
 
-# is_isolated: whether this primary has heard from no replica for two seconds, and from no majority of the sentinels or primaries for three. It asks only its
-# own server, because a request across the partition would wait for its timeout.
-is_isolated() {
+# lift_or_renew_fence: allows writes again and resets FENCED, if the server hears from the others and no sentinel is replacing it.
+lift_or_renew_fence() {
+  if (load node && is_in_contact && ! is_superseded && set_min_replicas "$LEAST_REPLICAS"); then
+    FENCED=''
+    log "this node is still the primary, and accepts writes again [unfenced]"
+  else
+    set_min_replicas "$UNREACHABLE_REPLICA_COUNT" || :
+  fi
+}
+
+# is_isolated: whether this primary is known to be cut off. If its server does not answer, neither this nor is_in_contact holds.
+is_isolated() { [ "$(contact)" = lost ]; }
+
+# is_in_contact: whether this primary is known not to be cut off.
+is_in_contact() { [ "$(contact)" = kept ]; }
+
+# contact: prints "lost" if this primary has heard from no replica for two seconds, and from no majority of the sentinels or primaries for three, and otherwise
+# "kept". It asks only its own server, because a request across the partition would wait for its timeout. Prints nothing without an answer from a primary.
+contact() {
   local reply
-  case $FAILOVER in sentinel) set -- 'CLIENT LIST TYPE normal' ;; cluster) set -- TIME 'CLUSTER NODES' ;; *) return 1 ;; esac
-  reply=$(printf '%s\n' "$@" 'INFO replication' | call "$LOOPBACK:$PORT") || return 1
-  case $reply in *,lag=[01]"$CR"*) return 1 ;; *role:master*) ;; *) return 1 ;; esac
-  if [ "$FAILOVER" = cluster ]; then ! hears_most_primaries "$reply"; else ! hears_most_sentinels "$reply"; fi
+  case $FAILOVER in sentinel) set -- 'CLIENT LIST TYPE normal' ;; cluster) set -- TIME 'CLUSTER NODES' ;; *) echo kept && return ;; esac
+  reply=$(printf '%s\n' "$@" 'INFO replication' | call "$LOOPBACK:$PORT") || return 0
+  case $reply in *role:master*) ;; *) return 0 ;; esac
+  # A replica that is still synchronizing always has the lag 0.
+  if echo "$reply" | grep -q "state=online,.*lag=[01]$CR"; then
+    echo kept
+  elif [ "$FAILOVER" = cluster ]; then
+    hears_most_primaries "$reply" && echo kept || echo lost
+  else
+    hears_most_sentinels "$reply" && echo kept || echo lost
+  fi
 }
 
 # hears_most_sentinels CLIENTS: whether that CLIENT LIST reply shows a recent command from a majority of the sentinels. Each pings once a second.

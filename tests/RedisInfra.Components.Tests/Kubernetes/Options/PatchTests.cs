@@ -109,6 +109,8 @@ public sealed class PatchTests
     [InlineData(PatchKind.Pod, "spec: { containers: [{ name: redis, $patch: delete }] }", ".spec.containers[0].name", "patch-refused")]
     [InlineData(PatchKind.Pod, "spec: { containers: [{ name: redis, command: [redis-server] }] }", ".spec.containers[0].command", "patch-refused")]
     [InlineData(PatchKind.Pod, "spec: { containers: [{ name: redis, lifecycle: null }] }", ".spec.containers[0].lifecycle", "patch-refused")]
+    [InlineData(PatchKind.Pod, "spec: { containers: [{ name: redis, envFrom: [{ configMapRef: { name: a } }] }] }", ".spec.containers[0].envFrom[0]", "patch-refused")]
+    [InlineData(PatchKind.Pod, "spec: { containers: [{ name: redis, volumeMounts: [{ name: a, mountPath: //data }] }] }", ".spec.containers[0].volumeMounts[0].mountPath", "patch-refused")]
     [InlineData(PatchKind.Pod, "spec: { containers: [{ name: redis, readinessProbe: { $patch: delete } }] }", ".spec.containers[0].readinessProbe", "patch-refused")]
     [InlineData(PatchKind.Pod, "spec: { containers: [{ name: logs, image: logs:1 }] }", ".spec.containers[0].name", "patch-refused")]
     [InlineData(PatchKind.StatefulSet, "spec: { selector: { matchLabels: { a: b } } }", ".spec.selector", "patch-refused")]

@@ -18,7 +18,7 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
     private static readonly string[] s_variables =
     [
         "PATH", "POD_NAME", "POD_DOMAIN", "ANNOUNCE_IP", "NODE_HOST", "NODE_HOME", "DATA_DIR", "CONFIG", "PASSWORDS", "STOP_SECONDS", "TEND",
-        "DNS_SECONDS", "HOSTS_FILE", "KEEPS_DATA", "APPLICATIONS", "CONF_DIR", "SECRETS_DIR", "PROXY_DIR", "RUN_DIR",
+        "DNS_SECONDS", "HOSTS_FILE", "KEEPS_DATA", "APPLICATIONS", "CONF_DIR", "SECRETS_DIR", "PROXY_DIR", "RUN_DIR", "TLS", "SERVER_PROGRAM",
     ];
 
     // The volumes and mounts beyond those that PodAdditionRules knows.
@@ -82,11 +82,15 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
     [
         .. Protect(container, s_containerFields),
         .. ProtectItems(container["env"], name => s_variables.Contains(name, StringComparer.Ordinal), "the scripts read this variable; use another name"),
+        .. (container["envFrom"]?.Items ?? []).Where(source => string.IsNullOrEmpty(source["prefix"]?.Text))
+            .Select(source => source.Refusal("its variables could replace those that the scripts read; give it a `prefix`, or use `env`")),
         .. ProtectItems(container["volumeMounts"], IsGeneratedPath, "the generated mounts hold the data, scripts and secrets; use another absolute path"),
     ];
 
     private static bool IsGeneratedPath(string path) =>
-        !PodAdditionRules.IsFreeMountPath(path) || Array.Exists(s_paths, own => path.StartsWith(own, StringComparison.Ordinal));
+        !PodAdditionRules.IsFreeMountPath(path)
+        || path.TrimEnd('/').Split('/').Skip(1).Any(segment => segment is "" or "." or "..")
+        || Array.Exists(s_paths, own => path.StartsWith(own, StringComparison.Ordinal));
 
     private IEnumerable<SettingError> ContainerErrors(PatchField container, PatchRole? role)
     {
