@@ -1,6 +1,7 @@
 #!/bin/sh
 # Measures how short the failure detection timeout can be before a slow primary is taken for a failed one. Runs deployments that differ only in
-# that timeout, all at once, on a machine with overloaded cores. No node fails, so every failure that is counted is a false positive.
+# that timeout, all at once, on a machine with overloaded cores. Two of RedisInfra's own run beside them, at the default timeouts. No node fails, so every
+# failure that is counted is a false positive.
 # usage: detection.sh [MINUTES [LOOPS [SHARE]]]
 #   LOOPS  the number of busy loops that compete with the servers for CPU; 8 per core by default
 #   SHARE  the CPU limit of each server, in percent of a core, like a container's limit; no limit by default
@@ -13,6 +14,7 @@ share=${3:-}
 work=$(mktemp -d)
 
 finish() {
+  (cd "$work/project" && "$here/../redisinfra" destroy --yes --delete-data) >/dev/null 2>&1 || :
   for pid in "$work"/*/pid "$work"/loop-*; do [ ! -f "$pid" ] || kill -KILL "$(cat "$pid")" 2>/dev/null || :; done
   sleep 1
   for pid in "$work"/*/pid; do [ ! -f "$pid" ] || rmdir /sys/fs/cgroup/redisinfra-"$(cat "$pid")" /sys/fs/cgroup/cpu/redisinfra-"$(cat "$pid")" 2>/dev/null || :; done
@@ -82,6 +84,17 @@ counted() {
   cat "$@" | grep -c "$words" || :
 }
 
+mkdir "$work/project"
+cp "$here/../Pulumi.yaml" "$work/project"
+cat >"$work/project/Pulumi.local.yaml" <<STACK
+config:
+  redisinfra:defaults: { platform: { kind: local } }
+  redisinfra:deployments:
+    sentinel: { topology: { kind: sentinel }, networking: { port: 17300, sentinelPort: 17310 } }
+    cluster: { topology: { kind: cluster }, networking: { port: 17320 } }
+STACK
+(cd "$work/project" && "$here/../redisinfra" up --skip-drills >/dev/null)
+
 base=17000
 for after in 1000 2000 3000 5000 10000; do
   sentinels "$after" "$base"
@@ -111,4 +124,8 @@ for after in 1000 2000 3000 5000 10000; do
 done
 for after in 500 1000 1500 2000 5000; do
   echo "cluster $after ms: $(counted 'as failing (quorum' "$work/cluster-$after-node"-*/log) nodes taken for failed, $(counted 'Failover election won' "$work/cluster-$after-node"-*/log) failovers"
+done
+for topology in sentinel cluster; do
+  set -- "$work/project/.redisinfra/nodes/local/$topology"/*/run/log
+  echo "RedisInfra's $topology: $(counted '+switch-master\|Failover election won\|fast-failover' "$@") failovers, $(counted '\[fenced\]' "$@") fences"
 done

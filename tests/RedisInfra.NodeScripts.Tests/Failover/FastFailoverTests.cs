@@ -94,11 +94,8 @@ public sealed class FastFailoverTests
         foreach (var node in lab.Nodes)
             node.Ask("CONFIG", "SET", "cluster-node-timeout", "600000");
         var replicas = lab.FirstShard.Count() - 1;
-        return Eventually.Equal((replicas, replicas), () => (Watchers(lab.Primary()), lab.FirstShard.Count(node => node.Info("master_link_status") is "up")), story: lab.Logs);
+        return Eventually.Equal((replicas, replicas), () => (lab.Primary().Watchers, lab.FirstShard.Count(node => node.Info("master_link_status") is "up")), story: lab.Logs);
     }
-
-    private static int Watchers(Node primary) => int.Parse(
-        primary.Ask("PUBSUB", "NUMSUB", $"__redisinfra__:stopping:{primary.Info("master_replid")}")!.Split('\n')[1], CultureInfo.InvariantCulture);
 
     private static void SetDownAfter(Lab lab, int milliseconds)
     {

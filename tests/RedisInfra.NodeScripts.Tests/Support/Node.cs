@@ -17,6 +17,9 @@ internal sealed class Node(string name, int port, string home, string shell)
 
     public int Port { get; set; } = port;
 
+    /// <summary>The command that runs the scripts, from the node's next start.</summary>
+    public string Shell { get; set; } = shell;
+
     /// <summary>Not the usual port + 10000, which would be in the ephemeral port range.</summary>
     public int BusPort => Port + 4000;
 
@@ -34,7 +37,7 @@ internal sealed class Node(string name, int port, string home, string shell)
     {
         _process?.Dispose();
         Directory.CreateDirectory(home);
-        var command = NodeScript.Logged(home, ["start"], shell, LogFile);
+        var command = NodeScript.Logged(home, ["start"], Shell, LogFile);
         foreach (var (variable, value) in Environment)
             command.Environment[variable] = value;
         _process = Process.Start(command)!;
@@ -73,10 +76,10 @@ internal sealed class Node(string name, int port, string home, string shell)
             Directory.Delete(Path.Combine(DataDirectory, "appendonlydir"), recursive: true);
     }
 
-    public Task<(int ExitCode, string Output)> Run(params string[] verb) => NodeScript.Run(home, verb, shell: shell);
+    public Task<(int ExitCode, string Output)> Run(params string[] verb) => NodeScript.Run(home, verb, shell: Shell);
 
     public Task<(int ExitCode, string Output)> Run(string[] verb, Dictionary<string, string> environment) =>
-        NodeScript.Run(home, verb, shell: shell, environment: environment);
+        NodeScript.Run(home, verb, shell: Shell, environment: environment);
 
     public RespConnection Connect(string user = "operator") => new(Port, user, user + "-password");
 
@@ -108,6 +111,9 @@ internal sealed class Node(string name, int port, string home, string shell)
         .FirstOrDefault(line => line.StartsWith(field + ":", StringComparison.Ordinal))?[(field.Length + 1)..];
 
     public string? Role => Info("role");
+
+    /// <summary>The number of replicas that watch this primary for a crash.</summary>
+    public int Watchers => int.Parse(Ask("PUBSUB", "NUMSUB", $"__redisinfra__:stopping:{Info("master_replid")}")!.Split('\n')[1], CultureInfo.InvariantCulture);
 
     public string? PrimaryAddress => Role is "slave" ? $"{Info("master_host")}:{Info("master_port")}" : null;
 
