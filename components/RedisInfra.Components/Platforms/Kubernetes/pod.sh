@@ -21,11 +21,14 @@ ACCEPTED=$PASSWORDS/accepted
 
 # watch_cluster_inputs: follows what Kubernetes changes under a running pod, until the container ends.
 watch_cluster_inputs() {
-  local pause=1
+  local pause=1 rounds=0
   DNS_FAILS=unknown
   while sleep "$pause"; do
     [ ! -f "$CONFIG/users" ] || watch_passwords || :
-    if [ -n "${HOSTS_FILE-}" ]; then pause=3 && { watch_dns || :; }; else pause=10; fi
+    [ -z "${HOSTS_FILE-}" ] || watch_dns || :
+    # Each round starts processes. Only a sentinel must notice an outage soon, and only a new pod's peers may still be starting.
+    rounds=$((rounds + 1)) pause=3
+    [ "$rounds" -le 10 ] || [ -f "$CONFIG/sentinel.conf" ] || pause=15
   done
 }
 
