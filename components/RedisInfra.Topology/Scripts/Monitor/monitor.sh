@@ -70,7 +70,14 @@ monitor_server() {
     [ "$REQUEST_TIMEOUT" = 1 ] || sleep "$(((REQUEST_TIMEOUT - 1) * 10))"
   fi
   [ -z "${DAMAGE-}" ] || correct_aof_size
-  sample_server "$1" INFO clients persistence replication | watch_samples || :
+  sample_server "$1" INFO clients persistence replication | watched_fields | watch_samples || :
+}
+
+# watched_fields: passes on the lines that watch_samples uses. A shell reads one byte per system call, so the rest would double the CPU time of an idle loop.
+# BusyBox's grep cannot flush each line, and fails before it reads any.
+watched_fields() {
+  grep --line-buffered -E '^(sampler|loading:|aof_(rewrite_|last_bg|current_size|buffer)|connected|cluster|maxclients|role|master|min_slaves|slave|second)' \
+    2>/dev/null || cat
 }
 
 # watch_samples: reads the output of sample_server, and acts on each sample. Resets the state of watch_isolation and watch_primary.
