@@ -47,6 +47,25 @@ public sealed class FastFailoverTests
     }
 
     [RedisFact(Effort.Ci)]
+    public async Task A_primary_that_returns_empty_at_once_starts_no_second_failover()
+    {
+        using var lab = await Watched(Lab.Sentinel());
+        lab.Write(100);
+        for (var round = 0; round < 4; round++)
+        {
+            var primary = lab.Primary();
+            primary.Kill();
+            primary.LoseEverything();
+            primary.Start();
+            await lab.WaitForReplication();
+            await lab.Form();
+            await UntilWatched(lab);
+        }
+        Assert.Equal(100, lab.Count());
+        Assert.DoesNotContain(lab.Sentinels, sentinel => sentinel.HasLogged("+try-failover"));
+    }
+
+    [RedisFact(Effort.Ci)]
     public async Task A_closed_connection_is_no_proof_while_the_primary_answers()
     {
         using var lab = await Watched(Lab.Sentinel());

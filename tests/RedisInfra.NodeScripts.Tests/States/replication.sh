@@ -128,6 +128,15 @@ state_sentinels_confirm_self() {
   FAILING_OVER=no AGREED=a:1; fails sentinels_confirm_self
 }
 
+state_may_race_fast_failover() {
+  MISSING='' LOADING='' AGREED=$ME; holds may_race_fast_failover
+  FAST_FAILOVER=no; fails may_race_fast_failover
+  FAST_FAILOVER='' MISSING=b:1; fails may_race_fast_failover
+  MISSING='' LOADING=b:1; fails may_race_fast_failover
+  LOADING='' AGREED=''; fails may_race_fast_failover
+  AGREED=$ME CLOCK=5; fails may_race_fast_failover
+}
+
 state_all_sentinels_name_self() {
   tells 127.0.0.1:0 "$HOST" "$PORT" "$HOST" "$PORT" "$HOST" "$PORT"; holds all_sentinels_name_self
   tells 127.0.0.1:0 "$HOST" "$PORT" a 1 "$HOST" "$PORT"; fails all_sentinels_name_self

@@ -100,23 +100,29 @@ is_best_replica() {
   [ "$best" = "$self" ]
 }
 
-# take_over_with_sentinels PRIMARY: makes the sentinels name this replica, and promotes it. Fails, and changes nothing, unless it is the best replica and a
-# majority of the sentinels has lost that primary. SENTINEL FAILOVER would choose by offsets that are seconds old, and does nothing in TILT mode.
+# take_over_with_sentinels PRIMARY: runs promote_by_announcement for this replica if it is the best, and otherwise fails.
 take_over_with_sentinels() {
-  local replicas sentinel accepted=no replica
-  replicas=$(without "$1" "$ORDER")
-  is_best_replica "$ME" $replicas || return 1
+  # shellcheck disable=SC2046
+  is_best_replica "$ME" $(without "$1" "$ORDER") || return 1
   observe_sentinels
-  [ "$AGREED/$NAMED/$FAILING_OVER" = "$1/$1/no" ] && [ "$(count $CUT_OFF)" -ge "$MAJORITY" ] || return 1
-  # A sentinel accepts one primary for each epoch. Two replicas that cannot see each other ask in the same order, so only one gets through.
+  promote_by_announcement "$ME" "$1"
+}
+
+# promote_by_announcement REPLICA DEAD_PRIMARY: makes the sentinels name the replica, and promotes it. Fails, and changes nothing, unless a majority had lost that
+# primary in the last observe_sentinels. SENTINEL FAILOVER would choose by offsets that are seconds old, and does nothing in TILT mode.
+promote_by_announcement() {
+  local sentinel accepted=no address="$1" replica
+  [ "$AGREED/$NAMED/$FAILING_OVER" = "$2/$2/no" ] && [ "$(count $CUT_OFF)" -ge "$MAJORITY" ] || return 1
+  # A sentinel accepts one primary for each epoch. Nodes that choose different replicas ask in the same order, so only one gets through.
   for sentinel in $CUT_OFF; do
-    case $(announce_primary "$sentinel" "$ME" $((EPOCH + 1)) "$CUT_OFF") in "$ME") accepted=yes ;; '' | "$1") ;; *) return 0 ;; esac
+    case $(announce_primary "$sentinel" "$1" $((EPOCH + 1)) "$CUT_OFF") in "$1") accepted=yes ;; '' | "$2") ;; *) return 0 ;; esac
   done
   [ "$accepted" = yes ] || return 1
-  log "the process of the primary $1 is gone, so this replica takes over [fast-failover]"
-  # The sentinels now wait for this node, so one late reply must not end the attempt.
-  REQUEST_TIMEOUT=$MAX_REQUEST_TIMEOUT change_role "$LOOPBACK:$PORT" 'NO ONE' || return 0
-  for replica in $(without "$ME" "$replicas"); do make_replica "$replica" "$ME" || :; done
+  log "the process of the primary $2 is gone, so $1 takes over [fast-failover]"
+  [ "$1" != "$ME" ] || address=$LOOPBACK:$PORT
+  # The sentinels now wait for that node, so one late reply must not end the attempt.
+  REQUEST_TIMEOUT=$MAX_REQUEST_TIMEOUT change_role "$address" 'NO ONE' || return 0
+  for replica in $PEERS; do within "$replica" "$1 $2" || make_replica "$replica" "$1" || :; done
 }
 
 # take_over_in_cluster PRIMARY: starts an election for this replica. Fails unless it is the best replica and a majority of the primaries has lost that

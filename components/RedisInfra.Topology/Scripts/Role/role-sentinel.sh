@@ -93,6 +93,7 @@ decide_as_named() {
 # decide_named_but_lacking: sets ROLE or WAITS_FOR when this node is named but may lack data. It becomes the primary only if no peer has more, and otherwise
 # requests a failover. An empty primary would wipe its replicas, and one with an old snapshot would roll them back.
 decide_named_but_lacking() {
+  local best
   if [ -z "$MISSING$AHEAD" ]; then
     ROLE=primary
   elif [ -z "$AHEAD" ]; then
@@ -101,10 +102,19 @@ decide_named_but_lacking() {
     WAITS_FOR="${LOADING# } to finish loading data"
   else
     WAITS_FOR="a failover to one of$AHEAD, since this node lacks data"
-    make_eligible "$(highest_offset_node $AHEAD)"
-    [ "$FAILING_OVER" = yes ] || ask_for_failover || promote_replica_directly || log "no sentinel can fail over yet"
+    best=$(highest_offset_node $AHEAD)
+    make_eligible "$best"
+    if may_race_fast_failover; then
+      [ -z "$best" ] || promote_by_announcement "$best" "$ME" || :
+    else
+      [ "$FAILING_OVER" = yes ] || ask_for_failover || promote_replica_directly || log "no sentinel can fail over yet"
+    fi
   fi
 }
+
+# may_race_fast_failover: whether a replica may be taking over from this node's previous process right now, given the last observe_sentinels and observe_peers.
+# SENTINEL FAILOVER would then promote a second one, because it replaces whichever primary the sentinel names by the time it arrives.
+may_race_fast_failover() { [ "${FAST_FAILOVER-}" != no ] && [ -z "$MISSING$LOADING" ] && [ "$AGREED" = "$ME" ] && ! waited 5; }
 
 # make_eligible HOST:PORT: makes that replica eligible for promotion, unless a better one may still appear. Restarted replicas all have priority 0, because
 # the sentinels cannot tell which has the most data.
