@@ -27,18 +27,20 @@ load_running_node() {
 # table ARGUMENT...: runs iptables, and waits for its lock.
 table() { iptables -w "$@"; }
 
-# create_chain PORT...: creates the chain that drops these ports' packets, but does not activate it. Allowed connections are marked, because the node's
-# replies are not sent from the cgroup.
+# create_chain PORT/PEER_PORT...: creates the chain that drops the packets between these ports, but does not activate it. The peer port 0 stands for any. Allowed
+# connections are marked, because the node's replies are not sent from the cgroup.
 create_chain() {
-  local port
+  local pair peer
   table -N "$CHAIN"
   # shellcheck disable=SC2153
   table -A "$CHAIN" -p tcp -m cgroup --path "$CHAIN" --dport "$PORT" -j CONNMARK --set-mark "$PORT"
   table -A "$CHAIN" -m connmark --mark "$PORT" -j RETURN
   table -A "$CHAIN" -m cgroup --path "$CHAIN" -j DROP
-  for port in "$@"; do
-    table -A "$CHAIN" -p tcp --sport "$port" -j DROP
-    table -A "$CHAIN" -p tcp --dport "$port" -j DROP
+  for pair in "$@"; do
+    peer=${pair#*/}
+    [ "$peer" != 0 ] || peer=0:65535
+    table -A "$CHAIN" -p tcp --sport "${pair%/*}" --dport "$peer" -j DROP
+    table -A "$CHAIN" -p tcp --sport "$peer" --dport "${pair%/*}" -j DROP
   done
 }
 
@@ -84,13 +86,16 @@ processes() {
   done
 }
 
-# ports: prints the local ports of the server's listening and outgoing sockets.
+# ports: prints PORT/PEER_PORT for the server's listening and outgoing sockets. The kernel gives an outgoing port to other processes too, for other destinations.
 ports() {
-  local sockets file port
+  local sockets file port peer
   sockets=$(for file in "/proc/$PID"/fd/*; do readlink "$file" || :; done | sed -n 's/^socket:\[\(.*\)\]$/\1/p' | tr '\n' ' ')
   cat /proc/net/tcp /proc/net/tcp6 2>/dev/null |
-    awk -v own="$sockets" 'BEGIN { split(own, list, " "); for (i in list) mine[list[i]] = 1 } $10 in mine { sub(/.*:/, "", $2); print $2 }' |
-    sort -u | while read -r port; do printf '%d\n' "0x$port"; done
+    awk -v own="$sockets" '
+      BEGIN { split(own, list, " "); for (i in list) mine[list[i]] = 1 }
+      $10 in mine { sub(/.*:/, "", $2); sub(/.*:/, "", $3); ports[$2 " " $3] = $2; if ($3 == "0000") listening[$2] = 1 }
+      END { for (pair in ports) if (pair ~ / 0000$/ || !(ports[pair] in listening)) print pair }' |
+    while read -r port peer; do printf '%d/%d\n' "0x$port" "0x$peer"; done
 }
 
 # may: implements the verb, by creating and deleting a trial chain and cgroup.
@@ -102,7 +107,7 @@ may() {
   create_cgroup
   delete_chain
   status=0
-  (create_chain "$PORT") || status=$?
+  (create_chain "$PORT/0") || status=$?
   delete_chain
   # Ignore a failure, because a client may still be in the cgroup.
   rmdir "$CGROUPS/$CHAIN" 2>/dev/null || :
