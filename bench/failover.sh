@@ -8,7 +8,7 @@
 #   ROW      a topology, a preset or both, such as `cluster`, `bitnami` or `sentinel/limit`; all rows by default
 #
 # Drills with short gaps run one at a time, so that they do not compete for CPU. The others mostly wait for a timeout, and run LANES (default 6) at a time.
-# On two cores, three repeats take about 14 minutes, or about 7 with `--keys 3000000`. Set REPORTS to a directory to keep the JSON reports and logs.
+# On two cores, three repeats take about 11 minutes, or about 5 with `--keys 3000000`. Set REPORTS to a directory to keep the JSON reports and logs.
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)
