@@ -15,16 +15,18 @@ internal sealed class DeploymentUnderTest : IAsyncDisposable
     /// <param name="clock">The servers' clock, or null for the machine's own.</param>
     public DeploymentUnderTest(DeploymentSettings initial, HostClock? clock)
     {
-        _project = new(initial.ToYaml())
-        {
-            CommandPrefix = clock is null ? [] : ["env", $"PATH={clock.WrapperDirectory}:{Environment.GetEnvironmentVariable("PATH")}"],
-        };
+        var path = Environment.GetEnvironmentVariable("PATH") ?? "";
+        SearchPath = clock is null ? path : $"{clock.WrapperDirectory}:{path}";
+        _project = new(initial.ToYaml()) { CommandPrefix = ["env", $"PATH={SearchPath}"] };
         Nodes = new(Path.Combine(_project.Root, ".redisinfra", "nodes", "local", "store"));
         _client = new(Nodes.ClientOptions, Ledger);
         IsDurable = initial.IsDurable;
     }
 
     public string Root => _project.Root;
+
+    /// <summary>The PATH for every command that starts a server, so that all servers share one clock.</summary>
+    public string SearchPath { get; }
 
     public NodeInventory Nodes { get; }
 

@@ -53,7 +53,9 @@ internal sealed class LocalNode(string directory)
     public Task SignalAsync(string signal) => Tool.RunAsync("kill", null, $"-{signal}", $"{Pid}");
 
     /// <summary>Restarts the node as an update does, with a switchover if it is a primary. Ignores a failure.</summary>
-    public Task RestartAsync() => Tool.RunAsync("sh", null, Path.Combine(Path.GetDirectoryName(directory)!, "bin", "local.sh"), "restart", directory);
+    /// <param name="searchPath">The PATH on which the node finds its server.</param>
+    public Task RestartAsync(string searchPath) =>
+        Tool.RunAsync("env", null, $"PATH={searchPath}", "sh", Path.Combine(Path.GetDirectoryName(directory)!, "bin", "local.sh"), "restart", directory);
 
     /// <summary>Returns the fields of INFO replication, or none if the node does not answer.</summary>
     public async Task<ILookup<string, string>> InfoAsync()

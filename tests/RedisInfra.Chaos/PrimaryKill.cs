@@ -74,7 +74,7 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
         // Writes pause for only a moment, so this polls on an open connection.
         using var connection = await PlainConnection.OpenAsync(Primary, CancellationToken.None);
         var pausesBefore = await CountPausesAsync(connection);
-        var restart = Primary.RestartAsync();
+        var restart = Primary.RestartAsync(deployment.SearchPath);
         await WaitUntilAsync(deployment, $"{Primary.Name} to pause writes", async () => await CountPausesAsync(connection) != pausesBefore);
         await deployment.KillAsync(Primary);
         var promotion = await VerifyPromotionAsync();
