@@ -80,10 +80,10 @@ watched_fields() {
     2>/dev/null || cat
 }
 
-# watch_samples: reads the output of sample_server, and acts on each sample. Resets the state of watch_isolation and watch_primary.
+# watch_samples: reads the output of sample_server, and acts on each sample. Resets ASKER, and the state of watch_isolation and watch_primary.
 watch_samples() {
   local name value sampler='' connections=0 maxclients='' role='' asks=no online=no acknowledged=no status='' position=0 priority='' primary='' upstream=''
-  FENCED='' UNACKNOWLEDGED='' SAMPLED_AT=0 WATCHER='' WATCHED_PRIMARY=''
+  FENCED='' UNACKNOWLEDGED='' ASKER='' WATCHER='' WATCHED_PRIMARY=''
   begin_connection
   begin_watching_link
   while IFS=: read -r name value; do
@@ -121,8 +121,11 @@ watch_samples() {
   stop_watching_primary
 }
 
-# begin_connection: resets the state that on_role_sample derived from the previous connection's samples. Sets AOF_BASE.
+# begin_connection: resets the state that on_role_sample derived from the previous connection's samples. Sets AOF_BASE and SAMPLED_AT.
 begin_connection() {
+  # The time without a connection is no pause of the server.
+  ticks
+  SAMPLED_AT=$TICKS
   NEEDS_NO_REPLICA='' HAD_REPLICA='' SAMPLES_ALONE=0 SAMPLE_COUNT=0 PROMOTION_SAVED=''
   read_aof_base_name
 }
@@ -145,6 +148,7 @@ raise_maxclients() {
 #   SAMPLES_ALONE     the number of consecutive samples as a primary without a replica
 #   HAD_REPLICA       "yes" if this primary has had a replica
 #   NEEDS_NO_REPLICA  "yes" if the plan requires no replica for writes
+#   ASKER             the ID of the process that last asked the sentinels
 on_role_sample() {
   local least
   case $1 in
@@ -155,10 +159,12 @@ on_role_sample() {
   read_failover 2>/dev/null <"$CONF_DIR/node.env" || :
   [ "$FAILOVER" != manual ] || persist_promotion "$1"
   SAMPLE_COUNT=$((SAMPLE_COUNT + 1))
-  if may_be_replaced "$1"; then
+  if may_be_replaced "$1" && { [ -z "$ASKER" ] || ! kill -0 "$ASKER" 2>/dev/null; }; then
     case $STARTUP_CHECKS in [0-9]) STARTUP_CHECKS=$((STARTUP_CHECKS + 1)) ;; esac
-    # A primary that has its replicas is seldom replaced, so a cheaper question comes first.
-    { [ "${1##*/}" = yes ] && all_sentinels_name_self; } || (load node && demote_if_replaced) || :
+    # A primary that has its replicas is seldom replaced, so a cheaper question comes first. Both run in the background, because in a partition their timeouts
+    # would delay the fence.
+    { { [ "${1##*/}" = yes ] && all_sentinels_name_self; } || (load node && demote_if_replaced) || :; } &
+    ASKER=$!
   fi
   case $1 in
     slave/yes/*) set_min_replicas 0 ;;
