@@ -22,8 +22,7 @@ public sealed class FalseFailoverTests
         // The firewall tells this replica's packets by their group.
         replica.Shell = $"setpriv --regid {ReplicaGroup} --clear-groups sh";
         await lab.Up();
-        foreach (var node in lab.AllNodes)
-            node.Ask(lab.Sentinels.Contains(node) ? ["SENTINEL", "SET", "mymaster", "down-after-milliseconds", "5000"] : ["CONFIG", "SET", "cluster-node-timeout", "5000"]);
+        lab.SetDetectionTime(5000);
         using var admin = primary.Connect();
 
         async Task AssertStillPrimaryAsync()

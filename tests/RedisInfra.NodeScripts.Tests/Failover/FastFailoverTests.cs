@@ -1,4 +1,3 @@
-using System.Globalization;
 using RedisInfra.NodeScripts.Tests.Support;
 
 namespace RedisInfra.NodeScripts.Tests;
@@ -89,7 +88,7 @@ public sealed class FastFailoverTests
             lab.WithoutFastFailover();
         if (how is "announced")
             await Functions.Run("sh", $"NODE_HOME='{lab.First.Home}'\nload node\nannounce_planned_stop");
-        SetDownAfter(lab, 5000);
+        lab.SetDetectionTime(5000);
         if (how is "paused")
             lab.First.Freeze();
         else
@@ -109,17 +108,9 @@ public sealed class FastFailoverTests
     /// <summary>Raises the detection time, which <c>form</c> resets, and waits until every replica of the first shard watches its primary.</summary>
     private static Task UntilWatched(Lab lab)
     {
-        SetDownAfter(lab, 600_000);
-        foreach (var node in lab.Nodes)
-            node.Ask("CONFIG", "SET", "cluster-node-timeout", "600000");
+        lab.SetDetectionTime(600_000);
         var replicas = lab.FirstShard.Count() - 1;
         return Eventually.Equal((replicas, replicas), () => (lab.Primary().Watchers, lab.FirstShard.Count(node => node.Info("master_link_status") is "up")), story: lab.Logs);
-    }
-
-    private static void SetDownAfter(Lab lab, int milliseconds)
-    {
-        foreach (var sentinel in lab.Sentinels)
-            sentinel.Ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", milliseconds.ToString(CultureInfo.InvariantCulture));
     }
 
     private static string? Named(Node sentinel) => sentinel.Ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")?.Replace('\n', ':');

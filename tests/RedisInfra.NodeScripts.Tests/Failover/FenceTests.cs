@@ -14,10 +14,7 @@ public sealed class FenceTests
         using var lab = await Lab.Small(failover).Up();
         var primary = lab.Primary();
         var others = lab.AllNodes.Where(node => node != primary).ToList();
-        foreach (var node in lab.Nodes)
-            node.Ask("CONFIG", "SET", "cluster-node-timeout", "600000");
-        foreach (var sentinel in lab.Sentinels)
-            sentinel.Ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", "600000");
+        lab.SetDetectionTime(600_000);
         await UntilSampled(primary);
 
         others.ForEach(node => node.Freeze());

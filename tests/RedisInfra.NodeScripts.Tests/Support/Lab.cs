@@ -104,6 +104,16 @@ internal sealed class Lab : IDisposable
     /// <summary>Waits until there is one primary and all other nodes have their replication link up.</summary>
     public Task WaitForReplication() => Eventually.Equal((1, Nodes.Count - 1), () => (Nodes.Count(n => n.Role is "master"), Nodes.Count(n => n.Info("master_link_status") is "up")), story: Logs);
 
+    /// <summary>Sets the detection time of the running sentinels and data nodes, until the next <c>form</c>.</summary>
+    public void SetDetectionTime(int milliseconds)
+    {
+        var time = milliseconds.ToString(CultureInfo.InvariantCulture);
+        foreach (var sentinel in Sentinels)
+            sentinel.Ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", time);
+        foreach (var node in Nodes)
+            node.Ask("CONFIG", "SET", "cluster-node-timeout", time);
+    }
+
     public Task<(int ExitCode, string Output)> Formed() => NodeScript.Run(DeploymentHome, ["formed"], shell: _shell);
 
     /// <summary>Adds data nodes to the plan without starting them.</summary>
