@@ -105,6 +105,13 @@ internal sealed class ShardCopy(RedisNodes nodes, IBackupStore store, TimeProvid
                 Expiring = expiring,
             };
         }
+        catch (IOException e)
+        {
+            // A store would report an IOException as its own failure.
+            var failure = new BackupException($"{source.Name}: its snapshot could not be read: {e.Message.TrimEnd('.')}. Check the node's log, and run the backup again", e);
+            writer.Complete(failure);
+            throw failure;
+        }
         catch (Exception e)
         {
             writer.Complete(e);

@@ -14,7 +14,7 @@ internal static class RawConnectionFactory
         var plain = await (gateway?.ConnectAsync(host, port, stop) ?? ConnectAsync(host, port, stop));
         if (encryption is null)
             return plain;
-        var encrypted = new SslStream(plain);
+        var encrypted = new SslStream(new TlsRecordStream(plain));
         try
         {
             await encrypted.AuthenticateAsClientAsync(encryption, stop);

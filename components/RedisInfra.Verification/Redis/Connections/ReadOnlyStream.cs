@@ -1,6 +1,6 @@
 namespace RedisInfra.Verification;
 
-/// <summary>The base of streams that can be neither written nor rewound.</summary>
+/// <summary>The base of streams that cannot be rewound, and by default cannot be written.</summary>
 internal abstract class ReadOnlyStream : Stream
 {
     public override bool CanRead => true;
