@@ -10,6 +10,7 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
     public const int BusPortOffset = 10000;
 
     private readonly MemoryBudget _budget = MemoryBudget.For(settings, shape);
+    private readonly ClientLimits _clientLimits = new(settings, shape);
 
     // These directives contain no node address, so they are built once for all nodes.
     private Directive[] Common => field ??= [.. Process(), .. Memory(), .. Persistence(settings.Persistence), .. Synchronization()];
@@ -28,7 +29,7 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
             .. ReplicationDirectives,
             .. shape.Failover == FailoverMode.Cluster ? Cluster(address) : [],
         ];
-        return WithUserDirectives(planned);
+        return _clientLimits.AddTo(WithUserDirectives(planned));
     }
 
     // Applies `redis` and `modules` from the settings. A user's value replaces the planned value in place, and other directives are appended.
@@ -99,10 +100,12 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
         yield return new("repl-diskless-sync-delay", shape.ReplicasPerPrimary > 2 ? "1" : "0");
     }
 
+    /// <summary>Returns whether nodes get the directives for replicas. Cluster nodes always do, because replicas come and go, and removing a directive needs a restart.</summary>
+    public static bool Replicates(ExpectedShape shape) => shape.ReplicasPerPrimary > 0 || shape.Failover == FailoverMode.Cluster;
+
     private IEnumerable<Directive> Replication()
     {
-        // Cluster nodes get these directives even without replicas, because replicas may be added and removed, and removing a directive needs a restart.
-        if (shape.ReplicasPerPrimary > 0 || shape.Failover == FailoverMode.Cluster)
+        if (Replicates(shape))
         {
             // Starts the sync without the delay once all replicas have requested it.
             yield return new("repl-diskless-sync-max-replicas", Text(shape.ReplicasPerPrimary));

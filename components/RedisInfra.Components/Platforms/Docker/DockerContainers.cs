@@ -69,11 +69,11 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
 
     // Hashes the settings whose change replaces the container. The scripts apply other changes, including new passwords, while it runs.
     private static string FingerprintOf(NodePlan node, RedisPlan plan, RedisSettings settings) =>
-        Digest.Of($"{WithDefaultReplicaBuffer(node.Configuration, plan, settings)}{(settings.Auth.Enabled ? "" : "without passwords")}");
+        Digest.Of($"{WithoutBufferLimits(node, plan, settings)}{(settings.Auth.Enabled ? "" : "without passwords")}");
 
-    // Keeps the replica buffer limit out of the fingerprint. The form Command applies it to running nodes, because replacing them would not work while a
-    // replica cannot finish its sync.
-    private static string WithDefaultReplicaBuffer(string configuration, RedisPlan plan, RedisSettings settings)
+    // The form Command applies these limits to running nodes. Replacing them would not work while a replica cannot finish its sync, and an upgrade
+    // that only adds the default client limits must replace nothing.
+    private static string WithoutBufferLimits(NodePlan node, RedisPlan plan, RedisSettings settings)
     {
         string Limits(MemorySize? buffer)
         {
@@ -81,6 +81,7 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
             return OutputBuffers.ReplicaLimits(MemoryBudget.For(withBuffer, plan.Shape).ReplicaBuffer);
         }
 
+        var configuration = Directive.Render(new ClientLimits(settings, plan.Shape).RemoveFrom(node.Directives));
         return configuration.Replace($" slave {Limits(settings.Memory.ReplicaBuffer)}", $" slave {Limits(buffer: null)}", StringComparison.Ordinal);
     }
 

@@ -100,7 +100,7 @@ move_slots() {
   seed_node=$(shard_primary 0) USE_EMPTY_PRIMARIES=yes
   report_move_progress "$seed_node" &
   reporter=$!
-  with_dropped_owners_writable rebalance_in_time "$seed_node" $weights $idle
+  with_moves_allowed rebalance_in_time "$seed_node" $weights $idle
   kill "$reporter" 2>/dev/null || :
 }
 
@@ -115,11 +115,14 @@ replicas_in_sync() {
   done
 }
 
-# with_dropped_owners_writable COMMAND...: runs the command while primaries that are being removed can give up their keys without a replica.
-with_dropped_owners_writable() {
-  local relaxed node
-  relaxed=$(make_dropped_owners_writable)
+# with_moves_allowed COMMAND...: runs the command while primaries that are being removed can give up their keys without a replica, and while no
+# node disconnects the client that brings it a large key.
+with_moves_allowed() {
+  local relaxed limit node
+  relaxed=$(make_dropped_owners_writable) limit=$(sed -n 's/^maxmemory-clients //p' "$WORK/data.planned")
+  for node in ${limit:+$NODES}; do call "$node" CONFIG SET maxmemory-clients 0 >/dev/null || :; done
   "$@"
+  for node in ${limit:+$NODES}; do call "$node" CONFIG SET maxmemory-clients "$limit" >/dev/null || :; done
   for node in $relaxed; do call "$node" CONFIG SET min-replicas-to-write 1 >/dev/null || :; done # it may be planned again
 }
 

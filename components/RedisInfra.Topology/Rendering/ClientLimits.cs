@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using System.Globalization;
+
+namespace RedisInfra.Topology;
+
+/// <summary>The default limits on clients' buffers. Buffers count towards <c>maxmemory</c>, so a slow reader could otherwise evict every key.</summary>
+/// <remarks>
+/// The total limit stops many slow clients, and disconnects the largest first. Redis checks it only between commands, so a limit for each client
+/// stops a single huge reply. Neither applies to replicas or backups.
+/// </remarks>
+internal sealed class ClientLimits(RedisSettings settings, ExpectedShape shape)
+{
+    private const string Total = "maxmemory-clients";
+    private const string Unlimited = "normal 0 0 0 ";
+
+    // The minimum leaves room for the buffers of several hundred ordinary connections on a small node.
+    private readonly long _total = Math.Max(MemoryBudget.For(settings, shape).MaxMemory.Bytes / 2, MemorySize.Mebibytes(16).Bytes);
+
+    private string PerClient => field ??= settings.Directives.TryGetValue(OutputBuffers.Name, out var own) && own.Text.Contains("normal", StringComparison.Ordinal)
+        ? Unlimited
+        : string.Create(CultureInfo.InvariantCulture, $"normal {_total / 2} 0 0 ");
+
+    /// <summary>Adds each limit that the settings do not have to a data node's directives.</summary>
+    public ImmutableArray<Directive> AddTo(ImmutableArray<Directive> directives)
+    {
+        Directive[] defaults = [new(OutputBuffers.Name, OutputBuffers.Default.ToString()), new(Total, _total.ToString(CultureInfo.InvariantCulture))];
+        var missing = defaults.Where(limit => !directives.Any(directive => directive.Name == limit.Name));
+        return [.. directives.Concat(missing).Select(directive => Replace(directive, Unlimited, PerClient))];
+    }
+
+    /// <summary>Undoes <see cref="AddTo"/>, for hashes that must be those of the releases without these limits.</summary>
+    public IEnumerable<Directive> RemoveFrom(ImmutableArray<Directive> directives) =>
+        directives.Where(directive => !WasAdded(directive.Name)).Select(directive => Replace(directive, PerClient, Unlimited));
+
+    private bool WasAdded(string name) =>
+        (name == Total || (name == OutputBuffers.Name && !RedisConf.Replicates(shape))) && !settings.Directives.ContainsKey(name);
+
+    private static Directive Replace(Directive directive, string from, string to) =>
+        directive.Name == OutputBuffers.Name ? directive with { Value = directive.Value.Replace(from, to, StringComparison.Ordinal) } : directive;
+}
