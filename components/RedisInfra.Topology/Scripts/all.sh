@@ -8,11 +8,13 @@
 
 # Common
 . "$SCRIPTS/lib.sh"
+. "$SCRIPTS/fields.sh"
 . "$SCRIPTS/replies.sh"
 . "$SCRIPTS/server-condition.sh"
 . "$SCRIPTS/replication.sh"
 . "$SCRIPTS/replica-link.sh"
 . "$SCRIPTS/sample.sh"
+. "$SCRIPTS/info-sample.sh"
 
 # Start
 . "$SCRIPTS/start.sh"
@@ -33,6 +35,7 @@
 . "$SCRIPTS/damage.sh"
 . "$SCRIPTS/aof-check.sh"
 . "$SCRIPTS/aof-offset.sh"
+. "$SCRIPTS/aof-replay.sh"
 . "$SCRIPTS/rdb-version.sh"
 . "$SCRIPTS/modules-and-databases.sh"
 

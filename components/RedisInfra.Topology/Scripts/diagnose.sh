@@ -46,7 +46,7 @@ while IFS= read -r line || [ -n "$line" ]; do
     *' fork: '* | *'terminated by signal 9'*)
       fork="the process that writes a snapshot could not start or was killed. Raise memory.limit or the limit on processes, and set vm.overcommit_memory=1 on the host [fork-failed]$NL$line"
       ;;
-    *'No space left on device'* | *'uota exceeded'*) disk="its disk is full. Free space, or enlarge the volume [disk-full]$NL$line" ;;
+    *'No space left on device'* | *'uota exceeded'* | *': short write'* | *'Short write'*) disk="its disk is full. Free space, or enlarge the volume [disk-full]$NL$line" ;;
     *'Read-only file system'* | *'Permission denied'* | *'Is a directory'* | *'Input/output error'* | *'File too large'*)
       disk="it cannot write to its data directory. Fix the error that the log names [disk-unwritable]$NL$line"
       ;;

@@ -38,6 +38,17 @@ public sealed partial class ConventionTests
         select name);
 
     [Fact]
+    public void No_script_finds_a_field_of_INFO_with_a_pattern()
+    {
+        var fields = RecordedReplies.Text("orphan").Split('\n').Select(line => line.Split(':')).Where(parts => parts.Length > 1).Select(parts => parts[0]);
+        Assert.Empty(
+            from name in fields
+            from script in Topology.NodeScripts.All
+            where script.Value.Contains($"*{name}:", StringComparison.Ordinal) || script.Value.Contains($"*\"{name}:", StringComparison.Ordinal)
+            select $"{script.Key}: {name}");
+    }
+
+    [Fact]
     public void No_function_is_defined_twice() =>
         Assert.Distinct(AllFunctions.Select(function => function.Groups["name"].Value), StringComparer.Ordinal);
 

@@ -138,7 +138,7 @@ public sealed class DecisionTests
         await Functions.Run(shell, """
             FIRST=$ME PEERS='a:1 b:1' REPLICAS='a:1 b:1' HANDOVER_SECONDS=60 DEADLINE=$(($(now) + 60)) role=master
             call() { [ "${4-}" != b ] || role=slave; }
-            info() { echo "role:$role master_failover_state:no-failover"; }
+            info() { printf '%s\n' "role:$role" master_failover_state:no-failover; }
             attach_replicas_to() { echo "$1 leads"; }
             switch_over_by_command
             """));

@@ -21,6 +21,7 @@ public sealed class DiagnoseTests
     [InlineData("[replication-tls]", Connecting, "1:S # Error condition on socket for SYNC: error:0A000086:SSL routines::certificate verify failed")]
     [InlineData("[primary-unreachable]", Connecting, "1:S # Error condition on socket for SYNC: Connection refused")]
     [InlineData("[disk-full]", Ready, DiskFull)]
+    [InlineData("[disk-full]", Ready, "1:S # Write error or short write writing to the DB dump file needed for MASTER <-> REPLICA synchronization: short write")]
     [InlineData("[fork-failed]", Ready, "1:M # Can't save in background: fork: Cannot allocate memory")]
     [InlineData("[out-of-memory]", Ready, "1:M # Out Of Memory allocating 1024 bytes!")]
     [InlineData("memory.replicaBuffer ... [replica-buffer-overflow]", Ready, Overflow, ReplicaLost)]

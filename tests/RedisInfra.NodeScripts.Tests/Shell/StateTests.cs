@@ -12,15 +12,13 @@ public sealed partial class StateTests
         check_moves cli client close_slot connect_as_started copy_functions correct_dissenting_sentinels data_files demote diagnose fail_over forget_preference
         info log make_primary make_replica move_keys needs_restart not_ready prefer prepare_stop promote_replica_directly promote_replicas_of_dropped quarantine
         query_nodes read_complete read_move_limits read_operator read_peer_view rebalance repair_around_primary repair_sentinel_disagreement
-        replace_unreachable_primary report_condition report_incomplete report_unmet require_server restore_identity restore_priority save_now set_min_replicas
-        set_replication_login set_secret set_slot slots survey_cluster survey_replication switch_over switch_over_dropped_primaries switch_over_from_dropped
+        replace_unreachable_primary report_condition report_incomplete report_unmet require_server restore_identity restore_priority rewrite_aof_privately
+        save_now set_min_replicas set_replication_login set_secret set_slot slots survey_cluster survey_replication switch_over switch_over_dropped_primaries switch_over_from_dropped
         switch_persistence_mode take_over_in_cluster take_over_with_sentinels ticks user_queries write_key_names
         """;
 
-    private static readonly string s_folder = Path.Combine(AppContext.BaseDirectory, "States");
-
     private static readonly Dictionary<string, string> s_files = (
-        from file in Directory.GetFiles(s_folder)
+        from file in Directory.GetFiles(Functions.StatesFolder)
         from name in DefinedIn(File.ReadAllText(file))
         where name.StartsWith("state_", StringComparison.Ordinal)
         select KeyValuePair.Create(name["state_".Length..], file)).ToDictionary(StringComparer.Ordinal);
@@ -37,8 +35,8 @@ public sealed partial class StateTests
     [MemberData(nameof(States))]
     public async Task Each_predicate_passes_its_test_under_every_shell(string state)
     {
-        foreach (var shell in (IEnumerable<string>)Functions.Shells)
-            Assert.Equal((shell, ""), (shell, await Try(shell, state)));
+        foreach (var (shell, server) in Functions.ShellsWithServers)
+            Assert.Equal((shell, ""), (shell, await Try(shell, state, server: server)));
     }
 
     [RedisTheory(Effort.Ci)]
@@ -77,10 +75,6 @@ public sealed partial class StateTests
 
     private static IEnumerable<string> DefinedIn(string script) => Definition.Matches(script).Select(m => m.Value);
 
-    private static Task<string> Try(string shell, string state, string instead = "") => Functions.Run(shell, $"""
-        . '{s_folder}/world.sh'
-        . '{s_files[state]}'
-        {instead}
-        state_{state}
-        """);
+    private static Task<string> Try(string shell, string state, string instead = "", string server = RecordedReplies.DefaultServer) =>
+        Functions.RunInWorld(shell, server, s_files[state], $"{instead}\nstate_{state}");
 }

@@ -2,7 +2,7 @@
 # Tests of the predicates that decide whether a replica may take over.
 
 # replica_entry HOST:PORT RUN_ID FLAGS PRIORITY: one entry of a SENTINEL REPLICAS reply.
-replica_entry() { lines name "$1" ip "${1%:*}" port "${1##*:}" runid "$2" flags "$3" slave-priority "$4"; }
+replica_entry() { recorded_pairs sentinel-replicas name "$1" ip "${1%:*}" port "${1##*:}" runid "$2" flags "$3" slave-priority "$4"; }
 
 state_confirms_name() {
   fails confirms_name a:1
@@ -11,9 +11,9 @@ state_confirms_name() {
 }
 
 state_has_planned_replica() {
-  holds has_planned_replica slave0:ip=b,port=1,state=wait_bgsave
-  fails has_planned_replica slave0:ip=removed,port=1,state=online
-  PROMOTABLE=a:1; fails has_planned_replica slave0:ip=b,port=1,state=online
+  holds has_planned_replica "$(recorded_entry ip=b port=1 state=wait_bgsave)"
+  fails has_planned_replica "$(recorded_entry ip=removed port=1 state=online)"
+  PROMOTABLE=a:1; fails has_planned_replica "$(recorded_entry ip=b port=1 state=online)"
 }
 
 state_sentinels_reach() {
@@ -36,7 +36,7 @@ state_check_candidate() {
   may_set LINK CURRENT CURRENT_INFO WITNESSED
   up=$(fields role:slave master_host:a master_port:1 master_link_status:up "master_replid:$A")
   down=$(fields role:slave master_host:a master_port:1 master_link_status:down "master_replid:$A")
-  listed="slave0:ip=$HOST,port=$PORT,state=online,offset=1"
+  listed=$(recorded_entry "ip=$HOST" "port=$PORT")
   holds check_candidate "$down"
   SAMPLE_STALE=yes; fails check_candidate "$down"
   SAMPLE_STALE=no

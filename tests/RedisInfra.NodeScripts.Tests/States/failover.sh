@@ -5,7 +5,7 @@
 orphan() { reports "$1" role:slave master_link_status:down "slave_repl_offset:$2" "${3:-slave_priority:100}"; }
 
 state_may_take_over() {
-  replica() { fields role:slave master_host:a master_port:1 "$@" end; }
+  replica() { fields role:slave master_host:a master_port:1 "$@"; }
   holds may_take_over "$(replica master_link_status:up slave_priority:100)" a:1
   holds may_take_over "$(replica "$DOWN:1" slave_priority:100)" a:1
   fails may_take_over "$(replica "$DOWN:1" slave_priority:100)" b:1
@@ -33,7 +33,7 @@ state_most_primaries_lost() {
 }
 
 # sentinel_client ID IDLE: prints a line of CLIENT LIST.
-sentinel_client() { echo " name=sentinel-$1-cmd age=9 idle=$2 flags=N"; }
+sentinel_client() { sed -n "s/^/ /; s/idle=[0-9]*/idle=$2/; s/name=sentinel-[0-9a-f]*-cmd/name=sentinel-$1-cmd/p" "$REPLIES/clients.txt"; }
 
 state_hears_most_sentinels() {
   holds hears_most_sentinels "$(sentinel_client a 0; sentinel_client b 2)"
@@ -51,30 +51,30 @@ state_hears_most_primaries() {
 state_is_isolated() {
   FAILOVER=sentinel
   fails is_isolated
-  reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=2 end; holds is_isolated
+  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=2)"; holds is_isolated
   FAILOVER=manual; fails is_isolated
   FAILOVER=sentinel
-  reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=1 end; fails is_isolated
-  reports "$LOOPBACK:$PORT" "$(sentinel_client a 0)" "$(sentinel_client b 0)" role:master; fails is_isolated
+  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=1)"; fails is_isolated
+  tells "$LOOPBACK:$PORT" "$(sentinel_client a 0)" "$(sentinel_client b 0)" "$(recorded lone-primary)"; fails is_isolated
   reports "$LOOPBACK:$PORT" role:slave; fails is_isolated
-  reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=2 slave1:state=wait_bgsave,lag=0 end; holds is_isolated
+  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=2)" "$(recorded_entry state=wait_bgsave | sed s/slave0/slave1/)"; holds is_isolated
 }
 
 state_is_in_contact() {
   FAILOVER=sentinel
   fails is_in_contact
-  reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=2 end; fails is_in_contact
+  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=2)"; fails is_in_contact
   FAILOVER=manual; holds is_in_contact
   FAILOVER=sentinel
-  reports "$LOOPBACK:$PORT" role:master slave0:state=online,lag=1 end; holds is_in_contact
+  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=1)"; holds is_in_contact
 }
 
 state_is_superseded() {
   FAILOVER=sentinel
   fails is_superseded
-  tells s:1 "$HOST" "$PORT" name m flags master config-epoch 1; fails is_superseded
-  tells t:1 a 1 name m flags master config-epoch 0; fails is_superseded
-  tells t:1 a 1 name m flags master config-epoch 2; holds is_superseded
-  tells t:1 "$HOST" "$PORT" name m flags master,failover_in_progress config-epoch 1; holds is_superseded
+  tells s:1 "$HOST" "$PORT" "$(recorded_pairs sentinel-master flags master config-epoch 1)"; fails is_superseded
+  tells t:1 a 1 "$(recorded_pairs sentinel-master flags master config-epoch 0)"; fails is_superseded
+  tells t:1 a 1 "$(recorded_pairs sentinel-master flags master config-epoch 2)"; holds is_superseded
+  tells t:1 "$HOST" "$PORT" "$(recorded_pairs sentinel-master flags master,failover_in_progress config-epoch 1)"; holds is_superseded
   FAILOVER=cluster; fails is_superseded
 }

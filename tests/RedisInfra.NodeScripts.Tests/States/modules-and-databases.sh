@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034,SC2317
-# Tests of the predicates about removed modules and databases.
+# Tests of the predicates about removed modules and databases, and about the commands in an AOF.
 
 CONF_DIR=$NODE_HOME/conf
 
@@ -43,4 +43,20 @@ state_aof_uses_dropped_database() {
   only Move "any*$NL$(printf '\377')" 17; holds aof_uses_dropped_database
   only COPY a b replace db 17; holds aof_uses_dropped_database
   only SET key MOVE; logs SELECT 17; holds aof_uses_dropped_database
+}
+
+state_aof_has_denied_commands() {
+  mkdir appendonlydir; echo 'appendonly yes' >redis.conf
+  echo 'user default reset on ~* +@all -@dangerous -hset -function|load' >"$SECRETS_DIR/users.acl"
+  only RESTORE key 0 value; fails aof_has_denied_commands
+  only MULTI; logs SET key 'hset me'; fails aof_has_denied_commands
+  for command in restore FLUSHDB HSET FUNCTION; do only multi; logs $command; holds aof_has_denied_commands; done
+  echo 'appendonly no' >redis.conf; fails aof_has_denied_commands
+}
+
+state_replays_as_default_user() {
+  SERVER=server
+  server() { echo "$version sha=00000000:0"; }
+  for version in 'Redis server v=7.0.15' 'Redis server v=8.0.2' 'Valkey server v=9.1.0' ''; do holds replays_as_default_user; done
+  for version in 'Redis server v=8.8.0' 'Redis server v=8.10.1'; do fails replays_as_default_user; done
 }

@@ -93,8 +93,8 @@ state_may_be_replaced() {
 
 state_find_streaming_replicas() {
   may_set REPLICAS
-  online=slave0:ip=a,port=1,state=online,lag=0; fails find_streaming_replicas "$online"
-  tells a:1 PONG; holds find_streaming_replicas "$online"; fails find_streaming_replicas slave0:ip=a,port=1,state=wait_bgsave,lag=0
+  online="$(recorded_entry ip=a port=1 state=online lag=0)"; fails find_streaming_replicas "$online"
+  tells a:1 PONG; holds find_streaming_replicas "$online"; fails find_streaming_replicas "$(recorded_entry ip=a port=1 state=wait_bgsave lag=0)"
   PROMOTABLE=b:1; fails find_streaming_replicas "$online"
 }
 

@@ -118,11 +118,11 @@ state_link_is_up() { holds link_is_up master_link_status:up; fails link_is_up ma
 state_never_linked() { holds never_linked "$DOWN:-1"; fails never_linked "$DOWN:1"; fails never_linked role:master; }
 
 state_aof_is_complete() {
-  holds aof_is_complete 'aof_enabled:1 aof_last_rewrite_time_sec:-1 aof_last_bgrewrite_status:ok'
-  holds aof_is_complete 'aof_enabled:1 aof_rewrite_in_progress:1 aof_last_rewrite_time_sec:2 aof_last_bgrewrite_status:ok'
-  fails aof_is_complete 'aof_enabled:1 aof_rewrite_in_progress:1 aof_last_rewrite_time_sec:-1 aof_last_bgrewrite_status:ok'
-  fails aof_is_complete 'aof_enabled:1 aof_last_bgrewrite_status:err'
-  fails aof_is_complete 'aof_enabled:0 aof_last_bgrewrite_status:ok'
+  holds aof_is_complete "$(fields aof_enabled:1 aof_last_rewrite_time_sec:-1 aof_last_bgrewrite_status:ok)"
+  holds aof_is_complete "$(fields aof_enabled:1 aof_rewrite_in_progress:1 aof_last_rewrite_time_sec:2 aof_last_bgrewrite_status:ok)"
+  fails aof_is_complete "$(fields aof_enabled:1 aof_rewrite_in_progress:1 aof_last_rewrite_time_sec:-1 aof_last_bgrewrite_status:ok)"
+  fails aof_is_complete "$(fields aof_enabled:1 aof_last_bgrewrite_status:err)"
+  fails aof_is_complete "$(fields aof_enabled:0 aof_last_bgrewrite_status:ok)"
 }
 
 state_alone_has_data() {

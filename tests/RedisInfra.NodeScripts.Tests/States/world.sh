@@ -34,7 +34,32 @@ run_case() (
 )
 
 lines() { printf '%s\n' "$@"; }
-fields() { printf '%s\r\n' '# Section' "$@"; }
+
+# recorded NAME [FIELD:VALUE...]: prints an INFO reply of the recordings in $REPLIES, with these fields replaced or added.
+recorded() (
+  file=$REPLIES/$1.txt edits=''
+  shift
+  for change; do edits="$edits/^${change%%:*}:/d;"; done
+  sed "${edits}s/\$/$CR/" "$file" && printf '%s\r\n' "$@"
+)
+
+# recorded_pairs NAME [FIELD VALUE...]: the same for a reply that alternates between names and values.
+recorded_pairs() (
+  file=$REPLIES/$1.txt edits=''
+  shift
+  while [ $# -gt 0 ]; do edits="$edits/^$1\$/{n;s/.*/$2/;};" && shift 2; done
+  sed "$edits" "$file"
+)
+
+# recorded_entry [NAME=VALUE...]: prints the field in which the recorded primary lists its replica, with these attributes.
+recorded_entry() (
+  edits=''
+  for change; do edits="${edits}s/\([:,]\)${change%%=*}=[^,]*/\1$change/;"; done
+  sed -n "/^slave0:/{${edits}p;}" "$REPLIES/primary.txt"
+)
+
+# fields FIELD:VALUE...: prints the INFO of an empty node without a replication link, with these fields.
+fields() { case $* in *role:slave* | *master_link*) recorded orphan "$@" ;; *) recorded lone-primary "$@" ;; esac }
 
 # tells NODE LINE..., reports NODE FIELD...: set the node's reply, as plain lines or as an INFO section. It is also the node's reply in the last inspection.
 tells() { replier=$1 && shift && lines "$@" >"$WORK/$replier"; }
@@ -44,7 +69,7 @@ reports() { replier=$1 && shift && fields "$@" >"$WORK/$replier"; }
 member() { echo "$1 $2@2 $3 $4 0 1 1 connected${5:+ $5}"; }
 
 # watches SENTINEL HOST:PORT FLAGS: makes the sentinel report that primary.
-watches() { tells "$1" name m ip "${2%:*}" port "${2##*:}" flags "$3"; }
+watches() { recorded_pairs sentinel-master ip "${2%:*}" port "${2##*:}" flags "$3" >"$WORK/$1"; }
 
 reply_of() { cat "$WORK/$1" 2>/dev/null; }
 # Like redis-cli, this reads its commands from standard input if it gets none as arguments. The writer would otherwise fail on a closed pipe.

@@ -8,6 +8,19 @@ internal static partial class Functions
     /// <summary>The shells that server images have.</summary>
     public static TheoryData<string> Shells { get; } = ["sh", "bash --posix", "busybox ash"];
 
+    /// <summary>Each shell with the recordings of another server, which covers all of both in three runs.</summary>
+    public static IEnumerable<(string Shell, string Server)> ShellsWithServers => ((IEnumerable<string>)Shells).Zip(RecordedReplies.Servers);
+
+    public static string StatesFolder { get; } = Path.Combine(AppContext.BaseDirectory, "States");
+
+    /// <summary>Runs shell code after <c>States/world.sh</c> and another file of that folder, with the recordings of a server.</summary>
+    public static Task<string> RunInWorld(string shell, string server, string file, string body) => Run(shell, $"""
+        REPLIES='{Path.Combine(RecordedReplies.Folder, server)}'
+        . '{StatesFolder}/world.sh'
+        . '{Path.Combine(StatesFolder, file)}'
+        {body}
+        """);
+
     /// <summary>Loads the scripts as <c>node.sh</c> does, and runs shell code.</summary>
     /// <param name="shell">One of <see cref="Shells"/>.</param>
     /// <param name="body">The shell code to run, including stubs for <c>call</c> and other requests.</param>

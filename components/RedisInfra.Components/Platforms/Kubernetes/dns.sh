@@ -31,11 +31,18 @@ watch_dns() {
 
 # look_up_nodes SECONDS: prints "ADDRESS NAME ..." for each other node that DNS resolves in that time. The final dot bypasses the hosts file.
 look_up_nodes() {
-  local node names=''
+  local node names='' found status=0
   # shellcheck source=/dev/null
   . "$NODE_HOME/conf/node.env"
   for node in $PEERS $SENTINELS; do [ "${node%:*}" = "$HOST" ] || names="$names ${node%:*}."; done
-  timeout "$1" getent hosts $names 2>/dev/null || :
+  found=$("$TIMEOUT" "$1" getent hosts $names 2>/dev/null) || status=$?
+  [ -z "$found" ] || echo "$found"
+  # Status 2 means an unknown name. Alpine's getent stops there, so the remaining names are looked up one by one.
+  [ "$status" = 2 ] || return 0
+  for node in $names; do
+    case $found in *" ${node%.}"*) continue ;; esac
+    "$TIMEOUT" 1 getent hosts "$node" 2>/dev/null || [ $? = 2 ] || return 0
+  done
 }
 
 # remember_addresses FOUND: adds that output of look_up_nodes to the file addresses, in place of the earlier lines for the same names.

@@ -83,7 +83,7 @@ LINES
 # lines form one value. If snapshots were off until now, one is saved at once.
 apply_persistence() {
   local had points
-  had=$(call "$ME" CONFIG GET save | sed -n 2p)
+  had=$(setting "$ME" save)
   points=$(sed -n 's/^save //p' "$CONF_DIR/redis.conf" | tr '\n' ' ')
   set_directive save "${points% }"
   if [ -z "$had" ] && [ "${points% }" != '""' ]; then save_now "$ME" || exit 1; fi

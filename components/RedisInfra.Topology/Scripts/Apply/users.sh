@@ -78,7 +78,7 @@ apply_secrets() {
   apply_users
   password=$(cat "$SECRETS_DIR/replication")
   if [ "$NODE_KIND" = data ]; then
-    [ "$(call "$ME" CONFIG GET masterauth)" = "masterauth$NL$password" ] || set_secret "CONFIG SET masterauth" "$password"
+    [ "$(setting "$ME" masterauth)" = "$password" ] || set_secret "CONFIG SET masterauth" "$password"
   elif ! printf '%s\n' "sentinel sentinel-pass $password" | grep -Fqx -f - "$DATA_DIR/sentinel.conf"; then
     set_secret "SENTINEL SET $MASTER_NAME auth-pass" "$password" && set_secret "SENTINEL CONFIG SET sentinel-pass" "$password"
   fi

@@ -98,12 +98,9 @@ unmet_cluster() {
     reply=$(last_reply "$node")
     [ -n "$reply" ] || continue
     unmet_data "$node" "$reply"
-    case $reply in *cluster_state:ok*) ;; *) echo "$node reports that the cluster is down [cluster-down]" ;; esac
-    case $reply in
-      *"cluster_known_nodes:$NODE_COUNT$CR"*) ;;
-      *) echo "$node knows $(field "$reply" cluster_known_nodes) nodes, expected $NODE_COUNT" ;;
-    esac
-    case $reply in *role:slave*) link_is_up "$reply" || echo "$node has no link to its primary yet [link-down]" ;; esac
+    has_field "$reply" cluster_state:ok || echo "$node reports that the cluster is down [cluster-down]"
+    has_field "$reply" "cluster_known_nodes:$NODE_COUNT" || echo "$node knows $(field "$reply" cluster_known_nodes) nodes, expected $NODE_COUNT"
+    if is_replica "$reply" && ! link_is_up "$reply"; then echo "$node has no link to its primary yet [link-down]"; fi
   done
   [ -n "$SILENT" ] || slot_maps_agree || echo "the nodes disagree on slot ownership"
   [ -z "$OPEN" ] || echo "the migration of slot ${OPEN%% *} is unfinished (open slots: $(count $OPEN)) [slot-open]"

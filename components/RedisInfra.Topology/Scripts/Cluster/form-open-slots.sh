@@ -10,7 +10,7 @@ local function keys_in(slot) return redis.call("CLUSTER", "COUNTKEYSINSLOT", slo
 for _, slot in ipairs(slots) do known[slot] = true end
 for slot in myself:gmatch(" %[(%d+)") do known[tonumber(slot)], open[#open + 1] = true, slot end
 if role == "master" then
-  local hidden = tonumber(redis.call("INFO", "keyspace"):match("db0:keys=(%d+)") or 0)
+  local hidden = tonumber(redis.call("INFO", "keyspace"):match("db0:[^\n]-%f[%w_]keys=(%d+)") or 0)
   for slot = 0, 16383 do
     local keys = keys_in(slot)
     hidden = hidden - keys
@@ -94,7 +94,7 @@ close_open_slots() {
 move_is_running() {
   local node
   for node in $(printf %s "$CLAIMS" | cut -d ' ' -f 1); do call "$node" CLIENT LIST TYPE normal || :; done |
-    grep -Eq ' idle=[0-9] .* cmd=(migrate|cluster\|setslot|cluster\|getkeysinslot) '
+    grep -E 'cmd=(migrate|cluster\|setslot|cluster\|getkeysinslot)' | attributes idle | grep -x '[0-9]' >/dev/null
 }
 
 # close_slot SLOT: moves all the slot's keys to one primary, and clears its marks. Returns 2 if they fit on neither side, and 1 for other failures.

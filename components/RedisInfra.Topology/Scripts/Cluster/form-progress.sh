@@ -34,7 +34,7 @@ received_key_count() {
   local keys shard given
   keys=0
   for shard in $SHARDS; do
-    given=$(call "$(shard_primary "$shard")" INFO commandstats | sed -n 's/^cmdstat_restore-asking:calls=\([0-9]*\),.*/\1/p')
+    given=$(field "$(call "$(shard_primary "$shard")" INFO commandstats)" cmdstat_restore-asking | attributes calls)
     keys=$((keys + ${given:-0}))
   done
   echo "$keys" 2>/dev/null

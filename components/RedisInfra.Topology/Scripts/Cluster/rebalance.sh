@@ -113,7 +113,7 @@ has_room() {
   local most needed entry
   most=$(field "$2" maxmemory) needed=$(($(field "$2" used_memory) - $(field "$2" mem_not_counted_for_evict)))
   for entry in $INCOMING; do [ "${entry%=*}" != "$1" ] || needed=$((needed + ${entry#*=})); done
-  case $most/$2 in 0/* | *maxmemory_policy:allkeys-*) return 0 ;; esac
+  case $most/$(field "$2" maxmemory_policy) in 0/* | */allkeys-*) return 0 ;; esac
   [ $((needed * 100)) -gt $((most * MAX_FILL_PERCENT)) ] || return 0
   log "cannot move slots to $1: it would hold about $(mebibytes "$needed"), which is more than $MAX_FILL_PERCENT% of its maxmemory of $(mebibytes "$most")." \
     "Raise memory.limit or memory.maxmemory, keep more shards, or delete data first [shards-too-small]"
@@ -128,7 +128,7 @@ cluster_manager() {
   local output manager status
   output=$(
     export TERM=dumb # no colours
-    client "exec timeout $REQUEST_TIMEOUT" "$@" --cluster-yes </dev/null 2>&1 &
+    client "exec $TIMEOUT $REQUEST_TIMEOUT" "$@" --cluster-yes </dev/null 2>&1 &
     manager=$!
     stop_at_failure "$manager" >/dev/null 2>&1 &
     status=0
@@ -161,7 +161,6 @@ failed_primaries() {
 # allow_writes_without_replica NODE: lets a primary whose replicas are gone write again, because it could not give up its keys otherwise. Prints NODE if it
 # did so.
 allow_writes_without_replica() {
-  case $(call "$1" INFO replication) in
-    *min_slaves_good_slaves:0*) ! call "$1" CONFIG SET min-replicas-to-write 0 >/dev/null || echo "$1" ;;
-  esac
+  has_field "$(call "$1" INFO replication)" min_slaves_good_slaves:0 || return 0
+  ! call "$1" CONFIG SET min-replicas-to-write 0 >/dev/null || echo "$1"
 }

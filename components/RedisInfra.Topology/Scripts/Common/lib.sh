@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC1090
-# The functions that every verb uses: logging, timing, loading a node's variables, calling Redis and parsing its replies. docs/internals/node-scripts.md explains the
+# The functions that every verb uses: logging, timing, loading a node's variables and calling Redis. docs/internals/node-scripts.md explains the
 # conventions of the function comments, and the shared variables.
 
 NL='
@@ -7,6 +7,8 @@ NL='
 CR=$(printf '\r')
 # In seconds. A change that is not repeated waits this long, because one late reply would fail the update.
 MAX_REQUEST_TIMEOUT=15
+# The timeout of uutils notices the end of its command up to 100 ms late. Ubuntu, which uses it, keeps GNU's under another name.
+if command -v gnutimeout >/dev/null; then TIMEOUT=gnutimeout; else TIMEOUT=timeout; fi
 
 # log TEXT...: logs a line to standard error, prefixed with LOG_PREFIX.
 log() { printf '%s: %s\n' "$LOG_PREFIX" "$*" >&2; }
@@ -106,7 +108,7 @@ prepare_client() {
 read_operator() { [ "$AUTH" != yes ] || read -r OPERATOR <"$SECRETS_DIR/operator" || [ -n "$OPERATOR" ]; }
 
 # cli ARGUMENTS...: runs redis-cli as the operator, with the timeout REQUEST_TIMEOUT.
-cli() { client "timeout $REQUEST_TIMEOUT" "$@"; }
+cli() { client "$TIMEOUT $REQUEST_TIMEOUT" "$@"; }
 
 # client PREFIX -h HOST -p PORT ARGUMENTS...: runs redis-cli as the operator. PREFIX is the command that starts it, such as "timeout 5" or "exec".
 client() {
@@ -163,40 +165,12 @@ last_conf_has() {
 
 # plain_ping HOST:PORT: sends PING without a password or TLS, and prints the reply or the client's error. It avoids TLS because a plain server never answers a
 # TLS handshake.
-plain_ping() { timeout "$REQUEST_TIMEOUT" "$CLI" -h "${1%:*}" -p "${1##*:}" PING 2>&1 || :; }
+plain_ping() { "$TIMEOUT" "$REQUEST_TIMEOUT" "$CLI" -h "${1%:*}" -p "${1##*:}" PING 2>&1 || :; }
 
 # has_invalid_certificate HOST:PORT: whether the server's certificate has expired or is from another CA.
 has_invalid_certificate() {
   [ "${TLS-}" = yes ] || return 1
   case $(UNVERIFIED='' AUTH=no cli -h "${1%:*}" -p "${1##*:}" PING 2>&1) in *'certificate verify failed'*) ;; *) return 1 ;; esac
-}
-
-# field REPLY NAME...: prints the values of these names in a reply of "name:value" lines, one per line. Give the names in the reply's order.
-# Call field and pair only inside $(...), because they change IFS and turn off globbing. A subshell of their own would double the cost of an inspection.
-field() {
-  local line
-  IFS=$NL$CR
-  set -f
-  for line in $1; do
-    case $line in "$2:"*) echo "${line#"$2:"}" ;; *) continue ;; esac
-    shift
-    [ $# -gt 1 ] || return 0
-  done
-}
-
-# pair REPLY NAME...: like field, for a reply whose lines alternate between names and values.
-pair() {
-  local name line
-  IFS=$NL$CR name=
-  set -f
-  for line in $1; do
-    if [ "$name" = "$2" ]; then
-      echo "$line"
-      shift
-      [ $# -gt 1 ] || return 0
-    fi
-    name=$line
-  done
 }
 
 # without WORD LIST: prints the list without that word.

@@ -9,16 +9,19 @@ inspect_link() {
   locate_primary "$1"
   CURRENT_INFO=$(info "$CURRENT") || CURRENT_INFO=''
   LINK=orphaned
-  case $CURRENT_INFO in
-    *loading:1*) ;;
-    *role:master*)
-      LINK=detached
-      case $CURRENT_INFO in *":ip=$HOST,port=$PORT,state=online,"*) ! link_is_up "$1" || LINK=attached ;; esac
-      ;;
-    # The sentinels hear from the primary, but here its name leads to another pod, or nowhere.
-    *role:slave*) [ "$WITNESSED" = no ] || ! link_is_up "$1" || LINK=detached ;;
-    *) [ "$WITNESSED" = no ] || link_is_up "$1" || LINK=detached ;;
-  esac
+  if is_loading "$CURRENT_INFO"; then
+    return 0
+  elif is_primary "$CURRENT_INFO"; then
+    LINK=detached
+    if link_is_up "$1" && within "$HOST:$PORT" "$(online_replicas "$CURRENT_INFO")"; then LINK=attached; fi
+  elif [ "$WITNESSED" = no ]; then
+    return 0
+  # The sentinels hear from the primary, but here its name leads to another pod, or nowhere.
+  elif is_replica "$CURRENT_INFO"; then
+    ! link_is_up "$1" || LINK=detached
+  else
+    link_is_up "$1" || LINK=detached
+  fi
 }
 
 # locate_primary INFO: sets CURRENT, and WITNESSED to whether a majority of the sentinels has just heard from the primary.
@@ -47,7 +50,7 @@ promoted_peer() {
   history=$(field "$1" master_replid)
   for peer in $PEERS; do
     answer=$(info "$peer") || continue
-    case $answer in *role:master*"_replid:$history"* | *role:master*"_replid2:$history"*) echo "$peer" && return ;; esac
+    if is_primary "$answer" && has_history "$answer" "$history"; then echo "$peer" && return; fi
   done
 }
 
@@ -55,12 +58,7 @@ promoted_peer() {
 run_id_of() { field "$(call "$1" INFO server || :)" run_id; }
 
 # confirms_name HOST:PORT: whether the server that answers there is that data node. A pod's stale name can lead to another pod.
-confirms_name() { [ "$(call "$1" CONFIG GET replica-announce-ip)" = "replica-announce-ip$NL${1%:*}" ]; }
-
-# connected_replicas: reads a SENTINEL REPLICAS reply. Prints "HOST:PORT RUN_ID PRIORITY" for each replica that answers that sentinel.
-connected_replicas() {
-  sed -n '/^ip$/{n;h;};/^port$/{n;H;};/^runid$/{n;H;};/^flags$/{n;H;};/^slave-priority$/{n;H;x;s/\n/:/;s/\n/ /g;s/\( [0-9a-f]\{40\}\) slave /\1 /p;}'
-}
+confirms_name() { [ "$(setting "$1" replica-announce-ip)" = "${1%:*}" ]; }
 
 # sentinels_reach HOST:PORT [RUN_ID]: whether most of the sentinels that answer are connected to that replica. Holds if none answers.
 sentinels_reach() {

@@ -43,7 +43,7 @@ highest_offset_node() {
 # replica has connected since.
 aof_offset_of() {
   [ -n "${AOF_REPLID-}" ] && never_linked "$2" &&
-    call "$1" CONFIG GET proc-title-template | sed -n "2s/.* from $AOF_REPLID \([0-9]*\).*/\1/p" | grep .
+    setting "$1" proc-title-template | sed -n "s/.* from $AOF_REPLID \([0-9]*\).*/\1/p" | grep .
 }
 
 # reset_sentinel HOST:PORT REPLICAS SENTINELS: makes the sentinel forget all other nodes, and waits up to 15 s until it has found these numbers of them again.

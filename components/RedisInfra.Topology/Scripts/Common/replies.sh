@@ -1,9 +1,21 @@
 # shellcheck shell=sh
 # Parses the replies of INFO, CLUSTER NODES and SENTINEL. An argument named INFO is a reply of the `info` function, and TABLE is a reply of CLUSTER NODES.
 
+# is_primary INFO: whether the node is a primary. Without a reply, neither this nor is_replica holds.
+is_primary() { has_field "$1" role:master; }
+
+# is_replica INFO: whether the node is a replica.
+is_replica() { has_field "$1" role:slave; }
+
+# is_loading INFO: whether the node is loading its data, from its files or from its primary.
+is_loading() { has_field "$1" loading:1 || has_field "$1" async_loading:1; }
+
+# has_history INFO REPLICATION_ID: whether that is the node's current or previous replication ID.
+has_history() { has_field "$1" "master_replid:$2" || has_field "$1" "master_replid2:$2"; }
+
 # primary_of INFO: prints the HOST:PORT of a replica's primary. Prints nothing for a primary.
 primary_of() {
-  case $1 in *role:slave*) ;; *) return 0 ;; esac
+  is_replica "$1" || return 0
   # shellcheck disable=SC2046
   set -- $(field "$1" master_host master_port)
   echo "${1-}:${2-}"
@@ -24,8 +36,8 @@ moved_primary_of() {
 
 # holds_data INFO: whether the node has keys, or is still loading and so may have some.
 holds_data() {
-  case $1 in *"${NL}db"[0-9]*:keys=* | *loading:1*) return 0 ;; esac
-  return 1
+  # The server lists only the databases that have keys.
+  case $NL$1 in *"${NL}db"[0-9]*) ;; *) is_loading "$1" ;; esac
 }
 
 # all_empty NODES: whether none of the nodes reports data. A node that does not answer counts as empty.
@@ -35,35 +47,36 @@ all_empty() {
 }
 
 # offset INFO: prints the node's replication offset.
-offset() {
-  case $1 in
-    *role:slave*) field "$1" slave_repl_offset ;;
-    *) field "$1" master_repl_offset ;;
-  esac
-}
+offset() { if is_replica "$1"; then field "$1" slave_repl_offset; else field "$1" master_repl_offset; fi; }
 
 # was_promoted_from INFO OTHER_INFO: whether the first node was a replica of the other before it was promoted.
 was_promoted_from() { [ "$(field "$1" master_replid2)" = "$(field "$2" master_replid)" ]; }
 
-# online_replicas INFO: prints the HOST:PORT of each replica that streams from this primary.
+# replica_entries INFO: prints the entry of each replica that is connected to this primary.
+replica_entries() { printf '%s\n' "$1" | sed -n 's/^slave[0-9][0-9]*://p'; }
+
+# online_replicas INFO: prints the HOST:PORT of each replica that streams from this primary, separated by spaces.
 online_replicas() {
-  printf '%s\n' "$1" | sed -n 's/^slave[0-9]*:ip=\([^,]*\),port=\([0-9]*\),state=online,.*/\1:\2/p'
+  local host port state
+  replica_entries "$1" | attributes ip port state | while read -r host port state; do
+    [ "$state" != online ] || printf '%s ' "$host:$port"
+  done
 }
+
+# is_acknowledging ENTRY: whether that replica streams, and has acknowledged within two seconds. A replica that is still synchronizing always has the lag 0.
+is_acknowledging() { has_attribute "$1" state=online && { has_attribute "$1" lag=0 || has_attribute "$1" lag=1; }; }
 
 # link_is_up INFO: whether a replica streams from its primary.
-link_is_up() {
-  case $1 in *master_link_status:up*) return 0 ;; esac
-  return 1
-}
+link_is_up() { has_field "$1" master_link_status:up; }
 
 # never_linked INFO: whether a replica has not been connected to a primary since it started.
-never_linked() { case $1 in *master_link_down_since_seconds:-1*) ;; *) return 1 ;; esac }
+never_linked() { has_field "$1" master_link_down_since_seconds:-1; }
 
 # ip_of HOST:PORT: prints the node's IP address, because CLUSTER MEET takes no host names. A node with a name is asked for its address, because an image may
 # have no DNS lookup tool.
 ip_of() {
   case ${1%:*} in
-    *[!0-9.]*) call "$1" CONFIG GET cluster-announce-ip | sed -n 2p ;;
+    *[!0-9.]*) setting "$1" cluster-announce-ip ;;
     *) echo "${1%:*}" ;;
   esac
 }
@@ -80,7 +93,15 @@ named_by() {
 }
 
 # addresses: reads a SENTINEL REPLICAS or SENTINEL SENTINELS reply, and prints each HOST:PORT on a line.
-addresses() { tr -d '\r' | sed -n '/^ip$/{n;h;};/^port$/{n;H;x;s/\n/:/p;}'; }
+addresses() { records ip port | tr ' ' :; }
+
+# connected_replicas: reads a SENTINEL REPLICAS reply. Prints "HOST:PORT RUN_ID PRIORITY" for each replica that answers that sentinel.
+connected_replicas() {
+  local host port run_id flags priority
+  records ip port runid flags slave-priority | while read -r host port run_id flags priority; do
+    if [ "$flags" = slave ] && [ "$run_id" != - ]; then echo "$host:$port $run_id $priority"; fi
+  done
+}
 
 # role_of HOST:PORT: prints "master" or "slave", or nothing if the node does not answer.
 role_of() { field "$(info "$1" || :)" role; }

@@ -10,7 +10,8 @@
 #   refused   does not listen at that address
 #   silent    did not answer in time: it is paused, or runs a slow command
 diagnose() {
-  ANSWER=$(cli -h "${1%:*}" -p "${1##*:}" PING 2>&1) || :
+  # With TLS, a full server would end the client with SIGPIPE, before it has printed the error.
+  ANSWER=$(trap '' PIPE && cli -h "${1%:*}" -p "${1##*:}" PING 2>&1) || :
   case $ANSWER in
     *'max number of clients'*) CONDITION=full ;;
     *PONG* | *MISCONF* | *'OOM '* | *MASTERDOWN*) CONDITION=serving ;;
@@ -38,7 +39,7 @@ is_overloaded() {
 
 # is_paused HOST:PORT: whether the server's host accepts a connection, but the server answers nothing. A lost host accepts none. With -r 0, redis-cli
 # only connects.
-is_paused() { [ -z "$(plain_ping "$1")" ] && timeout "$REQUEST_TIMEOUT" "$CLI" -h "${1%:*}" -p "${1##*:}" -r 0 PING >/dev/null 2>&1; }
+is_paused() { [ -z "$(plain_ping "$1")" ] && "$TIMEOUT" "$REQUEST_TIMEOUT" "$CLI" -h "${1%:*}" -p "${1##*:}" -r 0 PING >/dev/null 2>&1; }
 
 # report_condition: logs the last ANSWER, and the remedy for the last CONDITION.
 report_condition() {

@@ -34,7 +34,8 @@ STOP_CHANNEL=__redisinfra__:stopping:
 announce_planned_stop() {
   local own
   own=$(info "$ME") || return 0
-  case $own in *role:master*state=online*) call "$ME" PUBLISH "$STOP_CHANNEL$(field "$own" master_replid)" "$ME" >/dev/null || : ;; esac
+  is_primary "$own" && [ -n "$(online_replicas "$own")" ] || return 0
+  call "$ME" PUBLISH "$STOP_CHANNEL$(field "$own" master_replid)" "$ME" >/dev/null || :
 }
 
 # act_on_closed_connection PRIMARY: reads the output of the watcher's client. Runs replace_dead_primary if the primary closed the connection unannounced. A
@@ -79,11 +80,8 @@ replace_dead_primary() {
 # may_take_over INFO PRIMARY: whether this node is an eligible replica of that primary, and streamed from it until a moment ago.
 may_take_over() {
   [ "$(primary_of "$1")" = "$2" ] || return 1
-  case $1 in
-    *"slave_priority:0$CR"*) return 1 ;;
-    *master_link_status:up* | *master_link_down_since_seconds:[0-3]"$CR"*) ;;
-    *) return 1 ;;
-  esac
+  ! has_field "$1" slave_priority:0 || return 1
+  link_is_up "$1" || within "$(field "$1" master_link_down_since_seconds)" '0 1 2 3'
 }
 
 # is_best_replica SELF REPLICA...: whether all these replicas have lost their primary, and SELF is the first with the highest offset. One that does not answer
@@ -93,7 +91,7 @@ is_best_replica() {
   shift
   for replica in "$@"; do
     reply=$(info "$replica") || return 1
-    case $reply in *role:master* | *master_link_status:up* | *"slave_priority:1$CR"*) return 1 ;; esac
+    if is_primary "$reply" || link_is_up "$reply" || has_field "$reply" slave_priority:1; then return 1; fi
     reached=$(offset "$reply")
     if [ "$reached" -gt "$most" ]; then best=$replica most=$reached; fi
   done
@@ -149,7 +147,7 @@ most_primaries_lost() {
   needed=$(($(count $owners) / 2 + 1))
   for owner in $(without "$1" "$owners"); do
     links=$(call "$(echo "$2" | sed -n "s/^$owner \([^@]*\)@.*/\1/p")" CLUSTER LINKS) || continue
-    case $links in *"from${NL}node$NL$1$NL"*) return 1 ;; esac
+    case $(echo "$links" | records direction node) in *"from $1"*) return 1 ;; esac
     needed=$((needed - 1))
     [ "$needed" -gt 0 ] || return 0
   done

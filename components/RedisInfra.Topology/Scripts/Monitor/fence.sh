@@ -56,14 +56,14 @@ is_in_contact() { [ "$(contact)" = kept ]; }
 # contact: prints "lost" if this primary has heard from no replica for two seconds, and from no majority of the sentinels or primaries for three, and otherwise
 # "kept". It asks only its own server, because a request across the partition would wait for its timeout. Prints nothing without an answer from a primary.
 contact() {
-  local reply
+  local reply entry
   case $FAILOVER in sentinel) set -- 'CLIENT LIST TYPE normal' ;; cluster) set -- TIME 'CLUSTER NODES' ;; *) echo kept && return ;; esac
   reply=$(printf '%s\n' "$@" 'INFO replication' | call "$LOOPBACK:$PORT") || return 0
-  case $reply in *role:master*) ;; *) return 0 ;; esac
-  # A replica that is still synchronizing always has the lag 0.
-  if echo "$reply" | grep -q "state=online,.*lag=[01]$CR"; then
-    echo kept
-  elif [ "$FAILOVER" = cluster ]; then
+  is_primary "$reply" || return 0
+  for entry in $(replica_entries "$reply"); do
+    if is_acknowledging "$entry"; then echo kept && return; fi
+  done
+  if [ "$FAILOVER" = cluster ]; then
     hears_most_primaries "$reply" && echo kept || echo lost
   else
     hears_most_sentinels "$reply" && echo kept || echo lost
@@ -73,7 +73,7 @@ contact() {
 # hears_most_sentinels CLIENTS: whether that CLIENT LIST reply shows a recent command from a majority of the sentinels. Each pings once a second.
 hears_most_sentinels() {
   local heard
-  heard=$(echo "$1" | sed -n 's/.* name=sentinel-\([0-9a-f]*\)-cmd .* idle=[0-2] .*/\1/p' | sort -u)
+  heard=$(echo "$1" | grep name=sentinel- | attributes name idle | sed -n 's/-cmd [0-2]$//p' | sort -u)
   [ $(($(count $heard) * 2)) -gt "$(count $SENTINELS)" ]
 }
 

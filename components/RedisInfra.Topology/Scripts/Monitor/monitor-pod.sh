@@ -157,9 +157,9 @@ spread_primaries() {
 # hosts_of_primaries TABLE: prints ID=KUBERNETES_NODE for each slot owner in TABLE, in an order that all nodes share. Fails if one does not answer.
 hosts_of_primaries() {
   local table="$1" id host where
-  echo "$table" | sed -n 's/^\([0-9a-f]*\) [^ ]*,\([^ ,]*\)[^ ]* [^ ]*master - [^ ]* [^ ]* [^ ]* [^ ]* [0-9].*/\1 \2/p' | sort |
+  echo "$table" | sed -n 's/^\([0-9a-f]*\) [^ ,]*,\([^ ,]*\)[^ ]* [^ ]*master - [^ ]* [^ ]* [^ ]* [^ ]* [0-9].*/\1 \2/p' | sort |
     while read -r id host; do
-      where=$(call "$host:$PORT" CONFIG GET proc-title-template | sed -n '2s/.* on //p')
+      where=$(setting "$host:$PORT" proc-title-template | sed -n 's/.* on //p')
       [ -n "$where" ] || exit 1
       echo "$id=$where"
     done
@@ -186,11 +186,12 @@ fail_back() {
     for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
       sleep 0.2
       reply=$(info "$ME" || :)
-      case $reply in *role:master*) break ;; esac
+      ! is_primary "$reply" || break
     done
   fi
   # The switchover may finish only in a later round.
-  case ${FAILBACK_PENDING:+pending}/$reply in pending/*role:master*) primary=$FAILBACK_PENDING FAILBACK_PENDING='' ;; *) return 0 ;; esac
+  [ -n "${FAILBACK_PENDING-}" ] && is_primary "$reply" || return 0
+  primary=$FAILBACK_PENDING FAILBACK_PENDING=''
   call "$ME" CONFIG REWRITE >/dev/null || :
   demote "$primary" "$ME" || :
   for peer in $(without "$primary" "$PEERS"); do make_replica "$peer" "$ME" || :; done

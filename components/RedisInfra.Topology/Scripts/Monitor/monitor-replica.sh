@@ -42,7 +42,7 @@ review_link() {
   read_operator
   own=$(info "$LOOPBACK:$PORT") || own=''
   # A subshell reads the current plan, whose port and passwords may not be this server's yet.
-  case $own in *role:slave*) verdict=$(load node && judge_link "$own") || verdict='' ;; esac
+  if is_replica "$own"; then verdict=$(load node && judge_link "$own") || verdict=''; fi
   ticks
   LINK_REVIEWS=$((LINK_REVIEWS + 1)) REVIEW_AT=$((TICKS + 150))
   [ "$LINK_REVIEWS" -le 10 ] || REVIEW_AT=$((TICKS + 450))
@@ -56,7 +56,7 @@ review_link() {
       ;;
   esac
   [ "$verdict" != behind ] || mark_stale "$(offset "$own")"
-  case $verdict/$own in detached/*link_status:down* | behind/*) limit_full_syncs "$(primary_of "$own")" ;; esac
+  case $verdict in detached | behind) link_is_up "$own" || limit_full_syncs "$(primary_of "$own")" ;; esac
 }
 
 # judge_link INFO: prints LINK as in replica-link.sh, or "behind" if the replica lacks writes, or "last-resort" if it is stale and nothing better is left. It
@@ -82,7 +82,7 @@ lacks_writes() {
   ahead=$(offset "$CURRENT_INFO")
   [ "${ahead:-0}" -le "$(offset "$1")" ] || return 0
   # A primary that has too few replicas refuses writes.
-  case $CURRENT_INFO in *min_slaves_good_slaves:0*) return 1 ;; esac
+  ! has_field "$CURRENT_INFO" min_slaves_good_slaves:0 || return 1
   # The sentinels vouch for a crashed primary for less than four seconds.
   [ "$2" -ge 400 ]
 }
@@ -100,10 +100,10 @@ is_last_resort() {
 
 # reattach INFO: connects this detached replica to CURRENT again. In a cluster monitor-pod.sh does that.
 reattach() {
-  case $FAILOVER/$CURRENT_INFO in cluster/*) return 0 ;; *role:master*) ;; *) return 0 ;; esac
+  [ "$FAILOVER" != cluster ] && is_primary "$CURRENT_INFO" || return 0
   if [ "$(primary_of "$1")" = "$CURRENT" ]; then
     # Redis resolves the name only when it connects, and waits a minute for an address that is gone. A synchronization in progress is left alone.
-    link_is_up "$1" || [ "$(call "$ME" ROLE | sed -n 4p)" = connecting ] || return 0
+    link_is_up "$1" || call "$ME" ROLE | grep -qx connecting || return 0
     call "$ME" REPLICAOF 127.0.0.1 0 >/dev/null || :
   fi
   log "reconnecting to the primary $CURRENT [replica-reattached]"
@@ -120,7 +120,7 @@ mark_stale() {
     cluster) set -- cluster-replica-no-failover yes ;;
     *) return 0 ;;
   esac
-  before=$(call "$LOOPBACK:$PORT" CONFIG GET "$1" | sed -n 2p)
+  before=$(setting "$LOOPBACK:$PORT" "$1")
   [ -n "$before" ] && [ "$before" != "$2" ] || return 0
   [ -n "$EXCLUSION" ] || log "this replica lacks writes that the primary has accepted, so it cannot be promoted until it has synchronized [replica-stale]"
   EXCLUSION="$1 $before"

@@ -12,7 +12,7 @@ watch_sentinel() {
       [ "$name" = master0 ] || continue
       samples=$((samples + 1))
       publish_sample 0 sentinel no || :
-      case $value in *status=odown*) down=$((down + 1)) ;; *) down=0 ;; esac
+      if has_attribute "$value" status=odown; then down=$((down + 1)); else down=0; fi
       [ "$down" -ne 2 ] || measure_request_timeout
       if [ "$down" -ge 2 ] && (load node && must_break_tie); then ties=$((ties + 1)); else ties=0; fi
       # Long enough for a winner to have gone ahead, and for the shortened delay to have passed.
@@ -67,8 +67,7 @@ repeat_election() {
 check_addresses() {
   local watched
   read_operator
-  watched=$(printf "SENTINEL %s $MASTER_NAME\n" MASTER REPLICAS | call "$LOOPBACK:$PORT" |
-    sed -n '/^ip$/{n;h;};/^port$/{n;H;};/^runid$/{n;H;x;s/\n/:/;s/\n/ /p;}')
+  watched=$(printf "SENTINEL %s $MASTER_NAME\n" MASTER REPLICAS | call "$LOOPBACK:$PORT" | records ip port runid | sed 's/ /:/')
   [ "$watched" = "${WATCHED-}" ] || WATCHED=$watched CHECKS_LEFT=5
   [ "${CHECKS_LEFT:-0}" -gt 0 ] || return 0
   CHECKS_LEFT=$((CHECKS_LEFT - 1))
@@ -85,7 +84,7 @@ end_misdirected_links() {
     confirms_name "$node" || continue
     log "the stale name of another node led this sentinel to $node; reconnecting [sentinel-misdirected]"
     prefix=$(call "$LOOPBACK:$PORT" SENTINEL MYID | cut -c 1-8)
-    for id in $(call "$node" CLIENT LIST | sed -n "s/^id=\([0-9]*\) .* name=sentinel-$prefix-.*/\1/p"); do
+    for id in $(call "$node" CLIENT LIST | grep "name=sentinel-$prefix-" | attributes id); do
       call "$node" CLIENT KILL ID "$id" >/dev/null || :
     done
   done

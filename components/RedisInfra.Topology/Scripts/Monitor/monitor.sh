@@ -13,13 +13,15 @@ comeback_seconds() { echo $((COMEBACK_SECONDS + ${DNS_SECONDS:-0})); }
 # enable_writes_when_confirmed PID: lifts the write block of a server that started as a primary, once the sentinels or the cluster confirm its role, or after
 # a timeout. Demotes the server if it was replaced. Sets WAIT_START, and the variables of observe_sentinels.
 enable_writes_when_confirmed() {
-  local unreachable=0 approved
+  local unreachable=0 approved own
   WAIT_START=$(now)
   # Sentinels that still resolve this node's old address may replace it.
   if [ "$FAILOVER" = sentinel ]; then approved=sentinels_confirm_self unreachable=${DNS_SECONDS:-0}; else approved=cluster_confirms_self && read_former_id; fi
   while kill -0 "$1" 2>/dev/null; do
+    own=$(info "$LOOPBACK:$PORT") || own=''
+    ! is_replica "$own" || break
     # A server that is loading cannot become a replica yet, so the timeout starts after the load.
-    case $(info "$LOOPBACK:$PORT" || :) in *role:slave*) break ;; *loading:1*) WAIT_START=$(now) ;; esac
+    ! is_loading "$own" || WAIT_START=$(now)
     [ "$FAILOVER" != sentinel ] || observe_sentinels
     # shellcheck disable=SC2031
     if "$approved" || waited $((10 * REQUEST_TIMEOUT + unreachable)); then
@@ -70,55 +72,36 @@ monitor_server() {
     [ "$REQUEST_TIMEOUT" = 1 ] || sleep "$(((REQUEST_TIMEOUT - 1) * 10))"
   fi
   [ -z "${DAMAGE-}" ] || correct_aof_size
-  sample_server "$1" INFO clients persistence replication | watched_fields | watch_samples || :
-}
-
-# watched_fields: passes on the lines that watch_samples uses. A shell reads one byte per system call, so the rest would double the CPU time of an idle loop.
-# BusyBox's grep cannot flush each line, and fails before it reads any.
-watched_fields() {
-  grep --line-buffered -E '^(sampler|loading:|aof_(rewrite_|last_bg|current_size|buffer)|connected|cluster|maxclients|role|master|min_slaves|slave|second)' \
-    2>/dev/null || cat
+  sample_server "$1" INFO clients persistence replication cluster | watched_fields | watch_samples || :
 }
 
 # watch_samples: reads the output of sample_server, and acts on each sample. Resets ASKER, and the state of watch_isolation and watch_primary.
 watch_samples() {
-  local name value sampler='' connections=0 maxclients='' role='' asks=no online=no acknowledged=no status='' position=0 priority='' primary='' upstream=''
+  local name value sampler=''
   FENCED='' UNACKNOWLEDGED='' ASKER='' WATCHER='' WATCHED_PRIMARY=''
   begin_connection
   begin_watching_link
   while IFS=: read -r name value; do
-    value=${value%"$CR"}
     case $name in
-      loading | aof_* | master_link_down_since_seconds | master_repl_offset) record_aof_offset "$name" "$value" ;;
       sampler_pid) sampler=$value && begin_connection ;;
       sampler_ended) STARTUP_CHECKS='' ;;
-      connected_clients) connections=$value ;;
-      cluster_connections | connected_slaves) connections=$((connections + value)) ;;
-      maxclients) maxclients=$value ;;
-      role) role=$value asks=no online=no acknowledged=no status='' position=0 priority='' primary='' upstream='' ;;
-      master_host) primary=$value ;;
-      master_port) primary=$primary:$value upstream=$primary ;;
-      master_link_status) status=$value ;;
-      # A primary pings its replicas every ten seconds.
-      master_last_io_seconds_ago) [ "$value" -le 12 ] || upstream="$upstream silent" ;;
-      slave_repl_offset) position=$value ;;
-      slave_priority) priority=$value ;;
-      min_slaves_good_slaves) asks=yes ;; # reported only while min-replicas-to-write is on
-      slave[0-9]*) case $value in *state=online*,lag=[01]) online=yes acknowledged=yes ;; *state=online*) online=yes ;; esac ;;
-      master_failover_state)
-        watch_isolation "$role" "$acknowledged" || :
-        on_role_sample "$role/$asks/$online" || :
-        [ "$connections" != "$maxclients" ] || raise_maxclients "$maxclients" "$sampler" || :
-        ;;
-      master_replid)
-        record_aof_offset "$name" "$value"
-        upstream="$upstream $value"
-        watch_primary "$role" "$status" "$primary" "$value" || :
-        ;;
-      second_repl_offset) watch_link "$role" "$status" "$position" "$priority" "$upstream" ;;
+      # The client prints nothing between two replies. Every other field comes once between two of these, whatever their order.
+      cluster_enabled) on_sample "$sampler" || :; begin_sample ;;
+      *) add_to_sample "$name" "${value%"$CR"}" ;;
     esac
   done
   stop_watching_primary
+}
+
+# on_sample SAMPLER_PID: acts on the sample in the INFO_* variables. The fence comes first.
+on_sample() {
+  check_sample || return 0
+  watch_isolation "$INFO_ROLE" "$INFO_ACKNOWLEDGED"
+  on_role_sample "$INFO_ROLE/$INFO_ASKS/$INFO_ONLINE"
+  [ "$INFO_CONNECTIONS" != "$INFO_MAXCLIENTS" ] || raise_maxclients "$INFO_MAXCLIENTS" "$1"
+  watch_primary "$INFO_ROLE" "$INFO_LINK" "$INFO_HOST:$INFO_PORT" "$INFO_REPLID"
+  record_aof_offset
+  watch_link "$INFO_ROLE" "$INFO_LINK" "$INFO_REPLICA_OFFSET" "$INFO_PRIORITY" "$INFO_HOST:$INFO_PORT $INFO_SILENT $INFO_REPLID"
 }
 
 # begin_connection: resets the state that on_role_sample derived from the previous connection's samples. Sets AOF_BASE and SAMPLED_AT.
@@ -128,6 +111,7 @@ begin_connection() {
   SAMPLED_AT=$TICKS
   NEEDS_NO_REPLICA='' HAD_REPLICA='' SAMPLES_ALONE=0 SAMPLE_COUNT=0 PROMOTION_SAVED=''
   read_aof_base_name
+  begin_sample
 }
 
 # raise_maxclients LIMIT SAMPLER_PID: a full server accepts no connection on which to raise its limit. If the plan has a higher one, the sampler gives up its
@@ -233,7 +217,7 @@ demote_if_replaced() {
   observe_sentinels
   within "$AGREED" "$PEERS" || return 0
   successor=$(info "$AGREED") || return 0
-  [ "$(field "$successor" role)" = master ] || return 0
+  is_primary "$successor" || return 0
   has_no_divergent_writes "$(info "$ME")" "$successor" || report_divergent_keys
   log "becoming a replica of $AGREED, which the sentinels report as the primary [demoted]"
   demote "$ME" "$AGREED"

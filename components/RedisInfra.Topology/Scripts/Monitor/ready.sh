@@ -15,7 +15,8 @@ check_ready() {
     return
   fi
   own=$(info "$ME") || return 1
-  case $own in *loading:1*) return 1 ;; *role:slave*) ;; *) return 0 ;; esac
+  ! is_loading "$own" || return 1
+  is_replica "$own" || return 0
   ! never_linked "$own" || not_ready "this replica has not synchronized since it started [not-synchronized]" || return 1
   [ -z "${IN_POD-}" ] || { require_dns_name && check_candidate "$own"; }
 }

@@ -2,23 +2,13 @@
 # Records the replication offset at which the AOF ends. A snapshot stores its own offset, but an AOF does not, and an AOF that was cut between two writes
 # looks intact. So its size and offset are recorded beside it, and the next server publishes the offset in its process title.
 
-# record_aof_offset NAME VALUE: takes each line of repeated "INFO persistence replication" replies, and records the offset after each reply. Starts no
-# process. Keeps its state in the SAMPLED_* variables. It compares AOF_BASE before and after a reply, so that it never records the size of an AOF that was
-# rewritten meanwhile.
+# record_aof_offset: records the offset of the sample in the INFO_* variables. Starts no process. It compares AOF_BASE before and after the sample, so that it
+# never records the size of an AOF that was rewritten meanwhile.
 record_aof_offset() {
-  local earlier_base
-  case $1:$2 in
-    loading:0) SAMPLED_STEADY=yes SAMPLED_SIZE='' ;;
-    loading:1 | aof_rewrite_in_progress:1 | aof_rewrite_scheduled:1 | aof_last_bgrewrite_status:err | master_link_down_since_seconds:-1) SAMPLED_STEADY=no ;;
-    aof_current_size:*) SAMPLED_SIZE=$2 ;;
-    aof_buffer_length:*) SAMPLED_UNWRITTEN=$2 ;;
-    master_replid:*) SAMPLED_REPLID=$2 ;;
-    master_repl_offset:*)
-      earlier_base=$AOF_BASE
-      read_aof_base_name
-      [ "$SAMPLED_STEADY/$earlier_base" != "yes/$AOF_BASE" ] || [ -z "$SAMPLED_SIZE" ] || write_aof_offset "$AOF_BASE $SAMPLED_SIZE $SAMPLED_REPLID $(($2 - SAMPLED_UNWRITTEN))"
-      ;;
-  esac
+  local earlier_base="$AOF_BASE"
+  read_aof_base_name
+  [ "$INFO_STEADY" = yes ] && [ "$earlier_base" = "$AOF_BASE" ] && [ -n "$INFO_AOF_SIZE" ] || return 0
+  write_aof_offset "$AOF_BASE $INFO_AOF_SIZE $INFO_REPLID $((INFO_OFFSET - INFO_AOF_UNWRITTEN))"
 }
 
 # write_aof_offset LINE: writes the record if it differs from LAST_AOF_RECORD, and sets that. It overwrites in place, so that a kill leaves no empty file and a
@@ -41,7 +31,11 @@ correct_aof_size() {
 record_aof_offset_now() {
   local name value
   read_aof_base_name
-  info "$ME" | while IFS=: read -r name value; do record_aof_offset "$name" "${value%"$CR"}"; done
+  info "$ME" | {
+    begin_sample
+    while IFS=: read -r name value; do add_to_sample "$name" "${value%"$CR"}"; done
+    record_aof_offset
+  }
 }
 
 # read_aof_record: sets AOF_REPLID to the recorded replication ID. If the record belongs to this AOF, sets AOF_BYTES_LOST to the bytes lost, and AOF_END to

@@ -95,8 +95,8 @@ find_peer_with_data() {
   peers=$(if [ "$FAILOVER" = cluster ]; then shard_peers; else echo "$PEERS"; fi) || :
   for peer in $peers; do
     reply=$(info "$peer") || continue
-    case $DAMAGE/$reply in
-      *loading:1*) LOADING="$LOADING $peer" ;;
+    if is_loading "$reply"; then LOADING="$LOADING $peer" && continue; fi
+    case $DAMAGE in
       # A peer that was disconnected may have less than an AOF that lacks only its last write.
       *'[aof-truncated]'*) ! holds_data "$reply" || ! peer_has_all_writes "$reply" || return 0 ;;
       *) ! holds_data "$reply" || return 0 ;;

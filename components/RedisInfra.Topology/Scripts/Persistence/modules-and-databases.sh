@@ -53,7 +53,7 @@ snapshot() {
   connect_as_started
   save_now "$ME"
   reply=$(own_info)
-  case $reply in *aof_enabled:1*) rewrite_aof ;; esac
+  if has_field "$reply" aof_enabled:1; then rewrite_aof; fi
   cat "$DATA_DIR/dump.rdb"
   [ "$PERSISTENCE_MODE" != none ] || rm -f "$DATA_DIR/dump.rdb"
 }
@@ -72,8 +72,10 @@ rewrite_aof() {
 await_rewrite() {
   local reply
   while reply=$(own_info) || return 1; do
-    case $reply in *aof_rewrite_in_progress:1* | *aof_rewrite_scheduled:1*aof_last_bgrewrite_status:ok*) sleep 0.1 ;; *) printf '%s\n' "$reply" && return ;; esac
+    has_field "$reply" aof_rewrite_in_progress:1 || has_field "$reply" aof_rewrite_scheduled:1 aof_last_bgrewrite_status:ok || break
+    sleep 0.1
   done
+  printf '%s\n' "$reply"
 }
 
 # loadable FILE: whether a server with the modules and databases of this configuration can load the snapshot on standard input. Logs the remedy if not.

@@ -92,7 +92,7 @@ peer_has_all_writes() {
 
 # finish_startup PID: waits until that server has loaded its data, records the successful start, and converts the data to the planned persistence mode.
 finish_startup() {
-  until case $(info "$ME") in *"${NL}loading:0"*) ;; *) false ;; esac; do
+  until has_field "$(info "$ME")" loading:0; do
     kill -0 "$1" 2>/dev/null || return 0
     sleep 0.2
   done
@@ -110,7 +110,7 @@ accept_emptied_increment() {
   local directory
   directory=$DATA_DIR/appendonlydir
   if [ -e "$directory/appendonly.aof.manifest" ] && [ -n "$(emptied_increments "$directory")" ]; then
-    case $(info "$ME") in *aof_enabled:1*) touch "$directory/appendonly.aof.manifest" ;; esac
+    ! has_field "$(info "$ME")" aof_enabled:1 || touch "$directory/appendonly.aof.manifest"
   fi
 }
 
@@ -148,19 +148,18 @@ await_first_aof() {
   until aof_is_complete "$reply" && [ -e "$DATA_DIR/appendonlydir/appendonly.aof.manifest" ]; do
     sleep 0.1
     reply=$(info "$ME") && [ "$(field "$reply" aof_enabled)" = 1 ] || return 1
-    case $reply in *aof_rewrite_in_progress:0*aof_last_bgrewrite_status:err*) log "cannot write the append-only file; see the server log for the cause" && return 1 ;; esac
+    if has_field "$reply" aof_rewrite_in_progress:0 aof_last_bgrewrite_status:err; then
+      log "cannot write the append-only file; see the server log for the cause"
+      return 1
+    fi
   done
   ! grep -q '^appendonly no' "$DATA_DIR/redis.conf" || call "$ME" CONFIG REWRITE >/dev/null
 }
 
 # aof_is_complete INFO: whether the AOF is on, and its first rewrite since the server started has succeeded or was not needed.
 aof_is_complete() {
-  case $1 in *aof_enabled:1*) ;; *) return 1 ;; esac
-  case $1 in *aof_last_bgrewrite_status:ok*) ;; *) return 1 ;; esac
-  case $1 in
-    *aof_last_rewrite_time_sec:[0-9]*) ;;
-    *aof_rewrite_in_progress:1* | *aof_rewrite_scheduled:1*) return 1 ;;
-  esac
+  has_field "$1" aof_enabled:1 aof_last_bgrewrite_status:ok || return 1
+  ! has_field "$1" aof_last_rewrite_time_sec:-1 || has_field "$1" aof_rewrite_in_progress:0 aof_rewrite_scheduled:0
 }
 
 # stop_appending HOST:PORT: turns the AOF off and records that in one transaction, so that a crash keeps both or neither.

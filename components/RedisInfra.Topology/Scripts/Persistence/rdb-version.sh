@@ -64,7 +64,7 @@ loads_modules() {
   local modules server directory error
   modules=$(grep '^loadmodule ' "$1") && server=$(installed server) || return 0
   directory=$(mktemp -d)
-  error=$(printf '%s\n' "$modules" 'port 0' "unixsocket $directory/socket" 'aclfile /dev/null/none' | timeout 60 "$server" - 2>&1 | grep -e 'failed to load' -e "Can't load module") || :
+  error=$(printf '%s\n' "$modules" 'port 0' "unixsocket $directory/socket" 'aclfile /dev/null/none' | "$TIMEOUT" 60 "$server" - 2>&1 | grep -e 'failed to load' -e "Can't load module") || :
   rm -rf "$directory"
   [ -z "$error" ] || { log "the server would not start with this configuration: $(echo "$error" | sed 's/^.* # //' | tr '\n' ' ')[config-rejected]" && return 1; }
 }

@@ -19,8 +19,7 @@ unmet_replication() {
     *' '*) echo "there is more than one primary: $PRIMARIES" && primary_info='' ;;
     *) primary_info=$(last_reply "$PRIMARIES") ;;
   esac
-  set -- $(online_replicas "$primary_info")
-  streaming=$*
+  streaming=$(online_replicas "$primary_info")
   for node in $NODES; do
     reply=$(last_reply "$node")
     [ -n "$reply" ] || continue
@@ -147,7 +146,7 @@ repair_sentinel_disagreement() {
 # or reports a new primary as down. Any sentinel does the latter briefly after a restart, so that must be seen twice (REPORTING_DOWN). A disconnected sentinel
 # is reset only once (ALREADY_RESET), because it loses its state.
 reconnect_sentinels() {
-  local doubted sentinel reply
+  local doubted sentinel reply flags
   doubted=${REPORTING_DOWN-} REPORTING_DOWN=''
   for sentinel in $SENTINELS; do
     reply=$(last_reply "$sentinel")
@@ -156,14 +155,13 @@ reconnect_sentinels() {
       continue
     fi
     ! within "$sentinel" "${ALREADY_RESET-}" || continue
-    case $(named_by "$reply")/$(pair "$reply" flags) in
-      */master,disconnected) ;;
-      "$PRIMARIES"/*down,master,disconnected)
-        REPORTING_DOWN="$REPORTING_DOWN $sentinel"
-        within "$sentinel" "$doubted" || continue
-        ;;
-      *) continue ;;
-    esac
+    flags=$(pair "$reply" flags)
+    has_flag "$flags" disconnected && ! has_flag "$flags" failover_in_progress || continue
+    if has_flag "$flags" s_down; then
+      [ "$(named_by "$reply")" = "$PRIMARIES" ] || continue
+      REPORTING_DOWN="$REPORTING_DOWN $sentinel"
+      within "$sentinel" "$doubted" || continue
+    fi
     ALREADY_RESET="${ALREADY_RESET-} $sentinel"
     monitor_again "$sentinel" "$PRIMARIES"
   done

@@ -19,7 +19,7 @@ prepare_setting_queries() {
     while read -r _ name _ value; do echo "$name $value"; done <"$CONF_DIR/sentinel.conf"
   fi >"$WORK/sentinel.planned"
   # PING comes last, because command substitution would drop an empty value at the end of the reply.
-  { printf 'ROLE\nCONFIG GET%s\n' "$names" && user_queries data && echo PING; } >>"$WORK/data.questions"
+  { printf 'CONFIG GET%s\n' "$names" && user_queries data && echo PING; } >>"$WORK/data.questions"
   { user_queries sentinel && echo PING; } >>"$WORK/sentinel.questions"
 }
 
@@ -60,12 +60,9 @@ differing_settings() {
   reply=$NL$(last_reply "$1")$NL
   case $reply in *"${NL}PONG$NL"*) ;; *) return 0 ;; esac
   while read -r name value; do
-    case $name/$reply in
-      # Replicas run with 0 on purpose. See monitor.sh.
-      min-replicas-to-write/*"${NL}slave$NL"*) ;;
-      *"$NL$name$NL$value$NL"*) ;;
-      *) echo "$name $value" ;;
-    esac
+    # Replicas run with 0 on purpose. See monitor.sh.
+    if [ "$name" = min-replicas-to-write ] && is_replica "$reply"; then continue; fi
+    case $reply in *"$NL$name$NL$value$NL"*) ;; *) echo "$name $value" ;; esac
   done <"$WORK/$2.planned"
   planned=' '
   while read -r _ verb user _; do [ "$verb" != SETUSER ] || planned="$planned$user "; done <"$WORK/$2.questions"

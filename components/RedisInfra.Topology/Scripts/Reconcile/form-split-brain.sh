@@ -29,7 +29,7 @@ rightful_primary() {
   local winner
   winner=$(named_by_majority $PRIMARIES)
   [ -z "$winner" ] || { echo "$winner" && return; }
-  [ -z "${PRIMARY_SERVICE-}" ] || winner=$(pair "$(call "$PRIMARY_SERVICE" CONFIG GET replica-announce-ip || :)" replica-announce-ip):${PRIMARY_SERVICE##*:}
+  [ -z "${PRIMARY_SERVICE-}" ] || winner=$(setting "$PRIMARY_SERVICE" replica-announce-ip):${PRIMARY_SERVICE##*:}
   if within "$winner" "$PRIMARIES"; then echo "$winner"; else best_candidate_among $PRIMARIES; fi
 }
 

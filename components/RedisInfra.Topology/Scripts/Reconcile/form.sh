@@ -152,7 +152,8 @@ queries_of() { if within "$1" "$SENTINELS"; then printf '%s\n' "$SENTINEL_QUERIE
 has_reply() {
   local line=''
   read -r line <"$WORK/$1" || :
-  case $line in '#'* | name*) ;; *) return 1 ;; esac
+  # An error starts with its code, in upper case.
+  case $line in '#'* | [[:lower:]]*) ;; *) return 1 ;; esac
 }
 
 # query_in_parallel HOST:PORT...: queries the nodes in parallel, so that a hung node costs no more than REQUEST_TIMEOUT. On a busy host that many clients may time
@@ -180,11 +181,13 @@ query_node() {
 
 # unmet_data NODE INFO: prints a line if the node is loading or is not in the planned persistence mode. A node that started in another mode converts itself.
 unmet_data() {
-  case $PLANNED_FILES/$2 in
-    *loading:1*) echo "$1 is loading its data [loading]" ;;
-    aof/*) aof_is_complete "$2" || echo "$1 has not written its append-only file yet" ;;
-    *aof_enabled:1*) echo "$1 still has the append-only file enabled" ;;
-  esac
+  if is_loading "$2"; then
+    echo "$1 is loading its data [loading]"
+  elif [ "$PLANNED_FILES" = aof ]; then
+    aof_is_complete "$2" || echo "$1 has not written its append-only file yet"
+  elif has_field "$2" aof_enabled:1; then
+    echo "$1 still has the append-only file enabled"
+  fi
 }
 
 # restore_persistence_modes: reverts manual changes of the persistence mode, which a running node does not undo itself. Adds the nodes whose AOF it turns on

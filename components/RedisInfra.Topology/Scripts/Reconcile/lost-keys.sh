@@ -6,7 +6,7 @@ MAX_COMPARED_KEYS=100000
 # report_lost_keys LOSER WINNER: logs how many keys of database 0 only LOSER has. It compares up to MAX_COMPARED_KEYS keys, with temporary files in WORK.
 report_lost_keys() {
   local keys alone
-  keys=$(field "$(info "$1")" db0) keys=${keys%%,*} keys=${keys#keys=}
+  keys=$(field "$(info "$1")" db0 | attributes keys)
   if [ "${keys:-0}" -le "$MAX_COMPARED_KEYS" ]; then
     if ! { write_key_names "$1" "$WORK/loser" && write_key_names "$2" "$WORK/winner"; }; then
       log "$1 was a second primary and becomes a replica of $2. The writes that only it accepted are lost and could not be counted [split-brain]"

@@ -37,7 +37,7 @@ unlisted_replicas() {
     ! within "$peer" "$known_roles" || continue
     # A peer that is loading or overloaded is alive, and will answer later.
     until table=$(call "$peer" CLUSTER NODES); do
-      case $(info "$peer") in *loading:1*) ;; *) report_overloaded_peer "$peer" || { answered=1 && break; } ;; esac
+      is_loading "$(info "$peer")" || report_overloaded_peer "$peer" || { answered=1 && break; }
       sleep 0.2
     done
     case $table in *" myself,slave $FORMER_ID "* | *" myself,slave,nofailover $FORMER_ID "*) echo "$peer" ;; esac

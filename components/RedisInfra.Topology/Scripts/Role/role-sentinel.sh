@@ -19,9 +19,9 @@ observe_sentinels() {
     reply=$(printf "SENTINEL %s $MASTER_NAME\n" GET-MASTER-ADDR-BY-NAME MASTER | call "$sentinel") || continue
     epoch=$(pair "$reply" config-epoch)
     [ -n "$epoch" ] || continue
+    # Skip a sentinel that began monitoring between the two commands, and so gave no address.
+    case $reply in "$NL"*) continue ;; esac
     set -- $reply
-    # Skip a sentinel that began monitoring between the two commands.
-    [ "${3-}" = name ] || continue
     named=$(current_address "$1:$2")
     named=${named:-$1:$2}
     SENTINEL_ANSWERS=$((SENTINEL_ANSWERS + 1))

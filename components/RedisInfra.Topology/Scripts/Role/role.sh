@@ -40,7 +40,7 @@ observe_peers() {
     [ "$upstream" != "$ME" ] || FOLLOWERS="$FOLLOWERS $peer"
     [ -z "$upstream" ] || within "$upstream" "$ME $PEERS" || ! link_is_up "$reply" || UNPLANNED_PRIMARY=$upstream
     ! has_more "$peer" "$reply" || AHEAD="$AHEAD $peer"
-    case $reply in *loading:1*) LOADING="$LOADING $peer" ;; esac
+    ! is_loading "$reply" || LOADING="$LOADING $peer"
   done
   # shellcheck disable=SC2086
   MISSING=$(for peer in $PEERS; do within "$peer" "$REACHABLE" || printf '%s ' "$peer"; done)
@@ -52,11 +52,15 @@ observe_peers() {
 has_more() {
   local from
   [ "$EMPTY/$DATA_END" != no/ ] && holds_data "$2" || return 1
-  case $EMPTY/$DATA_END/$2 in yes/* | no/nothing/* | *loading:1*) return 0 ;; esac
-  case $2 in
-    *"_replid:${DATA_END% *}"* | *"_replid2:${DATA_END% *}"*) [ "$(offset "$2")" -gt "${DATA_END#* }" ] ;;
-    *) if never_linked "$2"; then from=$(aof_offset_of "$1" "$2") && [ "$from" -gt "${DATA_END#* }" ]; else peer_has_all_writes "$2"; fi ;;
-  esac
+  if [ "$EMPTY" = yes ] || [ "$DATA_END" = nothing ] || is_loading "$2"; then
+    return 0
+  elif has_history "$2" "${DATA_END% *}"; then
+    [ "$(offset "$2")" -gt "${DATA_END#* }" ]
+  elif never_linked "$2"; then
+    from=$(aof_offset_of "$1" "$2") && [ "$from" -gt "${DATA_END#* }" ]
+  else
+    peer_has_all_writes "$2"
+  fi
 }
 
 # give_up_on_missing SECONDS: succeeds once that much time has passed since WAIT_START, and the peers in MISSING still seem dead. Otherwise it fails, and
@@ -93,7 +97,7 @@ own_dropped_primary() {
   [ -n "$followed" ] && [ -z "$(current_address "$followed")" ] || return 0
   for _ in 1 2 3; do
     reply=$(info "$followed") || continue
-    case $reply in *role:master*) ! accepts_current_login "$followed" || echo "$followed" ;; esac
+    if is_primary "$reply" && accepts_current_login "$followed"; then echo "$followed"; fi
     return 0
   done
 }

@@ -68,7 +68,7 @@ known_primary() {
   best='' best_reply=''
   for node in $(data_nodes); do
     reply=$(info "$node") || continue
-    [ "$(field "$reply" role)" = master ] || continue
+    is_primary "$reply" || continue
     if [ -z "$best" ] || is_better_primary "$reply" "$best_reply"; then best=$node best_reply=$reply; fi
   done
   echo "$best"

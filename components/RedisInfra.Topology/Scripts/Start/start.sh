@@ -27,6 +27,7 @@ start() {
   HOLDS_WRITES=$(! must_block_writes || echo yes) STARTS_INELIGIBLE=$(! must_start_ineligible || echo yes)
   write_conf
   back_off_after_failed_starts
+  protect_aof_transactions
   # The loop must not be a child of the server, which would log it as an unknown child. It must not hold the lock either, or it would pass for the server.
   (export HOLDS_WRITES STARTS_INELIGIBLE EMPTY DAMAGE REQUEST_TIMEOUT TIMEOUT_MEASURED_AT && STARTS_AS=$ROLE sh "$SCRIPTS/node.sh" monitor-server $$ 9>&- &)
   [ -z "${IN_POD-}" ] || sh "$SCRIPTS/node.sh" monitor-pod $$ &

@@ -49,11 +49,9 @@ savable() {
   fi
   reply=$(own_info) || { diagnose "$ME" && report_condition && return 4; }
   alone_has_data "$reply" || return 0
-  case $reply in
-    # A loading server has nothing that is not in its files.
-    *loading:1*) return 0 ;;
-    *aof_enabled:1*aof_rewrite_scheduled:0*aof_last_write_status:ok*) aof_is_outdated || return 0 ;;
-  esac
+  # A loading server has nothing that is not in its files.
+  ! is_loading "$reply" || return 0
+  if has_field "$reply" aof_enabled:1 aof_rewrite_scheduled:0 aof_last_write_status:ok && ! aof_is_outdated; then return 0; fi
   save_now "$ME" || return 4
   [ "$PERSISTENCE_MODE" != none ] || rm -f "$DATA_DIR/dump.rdb"
 }
@@ -108,7 +106,7 @@ prepare_stop() {
 report_unreplicated_writes() {
   local own
   own=$(info "$ME") && holds_data "$own" || return 0
-  case $own in *role:slave* | *state=online* | *loading:1*) return 0 ;; esac
+  if is_replica "$own" || is_loading "$own" || [ -n "$(online_replicas "$own")" ]; then return 0; fi
   if [ "$FAILOVER" = cluster ]; then [ -n "$(shard_peers)" ]; else [ -n "$PEERS" ]; fi || return 0
   log "no replica is connected, so the latest writes may exist only on this node. Keep its volume, and start it again soon [unreplicated-writes]"
 }
@@ -135,7 +133,7 @@ shut_down() {
       return
     fi
     # shellcheck disable=SC2086
-    refusal=$(client "timeout $seconds" -h "$HOST" -p "$PORT" SHUTDOWN $SHUTDOWN_MODE 2>&1) || :
+    refusal=$(client "$TIMEOUT $seconds" -h "$HOST" -p "$PORT" SHUTDOWN $SHUTDOWN_MODE 2>&1) || :
     requested=yes
     case $SHUTDOWN_MODE/$refusal in SAVE/*'trying to SHUTDOWN'*) ! safe_elsewhere || SHUTDOWN_MODE=NOSAVE ;; esac
     sleep 0.05
@@ -182,16 +180,18 @@ own_info() {
 # how_to_shut_down: prints SAVE if the data must outlive the stop and no complete AOF has it, whatever the save points. Otherwise prints nothing. If an AOF
 # rewrite is pending, it also saves a snapshot and turns the AOF off.
 how_to_shut_down() {
+  local own
   [ "$NODE_KIND" = data ] && [ "${SAVES_ON_STOP:-$PERSISTENCE_MODE}" != none ] || return 0
-  case $(info "$ME" || :) in
-    '' | *aof_enabled:0* | *aof_last_write_status:err*) echo SAVE ;;
-    *aof_rewrite_scheduled:1*)
-      # The AOF may never have been complete, so the next start must use the snapshot.
-      ! save_now "$ME" || stop_appending "$ME" || :
-      echo SAVE
-      ;;
-    *) ! aof_is_outdated || echo SAVE ;;
-  esac
+  own=$(info "$ME") || own=''
+  if ! has_field "$own" aof_enabled:1 aof_last_write_status:ok; then
+    echo SAVE
+  elif has_field "$own" aof_rewrite_scheduled:1; then
+    # The AOF may never have been complete, so the next start must use the snapshot.
+    ! save_now "$ME" || stop_appending "$ME" || :
+    echo SAVE
+  elif aof_is_outdated; then
+    echo SAVE
+  fi
 }
 
 # server_pid: prints the process ID in run/pid. Fails unless that process is alive and belongs to this node.

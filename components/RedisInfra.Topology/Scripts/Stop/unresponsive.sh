@@ -49,7 +49,7 @@ primary_has_data() {
   fi
   for candidate in $candidates; do
     reply=$(info "$candidate") || continue
-    case $reply in *role:master*) ;; *) continue ;; esac
+    is_primary "$reply" || continue
     ! was_replica "$DATA_DIR" || return 0
     case $FAILOVER in sentinel | cluster) ! holds_data "$reply" || return 0 ;; esac
   done

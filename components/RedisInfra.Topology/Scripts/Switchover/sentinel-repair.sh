@@ -13,7 +13,7 @@ monitor_again() {
       echo "SENTINEL SET $MASTER_NAME $option $(pair "$before" "$option")"
     done
     # Sentinels log in as the replication user, like replicas.
-    [ "$AUTH" != yes ] || printf 'SENTINEL SET %s auth-user replication auth-pass "%s"\n' "$MASTER_NAME" "$(call "$2" CONFIG GET masterauth | sed -n 2p)"
+    [ "$AUTH" != yes ] || printf 'SENTINEL SET %s auth-user replication auth-pass "%s"\n' "$MASTER_NAME" "$(setting "$2" masterauth)"
   } | call "$1" >/dev/null || :
 }
 

@@ -98,7 +98,7 @@ stream_replica_roles() {
     # reconfigures. Each client polls only 25 times, because it would outlive its reader where SIGPIPE is ignored.
     (
       while echo && in_time; do
-        client "timeout $SWITCHOVER_SECONDS" -h "${replica%:*}" -p "${replica##*:}" -r 25 -i "$interval" ROLE || sleep 0.02
+        client "$TIMEOUT $SWITCHOVER_SECONDS" -h "${replica%:*}" -p "${replica##*:}" -r 25 -i "$interval" ROLE || sleep 0.02
       done | while read -r word; do
         case $word in '' | slave | master) role=$word line_number=0 ;; esac
         line_number=$((line_number + 1))

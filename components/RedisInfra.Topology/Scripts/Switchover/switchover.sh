@@ -8,7 +8,7 @@ switch_over() {
   CANDIDATES=''
   [ -z "${IN_POD-}" ] || await_candidate
   reply=$(info "$ME" || :)
-  case $reply in *role:master*) ;; *) return 0 ;; esac
+  is_primary "$reply" || return 0
   # Allow more time on a slow host, within the time that the platforms give a node to stop.
   # shellcheck disable=SC2031
   slack=$(((REQUEST_TIMEOUT - 1) * 5))
@@ -35,7 +35,7 @@ await_candidate() {
   local own replica logged=no
   WAIT_START=$(now)
   while own=$(info "$ME"); do
-    case $own in *role:master*) ;; *) return 0 ;; esac
+    is_primary "$own" || return 0
     find_streaming_replicas "$own" || :
     for replica in $REPLICAS; do
       [ "$FAILOVER" != sentinel ] || sentinels_reach "$replica" || continue
@@ -49,13 +49,7 @@ await_candidate() {
 }
 
 # has_planned_replica INFO: whether a replica that may take over is connected to this primary, synchronized or not.
-has_planned_replica() {
-  local replica
-  for replica in ${PROMOTABLE-$PEERS}; do
-    case $1 in *":ip=${replica%:*},port=${replica##*:},"*) return 0 ;; esac
-  done
-  return 1
-}
+has_planned_replica() { [ -n "$(among "$(replica_entries "$1" | attributes ip port | tr ' ' :)" "${PROMOTABLE-$PEERS}")" ]; }
 
 # find_streaming_replicas INFO: sets REPLICAS to the replicas that stream from this node, answer, and may take over. Fails if there is none.
 find_streaming_replicas() {
@@ -184,11 +178,12 @@ switch_over_by_command() {
 
 # await_demotion: waits for FAILOVER to end. Fails if this node is still the primary then, or at the deadline.
 await_demotion() {
+  local own
   while in_time; do
-    case $(info "$ME" || :) in
-      *role:slave*master_failover_state:no-failover*) return 0 ;;
-      *master_failover_state:no-failover*) return 1 ;;
-    esac
+    if own=$(info "$ME") && has_field "$own" master_failover_state:no-failover; then
+      is_replica "$own"
+      return
+    fi
     sleep 0.02
   done
   return 1

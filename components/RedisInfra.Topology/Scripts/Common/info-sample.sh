@@ -1,0 +1,62 @@
+# shellcheck shell=sh
+# Collects the fields of one INFO reply in the INFO_* variables, line by line and without starting a process.
+
+# watched_fields: passes on the lines that the loop uses. A shell reads one byte per system call, so the rest would double the CPU time of an idle loop.
+# BusyBox's grep cannot flush each line, and fails before it reads any.
+watched_fields() {
+  grep --line-buffered -E '^(sampler|loading:|aof_(rewrite_|last_bg|current_size|buffer)|connected|cluster|maxclients|role|master|min_slaves|slave)' \
+    2>/dev/null || cat
+}
+
+# begin_sample: resets the INFO_* variables. These are not plain copies of a field:
+#   INFO_ASKS          "yes" if min-replicas-to-write is on
+#   INFO_ONLINE        "yes" if a replica streams from this node. INFO_ACKNOWLEDGED is "yes" if one has also just acknowledged
+#   INFO_UNREAD        the number of connected replicas without a readable entry
+#   INFO_SILENT        "yes" if this replica's primary has missed a ping
+#   INFO_STEADY        "no" while the AOF's size does not match the replication offset
+begin_sample() {
+  INFO_ROLE='' INFO_REPLID='' INFO_OFFSET='' INFO_CONNECTIONS=0 INFO_MAXCLIENTS=''
+  INFO_ASKS=no INFO_ONLINE=no INFO_ACKNOWLEDGED=no INFO_UNREAD=0
+  INFO_HOST='' INFO_PORT='' INFO_LINK='' INFO_SILENT=no INFO_REPLICA_OFFSET=0 INFO_PRIORITY=''
+  INFO_STEADY=yes INFO_AOF_SIZE='' INFO_AOF_UNWRITTEN=0
+}
+
+# add_to_sample NAME VALUE: takes one field, and sets its INFO_* variable.
+add_to_sample() {
+  case $1 in
+    role) INFO_ROLE=$2 ;;
+    master_replid) INFO_REPLID=$2 ;;
+    master_repl_offset) INFO_OFFSET=$2 ;;
+    connected_clients | cluster_connections | connected_slaves) INFO_CONNECTIONS=$((INFO_CONNECTIONS + $2)) ;;
+    maxclients) INFO_MAXCLIENTS=$2 ;;
+    min_slaves_good_slaves) INFO_ASKS=yes ;;
+    slave[0-9]*) add_replica_to_sample "$2" ;;
+    master_host) INFO_HOST=$2 ;;
+    master_port) INFO_PORT=$2 ;;
+    master_link_status) INFO_LINK=$2 ;;
+    # A primary pings its replicas every ten seconds.
+    master_last_io_seconds_ago) [ "$2" -le 12 ] || INFO_SILENT=yes ;;
+    slave_repl_offset) INFO_REPLICA_OFFSET=$2 ;;
+    slave_priority) INFO_PRIORITY=$2 ;;
+    aof_current_size) INFO_AOF_SIZE=$2 ;;
+    aof_buffer_length) INFO_AOF_UNWRITTEN=$2 ;;
+    loading | aof_rewrite_in_progress | aof_rewrite_scheduled) [ "$2" = 0 ] || INFO_STEADY=no ;;
+    aof_last_bgrewrite_status) [ "$2" = ok ] || INFO_STEADY=no ;;
+    master_link_down_since_seconds) [ "$2" != -1 ] || INFO_STEADY=no ;;
+  esac
+}
+
+# add_replica_to_sample ENTRY: takes a replica's entry, and updates INFO_ONLINE, INFO_ACKNOWLEDGED and INFO_UNREAD.
+add_replica_to_sample() {
+  case ,$1 in *,state=*,lag=[-0-9]* | *,lag=[-0-9]*,state=*) ;; *) INFO_UNREAD=$((INFO_UNREAD + 1)) ;; esac
+  if has_attribute "$1" state=online; then INFO_ONLINE=yes; fi
+  if is_acknowledging "$1"; then INFO_ACKNOWLEDGED=yes; fi
+}
+
+# check_sample: fails if the sample lacks a field that the protections need. Logs that once (UNREADABLE_REPORTED).
+check_sample() {
+  if within "$INFO_ROLE" 'master slave' && [ -n "$INFO_REPLID" ] && [ -n "$INFO_OFFSET" ] && [ "$INFO_UNREAD" = 0 ]; then return 0; fi
+  [ -n "${UNREADABLE_REPORTED-}" ] || log "cannot read this server's INFO reply, so the fence and the fast failover are off. Use a supported server version [reply-unreadable]"
+  UNREADABLE_REPORTED=yes
+  return 1
+}
