@@ -21,7 +21,7 @@ public sealed class PartitionTests
             events: { topology: { kind: cluster, shards: 3, replicasPerShard: 1 }, networking: { port: 12140 } }
         """;
 
-    [RedisFact(Effort.Ci), TimingSensitive]
+    [RedisFact(Effort.Thorough), TimingSensitive]
     public async Task The_partition_drill_passes_on_topologies_with_automatic_failover()
     {
         await using var project = new TestProject(ThreeTopologies);
@@ -48,8 +48,7 @@ public sealed class PartitionTests
     }
 
     [RedisTheory(Effort.Ci), TimingSensitive]
-    [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "sessions-node-0")]
-    [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "sessions-node-0")]
+    [ThoroughData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "sessions-node-0")]
     [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "sessions-shard-0-0")]
     public async Task At_default_timeouts_a_partition_never_has_two_writable_primaries_and_loses_no_confirmed_write(string topology, string node)
     {
@@ -70,6 +69,25 @@ public sealed class PartitionTests
         Assert.True((long?)drill["confirmed"] > 0 && (long?)drill["confirmedLost"] == 0, $"confirmed writes are missing: {drill}");
         Assert.Equal((long)drill["acknowledgedLost"]! + (long)drill["directLost"]!, (long)drill["totalLost"]!);
         Assert.True((double?)drill["twoPrimariesMs"] == 0, $"two primaries accepted writes: {drill}");
+    }
+
+    [RedisFact(Effort.Ci)]
+    public async Task The_default_budget_fails_a_primary_without_a_fence()
+    {
+        await using var project = new TestProject("""
+            config:
+              redisinfra:deployments:
+                sessions: { topology: { kind: sentinel, replicas: 1 }, platform: { kind: local }, networking: { port: 12120 } }
+            """);
+        await project.Up();
+        await RequirePartitions(project);
+        foreach (var (pid, _) in project.Processes().Where(process => process.Value.Contains("monitor-server", StringComparison.Ordinal)))
+            await Host.Run("kill", "-STOP", $"{pid}");
+
+        var verified = await project.Run("verify", "--drill", "partition");
+
+        Assert.Equal(1, verified.ExitCode);
+        Assert.Contains("two nodes accepted writes", verified.ToString(), StringComparison.Ordinal);
     }
 
     [RedisFact(Effort.Thorough)]

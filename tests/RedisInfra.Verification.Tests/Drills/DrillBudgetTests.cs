@@ -17,10 +17,20 @@ public sealed class DrillBudgetTests
     [InlineData("sentinel", DrillKind.Freeze, 18.0, null)]
     [InlineData("cluster", DrillKind.Freeze, 20.5, null)]
     [InlineData("cluster", DrillKind.Rebirth, null, 0L)]
-    [InlineData("sentinel", DrillKind.Partition, 18.0, null)]
     public void Default_budgets_depend_on_the_topology_and_the_drill(string topology, DrillKind kind, double? gapSeconds, long? lost) => Assert.Equal(
         new DrillBudget { WriteGap = gapSeconds is { } gap ? TimeSpan.FromSeconds(gap) : null, AcknowledgedLost = lost },
         new DrillBudgets().Of(kind).OrDefault(Of(topology), kind));
+
+    [Theory]
+    [InlineData(5, true)]
+    [InlineData(2, false)]
+    public void A_partition_may_have_two_primaries_only_if_the_election_is_faster_than_the_fence(int seconds, bool isLimited)
+    {
+        var deployment = Deployments.Sentinel with { Shape = Deployments.Sentinel.Shape with { Detection = TimeSpan.FromSeconds(seconds) } };
+        Assert.Equal(
+            new DrillBudget { WriteGap = TimeSpan.FromSeconds(seconds + 13), TwoPrimaries = isLimited ? TimeSpan.Zero : null },
+            new DrillBudget().OrDefault(deployment, DrillKind.Partition));
+    }
 
     [Theory]
     [InlineData(DrillKind.Graceful)]
@@ -31,7 +41,7 @@ public sealed class DrillBudgetTests
     [InlineData(DrillKind.Partition)]
     public void A_budget_for_one_drill_does_not_apply_to_other_drills(DrillKind kind)
     {
-        var budget = new DrillBudget { WriteGap = TimeSpan.FromSeconds(1), AcknowledgedLost = 7 };
+        var budget = new DrillBudget { WriteGap = TimeSpan.FromSeconds(1), AcknowledgedLost = 7, TwoPrimaries = TimeSpan.FromSeconds(2) };
         var budgets = new DrillBudgets { Own = ImmutableDictionary<DrillKind, DrillBudget>.Empty.Add(kind, budget) };
         Assert.Equal(budget, budgets.Of(kind).OrDefault(Deployments.Sentinel, kind));
         Assert.All(Enum.GetValues<DrillKind>().Where(k => k != kind), other =>

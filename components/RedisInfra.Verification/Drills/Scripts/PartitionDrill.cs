@@ -8,13 +8,20 @@ namespace RedisInfra.Verification;
 /// </summary>
 internal sealed class PartitionDrill : DrillScript
 {
+    /// <summary>From this detection time on, the primary must fence itself before the election. That takes it about four seconds.</summary>
+    private static readonly TimeSpan s_slowerThanFence = TimeSpan.FromSeconds(5);
+
     public override DrillKind Kind => DrillKind.Partition;
 
     public override Fault Faults => Fault.Partition;
 
     public override bool FailsOver => true;
 
-    public override DrillBudget DefaultBudget(RunningDeployment deployment) => new() { WriteGap = FailoverTimes.AfterSilentFailure(deployment.Shape) };
+    public override DrillBudget DefaultBudget(RunningDeployment deployment) => new()
+    {
+        WriteGap = FailoverTimes.AfterSilentFailure(deployment.Shape),
+        TwoPrimaries = deployment.Shape.Detection >= s_slowerThanFence ? TimeSpan.Zero : null,
+    };
 
     public override async Task RunAsync(DrillRun run)
     {
