@@ -29,7 +29,7 @@ internal sealed class RollingRestart(
         PlatformSupport.Require(DayTwoOperation.Restart, deployment);
         var maintenance = NodeMaintenance.Of(deployment, time);
         await maintenance.RequireSteadyAsync(stop);
-        var healthy = await WaitUntilHealthyAsync(stop);
+        var healthy = await WaitUntilHealthyAsync(afterRestart: false, stop);
         if (healthy.Problems.FirstOrDefault(problem => nodes.Any(node => FullDisk.IsAbout(node, problem))) is { } full)
             throw CommandException.Failed("restart-failed", $"{full}. Nothing was stopped, because the node could neither save its data nor synchronize");
         var primariesLast = healthy.Nodes.OrderBy(current => current.Role == NodeRole.Primary);
@@ -40,7 +40,7 @@ internal sealed class RollingRestart(
             var began = time.GetTimestamp();
             if (await maintenance.RestartAsync(node, _timeout, stop) is { } failed)
                 throw CommandException.Failed("restart-failed", $"{node.Name}: {failed}. If the node is down, run `{upCommand}` to start it");
-            await WaitUntilHealthyAsync(stop);
+            await WaitUntilHealthyAsync(afterRestart: true, stop);
             restarted(node, time.GetElapsedTime(began));
         }
 
@@ -48,11 +48,12 @@ internal sealed class RollingRestart(
         return ordered.Count;
     }
 
-    private async Task<DeploymentStatus> WaitUntilHealthyAsync(CancellationToken stop)
+    private async Task<DeploymentStatus> WaitUntilHealthyAsync(bool afterRestart, CancellationToken stop)
     {
         static bool IsHealthy(DeploymentStatus status) => status.Problems.All(status.ServiceProblems.Contains);
         static bool Has(DeploymentStatus status, string code) => status.Problems.Any(problem => problem.Contains(code, StringComparison.Ordinal));
-        static bool CannotRecover(DeploymentStatus status) => Has(status, Diagnosis.ExpiredCertificate) || Has(status, FullDisk.Code);
+        // A restarted replica may still finish its sync on a small volume, because a snapshot is compressed.
+        bool CannotRecover(DeploymentStatus status) => Has(status, Diagnosis.ExpiredCertificate) || (!afterRestart && Has(status, FullDisk.Code));
 
         var current = await Polling.UntilAsync(() => status(deployment), read => IsHealthy(read) || CannotRecover(read), _timeout, s_pause, time, stop);
         if (IsHealthy(current))

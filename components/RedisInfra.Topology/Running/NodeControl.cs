@@ -49,6 +49,9 @@ public sealed record NodeControl
     /// <summary>Makes a node that is blocked by damaged data start with the data that is still readable.</summary>
     public string? AcceptLoss { get; init; }
 
+    /// <summary>Prints <c>df -Pk</c> for the node's volume. Null if the volume is a directory on this machine.</summary>
+    public string? FreeSpace { get; init; }
+
     /// <summary>Commands that isolate the node. Null if the platform cannot partition nodes.</summary>
     public NodePartition? Partition { get; init; }
 }

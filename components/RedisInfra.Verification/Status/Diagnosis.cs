@@ -72,8 +72,15 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
         return causes.Length > 0 ? causes : [.. shard.Where(r => r.Node.Control?.Log is null).SelectMany(DetectResyncLoop)];
     }
 
-    private async Task<string[]> FindCausesAsync(RunningNode node, bool isFailing) =>
-        FullDisk.FindOnThisMachine(node) is { } full ? [full] : await FindCausesInLogAsync(node, isFailing);
+    private async Task<string[]> FindCausesAsync(RunningNode node, bool isFailing)
+    {
+        var logged = await FindCausesInLogAsync(node, isFailing);
+        // A primary sends its snapshot without writing it, so its volume matters only if it fails itself.
+        if (!isFailing || await FullDisk.ReadFreeSpaceAsync(context, node) is not { } free)
+            return logged;
+        var data = readings.Where(r => r.Replication is not null && r.Node.Shard == node.Shard).Max(r => ServerMemory.OfData(r.Info!));
+        return FullDisk.Describe(node, free, data) is { } full ? [full, .. logged.Where(cause => !FullDisk.IsAbout(node, cause))] : logged;
+    }
 
     // Without the diagnosis script, a high sync_full count is the only sign that the replica output buffer overflows.
     private IEnumerable<string> DetectResyncLoop(NodeReading reading)

@@ -1,21 +1,40 @@
+using System.Globalization;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Detects a full data volume where the diagnosis script cannot.</summary>
+/// <summary>Finds out whether a node fails to save or to synchronize for lack of space.</summary>
 internal static class FullDisk
 {
     /// <summary>The code of the problem, which neither waiting nor a restart solves.</summary>
     public const string Code = "[disk-full]";
 
-    private static readonly string[] s_failures = ["No space left on device", "uota exceeded"];
+    private const long Mebibyte = 1024 * 1024;
+
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
+
+    private static readonly string[] s_failures = ["No space left on device", "uota exceeded", ": short write", "Short write"];
 
     // A start is not among them, because a server can start on a full volume.
     private static readonly string[] s_recoveries = ["terminated with success", "DB saved on disk", "write error looks solved", "sync: Finished with success"];
 
-    /// <summary>Checks a local node's disk directly, because its log is on the same disk and cannot record that it is full.</summary>
-    public static string? FindOnThisMachine(RunningNode node) => Directory.Exists(node.Data) && new DriveInfo(node.Data).AvailableFreeSpace < 1024 * 1024
-        ? $"{node.Name}: the disk that holds {node.Data} is full. Free space {Code}"
+    /// <summary>Returns the free bytes of the node's volume. Null if its container does not run, or the account may not run commands in it.</summary>
+    public static async Task<long?> ReadFreeSpaceAsync(VerificationContext context, RunningNode node)
+    {
+        if (node.Control?.FreeSpace is not { } command)
+            return Directory.Exists(node.Data) ? new DriveInfo(node.Data).AvailableFreeSpace : null;
+        var (output, _) = await new ShellCommands(context.Time).For(context.Deployment).ReadAsync(command, s_timeout, CancellationToken.None);
+
+        // POSIX puts the available kibibytes before the percentage. The names in the first and last columns may contain spaces.
+        var available = output.Split(' ', StringSplitOptions.RemoveEmptyEntries).TakeWhile(word => !word.EndsWith('%')).LastOrDefault();
+        return long.TryParse(available, CultureInfo.InvariantCulture, out var kibibytes) ? kibibytes * 1024 : null;
+    }
+
+    /// <summary>Describes a volume that has no room for another copy of the data. A server deletes a partial copy, so such a volume is seldom quite full.</summary>
+    public static string? Describe(RunningNode node, long free, long data) => free < Math.Max(data, Mebibyte)
+        ? string.Create(
+            CultureInfo.InvariantCulture,
+            $"{node.Name}: its volume has only {(double)free / Mebibyte:0.#}Mi free, and a copy of its data needs up to {(data / Mebibyte) + 1}Mi. Enlarge the volume, or free space {Code}")
         : null;
 
     /// <summary>Looks for a write that failed for lack of space, with no successful write after it. Needs no shell, which the operator's machine may lack.</summary>

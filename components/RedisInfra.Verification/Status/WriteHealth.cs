@@ -43,7 +43,7 @@ internal static class WriteHealth
     {
         var used = info.Number("used_memory") - (info.Number("mem_not_counted_for_evict") ?? 0);
         var limit = info.Number("maxmemory");
-        var rejected = InfoReply.Parse(info["errorstat_OOM"].Replace('=', ':')).Number("count");
+        var rejected = InfoReply.ParseNested(info["errorstat_OOM"]).Number("count");
         var isFull = limit > 0 && used >= limit * FullShare;
         if (info["maxmemory_policy"] is "noeviction" && isFull && rejected > 0)
         {

@@ -19,7 +19,7 @@ public sealed class CheckTests
         {
             var nodes = Deployments.Healthy();
             if (deployment.Shape.ReplicasPerPrimary == 0)
-                nodes.Answer("d-0 INFO replication", "role:master\r\n");
+                nodes.Answer("d-0 INFO replication", RecordedReplies.Info("lone-primary"));
             var finding = await check.RunOnceAsync(Deployments.Context(deployment, nodes));
             Assert.True(finding.IsHealthy, $"{check.Name}: {finding.Detail}");
             Assert.NotEmpty(finding.Detail);
@@ -70,25 +70,19 @@ public sealed class CheckTests
     }
 
     [Theory]
-    [InlineData("role:slave\r\nmaster_link_status:down\r\n")]
-    [InlineData("role:slave\r\nmaster_link_status:up\r\nmaster_sync_in_progress:1\r\n")]
-    public async Task A_replica_without_a_working_link_fails_the_replication_check(string info) => MessageAssert.Verify(
+    [InlineData("orphan", "")]
+    [InlineData("replica", "master_sync_in_progress:1")]
+    public async Task A_replica_without_a_working_link_fails_the_replication_check(string reply, string changes) => MessageAssert.Verify(
         "d-1 ... [link-down]",
-        await ProblemAsync(new ReplicationCheck(), Deployments.Sentinel, n => n.Answer("d-1 INFO replication", info)));
+        await ProblemAsync(new ReplicationCheck(), Deployments.Sentinel, n => n.Answer("d-1 INFO replication", RecordedReplies.Info(reply, changes))));
 
     [Theory]
-    [InlineData("role:master\r\nmaster_repl_offset:100\r\n", "d-0 ... 0 ... 1 ... [replica-count]")]
-    [InlineData(
-        "role:master\r\nslave0:ip=127.0.0.1,port=7001,state=wait_bgsave,offset=0,lag=0\r\nmaster_repl_offset:100\r\n",
-        "d-0 ... 127.0.0.1:7001 ... wait_bgsave ... [replica-not-online]")]
-    [InlineData(
-        "role:master\r\nslave0:ip=127.0.0.1,port=7001,state=online,offset=0,lag=30\r\nmaster_repl_offset:100\r\n",
-        "d-0 ... 127.0.0.1:7001 ... 100 ... 30 ... [replica-lagging]")]
-    [InlineData(
-        "role:master\r\nslave0:ip=127.0.0.1,port=7001,state=online,offset=0,lag=0\r\nmaster_repl_offset:9000000\r\n",
-        "d-0 ... 127.0.0.1:7001 ... 9000000 ... [replica-lagging]")]
-    public async Task A_missing_or_lagging_replica_fails_the_replication_check(string info, string problem) => MessageAssert.Verify(
-        problem, await ProblemAsync(new ReplicationCheck(), Deployments.Sentinel, n => n.Answer("d-0 INFO replication", info)));
+    [InlineData("lone-primary", "", "d-0 ... 0 ... 1 ... [replica-count]")]
+    [InlineData("primary", "state=wait_bgsave", "d-0 ... 127.0.0.1:7001 ... wait_bgsave ... [replica-not-online]")]
+    [InlineData("primary", "offset=0 lag=30 master_repl_offset:100", "d-0 ... 127.0.0.1:7001 ... 100 ... 30 ... [replica-lagging]")]
+    [InlineData("primary", "offset=0 master_repl_offset:9000000", "d-0 ... 127.0.0.1:7001 ... 9000000 ... [replica-lagging]")]
+    public async Task A_missing_or_lagging_replica_fails_the_replication_check(string reply, string changes, string problem) => MessageAssert.Verify(
+        problem, await ProblemAsync(new ReplicationCheck(), Deployments.Sentinel, n => n.Answer("d-0 INFO replication", RecordedReplies.Info(reply, changes))));
 
     [Theory]
     [InlineData("", "d-0 ... min-replicas-to-write ... [writes-unprotected]")]

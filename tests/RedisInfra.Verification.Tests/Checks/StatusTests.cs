@@ -48,14 +48,14 @@ public sealed class StatusTests
     [Fact]
     public async Task Replicas_count_towards_the_connection_limit() => MessageAssert.Contains(
         "d-0 ... 10 ... [maxclients]",
-        await ProblemAsync(Deployments.Standalone, Healthy().Answer("d-0 INFO", "role:master\r\nloading:0\r\nconnected_slaves:2\r\nconnected_clients:8\r\nmaxclients:10\r\n")));
+        await ProblemAsync(Deployments.Standalone, Healthy().Answer("d-0 INFO", RecordedReplies.Info("lone-primary", "connected_slaves:2 connected_clients:8 maxclients:10"))));
 
     [Fact]
     public async Task A_loading_node_is_quoted() => MessageAssert.Contains(
         "d-0 ... LOADING Redis is loading ... [loading]",
         await ProblemAsync(
             Deployments.Standalone with { OperatorPassword = null },
-            Healthy().Answer("d-0 INFO", "loading:1\r\nrole:master\r\n").Answer("d-0 stranger PING", "-LOADING Redis is loading the dataset in memory")));
+            Healthy().Answer("d-0 INFO", RecordedReplies.Info("lone-primary", "loading:1")).Answer("d-0 stranger PING", "-LOADING Redis is loading the dataset in memory")));
 
     [Fact]
     [NeedsLinux("its doubles are shell commands")]
@@ -66,7 +66,7 @@ public sealed class StatusTests
             Control = new() { Crash = "", Restart = "", Log = node.Role == NodeRole.Primary ? $"echo '{Overflow}' >&2" : ":" },
         };
         var deployment = Deployments.Replication with { Nodes = [.. Deployments.Replication.Nodes.Select(WithLog)] };
-        var nodes = Healthy().Answer("d-1 INFO", "role:slave\r\nmaster_link_status:down\r\n");
+        var nodes = Healthy().Answer("d-1 INFO", RecordedReplies.Info("orphan"));
         const string Cause = "d-0 ... memory.replicaBuffer ... [replica-buffer-overflow]";
 
         MessageAssert.Contains($"d-1 ... [link-down] ... {Cause}", string.Join("; ", (await ReadAsync(deployment, nodes)).Problems));
@@ -77,7 +77,7 @@ public sealed class StatusTests
     [Fact]
     public async Task Without_logs_a_broken_link_is_explained_by_the_number_of_full_syncs()
     {
-        var nodes = Healthy().Answer("d-0 INFO", $"{Deployments.PrimaryInfo}sync_full:35\r\n").Answer("d-1 INFO", "role:slave\r\nmaster_link_status:down\r\n");
+        var nodes = Healthy().Answer("d-0 INFO", $"{Deployments.PrimaryInfo}sync_full:35\r\n").Answer("d-1 INFO", RecordedReplies.Info("orphan"));
         MessageAssert.Contains("d-0 ... 35 ... memory.replicaBuffer ... [resync-loop]", (await ReadAsync(Deployments.Replication, nodes)).Problems[^1]);
     }
 
@@ -87,8 +87,24 @@ public sealed class StatusTests
     public async Task Repeated_syncs_are_explained_by_a_full_volume_until_a_write_succeeds(string laterLine, string expected)
     {
         var gateway = new LogGateway("d-1", $"# Write error or short write writing to the DB dump file: No space left on device\n{laterLine}\n");
-        var nodes = Healthy().Answer("d-0 INFO", $"{Deployments.PrimaryInfo}sync_full:35\r\n").Answer("d-1 INFO", "role:slave\r\nmaster_link_status:down\r\n");
+        var nodes = Healthy().Answer("d-0 INFO", $"{Deployments.PrimaryInfo}sync_full:35\r\n").Answer("d-1 INFO", RecordedReplies.Info("orphan"));
         var problems = (await ReadAsync(Deployments.Replication with { Gateway = gateway }, nodes)).Problems;
+        MessageAssert.Contains(expected, Assert.Single(problems, problem => !problem.Contains("[link-down]", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("20480", "d-1: ... 20Mi ... 48Mi ... [disk-full]")]
+    [InlineData("90000", "d-0 ... [resync-loop]")]
+    public async Task Repeated_syncs_are_explained_by_a_volume_without_room_for_the_data(string freeKibibytes, string expected)
+    {
+        var df = $"Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb 163840 143360 {freeKibibytes} 88% /data\n";
+        var deployment = Deployments.Replication with
+        {
+            Gateway = new LogGateway("d-1", ""),
+            Nodes = [.. Deployments.Replication.Nodes.Select(node => node with { Control = new() { Crash = "", Restart = "", FreeSpace = df } })],
+        };
+        var nodes = Healthy().Answer("d-0 INFO", RecordedReplies.Info("lone-primary", "sync_full:35 used_memory:50000000")).Answer("d-1 INFO", RecordedReplies.Info("orphan"));
+        var problems = (await ReadAsync(deployment, nodes)).Problems;
         MessageAssert.Contains(expected, Assert.Single(problems, problem => !problem.Contains("[link-down]", StringComparison.Ordinal)));
     }
 

@@ -12,7 +12,7 @@ public sealed class DrillTests : IDisposable
     [Fact]
     public async Task Without_a_replica_there_is_nothing_to_drill()
     {
-        var result = await RunAsync(Deployments.Standalone, Deployments.Healthy().Answer("d-0 INFO replication", "role:master\r\n"), DrillKind.Crash);
+        var result = await RunAsync(Deployments.Standalone, Deployments.Healthy().Answer("d-0 INFO replication", RecordedReplies.Info("lone-primary")), DrillKind.Crash);
         Assert.Equal(VerificationStatus.NotApplicable, result.Status);
         MessageAssert.Verify("[no-replica]", result.Detail);
         Assert.Null(result.WriteGapMs);
@@ -182,7 +182,7 @@ public sealed class DrillTests : IDisposable
     public async Task A_restart_kills_and_starts_every_node_even_one_without_a_replica()
     {
         var standalone = Deployments.Standalone.Controlled($"echo killed >>{_commandLog}", $"echo restarted >>{_commandLog}");
-        var nodes = Deployments.Healthy().Answer("d-0 INFO replication", "role:master\r\n");
+        var nodes = Deployments.Healthy().Answer("d-0 INFO replication", RecordedReplies.Info("lone-primary"));
         var result = await RunAsync(standalone, nodes, DrillKind.Restart);
         Assert.True(result.Status == VerificationStatus.Passed, result.Detail);
         Assert.Equal(["killed", "restarted"], await ReadCommandLogAsync());

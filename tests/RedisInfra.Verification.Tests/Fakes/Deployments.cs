@@ -7,10 +7,9 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Sample deployments, and fake nodes that reply as healthy nodes do.</summary>
 internal static class Deployments
 {
-    public const string PrimaryInfo =
-        "role:master\r\nconnected_slaves:1\r\nslave0:ip=127.0.0.1,port=7001,state=online,offset=90,lag=1\r\nmaster_repl_offset:100\r\n";
+    public static string PrimaryInfo { get; } = RecordedReplies.Info("primary", "offset=90 lag=1 master_repl_offset:100");
 
-    public const string ReplicaInfo = "role:slave\r\nmaster_link_status:up\r\nmaster_sync_in_progress:0\r\nslave_repl_offset:90\r\n";
+    public static string ReplicaInfo { get; } = RecordedReplies.Info("replica", "slave_repl_offset:90");
 
     public static RunningDeployment Replication { get; } = new()
     {
@@ -56,8 +55,7 @@ internal static class Deployments
         Nodes = [Data("d-0", 7000, NodeRole.Primary)],
     };
 
-    public static string[] SentinelMaster { get; } =
-        ["name", "mymaster", "flags", "master", "num-other-sentinels", "2", "num-slaves", "1", "quorum", "2"];
+    public static string[] SentinelMaster { get; } = RecordedReplies.Pairs("sentinel-master", ("num-other-sentinels", "2"));
 
     public static string ClusterNodesSeenBy(int index)
     {
@@ -81,14 +79,14 @@ internal static class Deployments
         .Answer("* INFO all", $"run_id:first\r\n{ReplicaInfo}")
         .Answer("d-0 INFO all", $"run_id:first\r\n{PrimaryInfo}")
         .Answer("d-2 INFO all", $"run_id:first\r\n{PrimaryInfo}")
-        .Answer("* INFO persistence", "loading:0\r\naof_enabled:1\r\nrdb_last_bgsave_status:ok\r\naof_last_write_status:ok\r\n")
+        .Answer("* INFO persistence", PrimaryInfo)
         .Answer("* CONFIG GET appendonly", new[] { "appendonly", "yes" })
         .Answer("* CONFIG GET save", new[] { "save", "" })
         .Answer("* CONFIG GET proc-title-template", new[] { "proc-title-template", "{title} {config-file}" })
         .Answer("* CONFIG GET appendonly maxmemory save", new[] { "save", "", "maxmemory", "1024", "appendonly", "yes" })
         .Answer("* SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", new[] { "127.0.0.1", "7000" })
         .Answer("* SENTINEL MASTER mymaster", SentinelMaster)
-        .Answer("* SENTINEL REPLICAS mymaster", new[] { new[] { "name", "127.0.0.1:7001", "flags", "slave" } })
+        .Answer("* SENTINEL REPLICAS mymaster", new[] { RecordedReplies.Pairs("sentinel-replicas") })
         .Answer("* SENTINEL CKQUORUM mymaster", "OK 3 usable Sentinels.")
         .Answer("* stranger PING", "-NOAUTH Authentication required.")
         .Answer("* stranger AUTH redisinfra-wrong-password", "-WRONGPASS invalid username-password pair or user is disabled.")

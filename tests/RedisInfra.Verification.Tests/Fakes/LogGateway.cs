@@ -2,7 +2,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification.Tests;
 
-/// <summary>A gateway that only has the log of one node.</summary>
+/// <summary>A gateway that has the log of one node, and answers a command with its own text.</summary>
 internal sealed class LogGateway(string name, string log) : INodeGateway, INodeLogs
 {
     public string Description => "a test gateway";
@@ -12,5 +12,5 @@ internal sealed class LogGateway(string name, string log) : INodeGateway, INodeL
     public Task<Stream> ConnectAsync(string host, int port, CancellationToken cancellation) => throw new NotSupportedException();
 
     public Task<(string Output, string? Failed)> RunAsync(string command, TimeSpan timeout, CancellationToken cancellation) =>
-        throw new NotSupportedException();
+        Task.FromResult<(string, string?)>((command, null));
 }

@@ -40,6 +40,18 @@ public sealed class ReplyTests
     }
 
     [Fact]
+    public void The_recorded_replies_of_every_server_are_parsed() => Assert.All(RecordedReplies.Servers, server =>
+    {
+        string Reply(string name) => RecordedReplies.Text(name, server);
+        var replica = Assert.Single(ReplicationInfo.Parse(Reply("primary")).Replicas);
+        Assert.Equal(("127.0.0.1:7001", "online", 0), (replica.Address, replica.State, replica.LagSeconds));
+        Assert.Equal((true, false), (ReplicationInfo.Parse(Reply("replica")).LinkUp, ReplicationInfo.Parse(Reply("orphan")).LinkUp));
+        Assert.Equal(2, new SentinelReply(Reply("sentinel-master").Split('\n')).Number("quorum"));
+        var owner = Assert.Single(ClusterNode.ParseAll(Reply("cluster-nodes")), node => node.IsPrimary);
+        Assert.Equal(("127.0.0.1:7010", new SlotRange(0, 16383)), (owner.Address, Assert.Single(owner.Slots)));
+    });
+
+    [Fact]
     public void The_offset_and_replicas_of_a_primary_are_parsed()
     {
         var info = ReplicationInfo.Parse(

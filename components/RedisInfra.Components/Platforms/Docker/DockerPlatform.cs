@@ -297,6 +297,7 @@ public sealed record DockerPlatform : NodePlatform
             Log = Docker($"logs --tail \"${{LINES:-100}}\" ${{FOLLOW:+--follow}} {name}"),
             Damage = Docker($"exec {name} sh {DockerNames.Script} damage"),
             AcceptLoss = Docker($"exec {name} sh {DockerNames.Script} accept-loss"),
+            FreeSpace = Docker($"exec {name} df -Pk {DockerContainers.DataDirectory}"),
             Partition = UsesLoopback ? null : new()
             {
                 Means = "docker network disconnect",
