@@ -1,5 +1,5 @@
 #!/bin/sh
-# usage: jobs.sh prepare|parallel|serial DIRECTORY [dotnet test options]
+# usage: jobs.sh prepare|parallel|safety|serial DIRECTORY [dotnet test options]
 # Prints the jobs of one phase of ./test for build/queue.sh, the longest first. Tests record their results in DIRECTORY.
 set -eu
 cd "$(dirname "$0")/.."
@@ -86,21 +86,29 @@ further_passes() {
   done
   [ -z "${THOROUGH:-}" ] || job chaos-random '' "$isolate dotnet $chaos --minutes 10"
   passes_on_other_images Docker valkey:8.1 ${THOROUGH:+redis:7.0}
-  command -v micromamba >/dev/null || { echo 'test: Redis 8.8 and Valkey 9 are not tested, because micromamba is missing' >&2 && return; }
-  # Newer servers differ from Debian's mostly in their data files, file checkers, directives and handling of open slots, so these jobs focus on that.
-  for server in redis-server=8.8.0 valkey-server=9.1.0; do
-    tests "NodeScripts-on-${server%%-*}-${server#*=}" '' NodeScripts "CI= sh build/server.sh $server $isolate" \
-      "--filter 'DamageTests|FormatTests|DirectiveTests|Slots_left_open${THOROUGH:+|ClusterIdentityTests|Each_predicate_passes}'"
-    tests "Backups-on-${server%%-*}-${server#*=}" '' Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
+  # The servers differ mostly in their replies, data files, file checkers, directives and handling of open slots, so these jobs focus on that.
+  for server in $other_servers; do
+    tests "NodeScripts-on-$server" '' NodeScripts "CI= sh build/server.sh $server $isolate" \
+      "--filter 'installed_server|AofReplayTests|DamageTests|FormatTests|DirectiveTests|Slots_left_open${THOROUGH:+|ClusterIdentityTests|Each_predicate_passes}'"
+    tests "Backups-on-$server" '' Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
+  done
+}
+
+# These jobs need a quiet machine, but mostly wait, so they run together.
+safety() {
+  for server in default $other_servers; do
+    tests "Safety-on-$server" '' EndToEnd "sh build/server.sh $server" '--filter Tests.SafetyTests'
   done
 }
 
 serial() {
   for name in $(projects); do
-    ! grep -rqs --include='*.cs' TimingSensitive "tests/RedisInfra.$name.Tests" || tests "$name-timing-sensitive" '' "$name" '' "$options"
+    grep -rqs --include='*.cs' TimingSensitive "tests/RedisInfra.$name.Tests" || continue
+    tests "$name-timing-sensitive" '' "$name" '' "${options:---filter 'FullyQualifiedName!~Tests.SafetyTests'}"
   done
 }
 
+other_servers="redis-7.0 valkey-9.1 ${THOROUGH:+redis-7.2}"
 bridge=artifacts/bridge/RedisInfra.PulumiBridge.dll
 chaos=tests/RedisInfra.Chaos/bin/Debug/net10.0/chaos.dll
 if sh build/isolate.sh true 2>/dev/null; then isolate='sh build/isolate.sh'; else isolate=; fi

@@ -1,0 +1,72 @@
+using System.Text.Json.Nodes;
+
+namespace RedisInfra.EndToEnd.Tests;
+
+/// <summary>The main promises, with TLS and the default timeouts. CI runs this on every tested server.</summary>
+[TimingSensitive]
+public sealed class SafetyTests
+{
+    // 20 MB that do not compress, and a transaction with a command that the user `default` may not run.
+    private const string Fill = """
+        for i = 1, 200 do
+          local parts = {}
+          for j = 1, 2500 do parts[j] = redis.sha1hex(i .. ':' .. j) end
+          redis.call('set', '{b}' .. i, table.concat(parts))
+          if i % 50 == 0 then redis.call('restore', '{b}' .. (200 + i / 50), 0, redis.call('dump', '{b}1')) end
+        end
+        """;
+
+    private const string Length = "local bytes = 0 for i = 1, 204 do bytes = bytes + redis.call('strlen', '{b}' .. i) end return bytes";
+
+    [RedisTheory(Effort.Ci)]
+    [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "data-node")]
+    [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "data-shard-0")]
+    public async Task Every_drill_a_backup_and_an_import_keep_all_data(string topology, string shard)
+    {
+        await using var project = new TestProject($$"""
+            config:
+              redisinfra:verification: { budgets: { writeGap: 1m } }
+              redisinfra:defaults: { platform: { kind: local }, tls: { enabled: true }, memory: { limit: 1Gi } }
+              redisinfra:deployments:
+                data: { topology: {{topology}}, auth: { users: { shop: { keys: ["shop:*"], commands: [readwrite] } } } }
+                copy: { topology: { kind: standalone }, networking: { port: 12100 } }
+            """);
+        await project.Up();
+        async Task<string> AskPrimary(params string[] command)
+        {
+            var isFirst = (await project.RedisCli($"{shard}-0", "data", "ROLE")).StartsWith("master", StringComparison.Ordinal);
+            return await project.RedisCli($"{shard}-{(isFirst ? 0 : 1)}", "data", command);
+        }
+
+        async Task AssertComplete(string after) => Assert.Equal((after, "20400000"), (after, await AskPrimary("EVAL", Length, "1", "{b}")));
+        Assert.Equal("", await AskPrimary("EVAL", Fill, "1", "{b}"));
+
+        // The restart comes first, while the AOF still has the transaction.
+        foreach (var drill in new[] { "restart", "graceful", "crash", "rebirth", "freeze", "partition" })
+        {
+            await AssertDrillPasses(project, drill);
+            await AssertComplete(drill);
+        }
+
+        Assert.Equal("lib", await AskPrimary("FUNCTION", "LOAD", "#!lua name=lib\nredis.register_function('one', function() return 1 end)"));
+        await project.Succeeds("backup", "--deployment", "data", "--to", "backups");
+        var backup = Path.GetFileName(Assert.Single(Directory.GetDirectories(Path.Combine(project.Root, "backups/local/data"))));
+        await project.Succeeds("restore", "--deployment", "copy", "--from", "backups", "--backup", $"local/data/{backup}");
+        var secrets = project.DeploymentPath("copy", "copy-node-0/secrets");
+        Assert.Equal("OK", await AskPrimary("FLUSHALL"));
+        await project.Succeeds(
+            "import", "--deployment", "data", "--overwrite", "--yes",
+            "--from", "rediss://operator@127.0.0.1:12100", "--password-file", $"{secrets}/operator", "--authority", $"{secrets}/ca.crt");
+        await AssertComplete("import");
+    }
+
+    private static async Task AssertDrillPasses(TestProject project, string name)
+    {
+        var report = Path.Combine(project.Root, "report.json");
+        await project.Succeeds("verify", "--deployment", "data", "--drill", name, "--json", report, "--json-schema", "2");
+        var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]!["data"]!["drills"]![0]!;
+        Assert.True((string?)drill["status"] == "passed", $"{name}: {drill["detail"]}");
+        if (name == "partition")
+            Assert.Equal((0, true, 0), ((double)drill["twoPrimariesMs"]!, (long)drill["confirmed"]! > 0, (long)drill["confirmedLost"]!));
+    }
+}
