@@ -9,7 +9,7 @@ public sealed class ReplicaBufferTests
         var (before, after) = (Samples.Plan(new SentinelTopology(), new()).Nodes[0], Samples.Plan(new SentinelTopology(), With(32)).Nodes[0]);
 
         var changed = Assert.Single(after.Directives.Except(before.Directives));
-        Assert.Equal(("client-output-buffer-limit", "normal 0 0 0 slave 33554432 16777216 60 pubsub 33554432 8388608 60"), (changed.Name, changed.Value));
+        Assert.Equal(("client-output-buffer-limit", "normal 17066496 0 0 slave 33554432 16777216 60 pubsub 33554432 8388608 60"), (changed.Name, changed.Value));
         Assert.False(LiveSettings.RequiresRestart(RunningNode.Of(before, control: null), after));
         Assert.Empty(SettingsRules.Validate(new SentinelTopology(), With(32)));
     }
