@@ -126,6 +126,22 @@ public sealed class ReshardingTests
     }
 
     [RedisFact(Effort.Ci)]
+    public async Task A_key_moves_although_it_exceeds_the_limit_on_client_buffers()
+    {
+        using var lab = await Lab.Cluster().Up();
+        var (source, target) = (lab.Nodes[0], lab.Nodes[2]);
+        PlanSettings(lab, "cluster-node-timeout 20000\nmaxmemory-clients 1048576");
+        await lab.Form();
+        source.Ask("EVAL", "local t = {} for i = 1, 100000 do t[i] = redis.sha1hex(i) end redis.call('set', KEYS[1], table.concat(t))", "1", "{k596}");
+        Assert.Equal("OK", target.Ask("CLUSTER", "SETSLOT", "0", "IMPORTING", source.Ask("CLUSTER", "MYID")!));
+        Assert.Equal("OK", source.Ask("CLUSTER", "SETSLOT", "0", "MIGRATING", target.Ask("CLUSTER", "MYID")!));
+
+        await lab.Form();
+
+        Assert.Equal(("4000000", "maxmemory-clients\n1048576"), (target.Ask("STRLEN", "{k596}"), target.Ask("CONFIG", "GET", "maxmemory-clients")));
+    }
+
+    [RedisFact]
     public async Task A_new_shard_gets_the_functions_first_and_no_slot_while_a_key_is_too_large_or_the_data_does_not_fit()
     {
         using var lab = await Lab.Cluster().Up();

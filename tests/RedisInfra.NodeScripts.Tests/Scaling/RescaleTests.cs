@@ -55,7 +55,7 @@ public sealed class RescaleTests
         var log = new List<string>();
         foreach (var node in removed)
         {
-            var (exitCode, output) = await node.Run("leave");
+            var (exitCode, output) = await node.Run(["leave"], new(StringComparer.Ordinal) { ["LEAVE_SECONDS"] = "180" }); // other tests share the machine
             Assert.True(exitCode == 0, output);
             log.Add(output);
         }

@@ -7,7 +7,7 @@ has_field() {
   local reply="$NL$1$NL" wanted
   shift
   for wanted in "$@"; do
-    case $reply in *"$NL$wanted"["$CR$NL"]*) ;; *) return 1 ;; esac
+    case $reply in *"$NL$wanted$CR"* | *"$NL$wanted$NL"*) ;; *) return 1 ;; esac
   done
 }
 

@@ -156,7 +156,7 @@ reconnect_sentinels() {
     fi
     ! within "$sentinel" "${ALREADY_RESET-}" || continue
     flags=$(pair "$reply" flags)
-    has_flag "$flags" disconnected && ! has_flag "$flags" failover_in_progress || continue
+    if ! has_flag "$flags" disconnected || has_flag "$flags" failover_in_progress; then continue; fi
     if has_flag "$flags" s_down; then
       [ "$(named_by "$reply")" = "$PRIMARIES" ] || continue
       REPORTING_DOWN="$REPORTING_DOWN $sentinel"
