@@ -31,7 +31,7 @@ public sealed class ProductionStackTests
 
         await stack.Namespace.WithDiagnosticsAsync(async () =>
         {
-            await stack.UpAsync(await ShippedSettingsAsync());
+            await stack.UpAsync(ShippedSettings());
             foreach (var (name, pods) in new[] { ("sessions", "sessions-node"), ("events", "events-shard-0") })
             {
                 async Task<string> AskPrimaryAsync(params string[] command)
@@ -56,9 +56,9 @@ public sealed class ProductionStackTests
         });
     }
 
-    private static async Task<string> ShippedSettingsAsync()
+    private static string ShippedSettings()
     {
-        var file = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "Pulumi.prod.yaml"));
+        var file = Repository.Read("Pulumi.prod.yaml");
         var aks = file[file.IndexOf("\n  redisinfra:cluster:", StringComparison.Ordinal)..file.IndexOf("\n  redisinfra:defaults:", StringComparison.Ordinal)];
         (string Shipped, string Tested)[] changes =
         [
