@@ -87,7 +87,7 @@ data:
     replica-announce-ip @HOST@
     replica-announce-port 6379
     repl-diskless-sync-max-replicas 1
-    client-output-buffer-limit normal 0 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
+    client-output-buffer-limit normal 17066496 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
     min-replicas-to-write 0
     min-replicas-max-lag 10
     cluster-enabled yes
@@ -102,6 +102,7 @@ data:
     cluster-allow-reads-when-down no
     cluster-allow-replica-migration no
     cluster-replica-no-failover no
+    maxmemory-clients 34132992
     # end
   users: |
     default ~* &* +@all -@admin -@dangerous +info +role +client|list +sort +sort_ro
@@ -157,7 +158,7 @@ data:
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-diskless-sync-max-replicas 1
-    client-output-buffer-limit normal 0 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
+    client-output-buffer-limit normal 17066496 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
     min-replicas-to-write 0
     min-replicas-max-lag 10
     cluster-node-timeout 5000
@@ -166,6 +167,7 @@ data:
     cluster-allow-reads-when-down no
     cluster-allow-replica-migration no
     cluster-replica-no-failover no
+    maxmemory-clients 34132992
   sentinel.conf: ""
 --- # 05-networkpolicy-redis-data.yaml
 # Rendered by redisinfra: change the stack, not this file.

@@ -87,9 +87,10 @@ data:
     replica-announce-ip @HOST@
     replica-announce-port 6379
     repl-diskless-sync-max-replicas 2
-    client-output-buffer-limit normal 0 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
+    client-output-buffer-limit normal 17066496 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
     min-replicas-to-write 1
     min-replicas-max-lag 10
+    maxmemory-clients 34132992
     # end
   users: |
     default ~* &* +@all -@admin -@dangerous +info +role +client|list +sort +sort_ro
@@ -145,9 +146,10 @@ data:
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-diskless-sync-max-replicas 2
-    client-output-buffer-limit normal 0 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
+    client-output-buffer-limit normal 17066496 0 0 slave 13421568 6710784 60 pubsub 33554432 8388608 60
     min-replicas-to-write 1
     min-replicas-max-lag 10
+    maxmemory-clients 34132992
   sentinel.conf: |
     sentinel down-after-milliseconds mymaster 5000
     sentinel failover-timeout mymaster 15000

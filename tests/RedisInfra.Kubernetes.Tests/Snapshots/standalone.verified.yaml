@@ -88,6 +88,8 @@ data:
     replica-announce-port 6379
     min-replicas-to-write 0
     min-replicas-max-lag 10
+    client-output-buffer-limit normal 20537600 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60
+    maxmemory-clients 41075200
     # end
   users: |
     default ~* &* +@all -@admin -@dangerous +info +role +client|list +sort +sort_ro
@@ -144,6 +146,8 @@ data:
     repl-diskless-sync-delay 0
     min-replicas-to-write 0
     min-replicas-max-lag 10
+    client-output-buffer-limit normal 20537600 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60
+    maxmemory-clients 41075200
   sentinel.conf: ""
 --- # 05-networkpolicy-redis-data.yaml
 # Rendered by redisinfra: change the stack, not this file.
