@@ -1,6 +1,6 @@
 #!/bin/sh
 # usage: jobs.sh prepare|parallel|safety|serial DIRECTORY [dotnet test options]
-# Prints the jobs of one phase of ./test for build/queue.sh, the longest first. Tests record their results in DIRECTORY.
+# Prints the jobs of one phase of ./test for build/queue.sh. Tests record their results in DIRECTORY.
 set -eu
 cd "$(dirname "$0")/.."
 phase=$1 directory=$2
@@ -16,13 +16,15 @@ tests() {
   job "$1" "$2" "REDISINFRA_TEST_GROUP=$phase REDISINFRA_TEST_RESULTS=$(quote "$directory/$1.tsv" | cut -c 2-) $4 sh build/tests.sh tests/RedisInfra.$3.Tests $5"
 }
 
+# Kubernetes takes longest, so it starts first. The quick projects follow, so that their failures show early.
 projects() {
-  {
-    printf '%s\n' EndToEnd Kubernetes Docker PulumiEngine NodeScripts Packages Backups Verification Cli
-    for project in tests/RedisInfra.*.Tests; do basename "${project#*.}" .Tests; done
-  } | awk '!seen[$0]++' | while read -r name; do
-    [ ! -f "tests/RedisInfra.$name.Tests/RedisInfra.$name.Tests.csproj" ] || echo "$name"
+  slow='EndToEnd PulumiEngine Docker Packages NodeScripts'
+  echo Kubernetes
+  for project in tests/RedisInfra.*.Tests/*.csproj; do
+    name=$(basename "${project##*/RedisInfra.}" .Tests.csproj)
+    case " Kubernetes $slow " in *" $name "*) ;; *) echo "$name" ;; esac
   done
+  echo "$slow"
 }
 
 prepare() {
