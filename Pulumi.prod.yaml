@@ -29,8 +29,8 @@ config:
       nodeSelector: { redisinfra/pool: redis }
       networkPolicy: { clientNamespaces: [shop] }
       scrape: azurePodMonitor
-      # For scheduled backups, build components/RedisInfra.Verification/Dockerfile, push the image, and set:
-      # verificationImage: registry.example.com/redis-verifier:1.0.0
+    # For scheduled backups, run `./redisinfra image --stack prod --repository REGISTRY/redis-verifier`, and set:
+    # backup: { schedule: "0 3 * * *", to: { azureBlob: "https://ACCOUNT.blob.core.windows.net/backups", credentials: SECRET } }
     memory: { limit: 4Gi }
     tls: { enabled: true }
     persistence: { mode: both }

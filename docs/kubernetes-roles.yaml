@@ -11,6 +11,7 @@ rules:
   - { apiGroups: [""], resources: [pods], verbs: [get, list] }
   - { apiGroups: [""], resources: [pods/portforward], verbs: [get, create] }
   - { apiGroups: [apps], resources: [statefulsets], verbs: [list] }
+  - { apiGroups: [batch], resources: [cronjobs], verbs: [get] }
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }
 ---
 # drift, verify --proof
@@ -20,7 +21,6 @@ metadata: { name: redisinfra-drift }
 rules:
   - { apiGroups: [""], resources: [serviceaccounts], verbs: [get] }
   - { apiGroups: [apps], resources: [statefulsets, deployments], verbs: [get] }
-  - { apiGroups: [batch], resources: [cronjobs], verbs: [get] }
   - { apiGroups: [batch], resources: [jobs], verbs: [list] }
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get] }
   - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get] }
@@ -35,6 +35,15 @@ kind: Role
 metadata: { name: redisinfra-backup }
 rules:
   - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update, delete] }
+---
+# backups --in-cluster, restore --in-cluster, verify --drill restore. A Job can use any ServiceAccount of the namespace.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: redisinfra-jobs }
+rules:
+  - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update, delete] }
+  - { apiGroups: [batch], resources: [jobs], verbs: [create, delete] }
+  - { apiGroups: [""], resources: [pods/exec], verbs: [get, create] }
 ---
 # restart
 apiVersion: rbac.authorization.k8s.io/v1

@@ -6,7 +6,7 @@ pr: [main] # Azure Repos ignores this trigger and needs a branch policy instead
 
 schedules:
   - cron: "17 3 * * *"
-    displayName: Nightly drift check
+    displayName: Nightly drift check and test restore
     branches: { include: [main] }
     always: "true"
 
@@ -38,6 +38,13 @@ variables:
     set -euo pipefail
     command -v pulumi || curl --fail --silent --show-error --location https://get.pulumi.com | sh -s -- --version 3.258.0
     echo "##vso[task.prependpath]$HOME/.pulumi/bin"
+  # The image for scheduled backups. Its tag changes only with RedisInfra. After an upgrade, run the command yourself and commit the stack files,
+  # or the proof and the drift check fail. For a registry outside Azure, add its login.
+  PUSH_IMAGE: |
+    set -euo pipefail
+    [[ -n ${VERIFIER_REPOSITORY:-} ]] || exit 0
+    [[ $VERIFIER_REPOSITORY != *.azurecr.io/* ]] || az acr login --name "${VERIFIER_REPOSITORY%%[-.]*}"
+    ./redisinfra image --stack "$0" --repository "$VERIFIER_REPOSITORY"
   # A secret variable keeps no line breaks, so KUBECONFIG_TEXT may be base64. Any other text is written as it is.
   WRITE_KUBECONFIG: |
     set -euo pipefail
@@ -202,6 +209,7 @@ stages:
                     scriptLocation: inlineScript
                     inlineScript: |
                       set -euo pipefail
+                      bash -c "$PUSH_IMAGE" staging
                       pulumi up --stack staging --yes
                   env:
                     PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)
@@ -273,11 +281,12 @@ stages:
                     scriptLocation: inlineScript
                     inlineScript: |
                       set -euo pipefail
+                      bash -c "$PUSH_IMAGE" prod
                       pulumi up --stack prod --yes
                   env:
                     PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)
 
-  # redis-prod-drift has no approval, so that the check runs unattended, and its identity cannot change resources.
+  # redis-prod-drift has no approval, so that the check runs unattended. Its identity may run the Job of the test restore, but not deploy.
   - ${{ each item in parameters.driftChecks }}:
       - stage: drift_${{ item.stack }}
         dependsOn: []
@@ -303,7 +312,7 @@ stages:
                 env:
                   KUBECONFIG_TEXT: $(KUBECONFIG_TEXT)
               - task: AzureCLI@2
-                displayName: Check for drift
+                displayName: Check for drift, and test the newest backups
                 inputs:
                   azureSubscription: ${{ item.access }}
                   keepAzSessionActive: true
@@ -311,6 +320,9 @@ stages:
                   scriptLocation: inlineScript
                   inlineScript: |
                     set -euo pipefail
-                    ./redisinfra drift --stack "$STACK"
+                    status=0
+                    ./redisinfra drift --stack "$STACK" || status=$?
+                    ./redisinfra verify --stack "$STACK" --drill restore --stored
+                    exit "$status"
                 env:
                   PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)

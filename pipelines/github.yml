@@ -8,7 +8,7 @@ on:
   push:
     branches: [main]
   schedule:
-    - cron: "17 3 * * *" # nightly drift check
+    - cron: "17 3 * * *" # nightly drift check and test restore
 
 permissions:
   contents: read
@@ -26,6 +26,13 @@ env:
   # GitHub's OIDC token expires after five minutes, so each job requests its access tokens right after the login.
   STORAGE_SCOPE: https://storage.azure.com/.default
   AKS_SCOPE: 6dae42f8-4368-4678-94ff-3960e28e3630/.default # the id of AKS's API server in every tenant
+  # The image for scheduled backups. Its tag changes only with RedisInfra. After an upgrade, run the command yourself and commit the stack files,
+  # or the proof and the drift check fail. For a registry outside Azure, add its login.
+  PUSH_IMAGE: |
+    set -euo pipefail
+    [[ -n ${VERIFIER_REPOSITORY:-} ]] || exit 0
+    [[ $VERIFIER_REPOSITORY != *.azurecr.io/* ]] || az acr login --name "${VERIFIER_REPOSITORY%%[-.]*}"
+    ./redisinfra image --stack "$0" --repository "$VERIFIER_REPOSITORY"
   # KUBECONFIG_TEXT may be base64. Any other text is written as it is.
   WRITE_KUBECONFIG: |
     umask 077
@@ -40,11 +47,11 @@ jobs:
       PULUMI_BACKEND_URL: file://~
       PULUMI_CONFIG_PASSPHRASE: ""
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { persist-credentials: false }
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.0.x }
-      - uses: pulumi/actions@v6
+      - uses: pulumi/actions@v7
         with: { pulumi-version: "${{ env.PULUMI_VERSION }}" }
       - name: Deploy and drill
         run: |
@@ -68,18 +75,18 @@ jobs:
       PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
       STACK: ${{ matrix.stack }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { persist-credentials: false }
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.0.x }
-      - uses: pulumi/actions@v6
+      - uses: pulumi/actions@v7
         with: { pulumi-version: "${{ env.PULUMI_VERSION }}" }
-      - uses: azure/login@v2
+      - uses: azure/login@v3
         with:
           client-id: ${{ vars.AZURE_CLIENT_ID }}
           tenant-id: ${{ vars.AZURE_TENANT_ID }}
           subscription-id: ${{ vars.AZURE_SUBSCRIPTION_ID }}
-      - uses: azure/use-kubelogin@v1
+      - uses: azure/use-kubelogin@v1.3
         with: { kubelogin-version: "${{ env.KUBELOGIN_VERSION }}" }
       - name: Request the access tokens and write the kubeconfig
         run: |
@@ -110,13 +117,13 @@ jobs:
     env:
       PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { persist-credentials: false }
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.0.x }
-      - uses: pulumi/actions@v6
+      - uses: pulumi/actions@v7
         with: { pulumi-version: "${{ env.PULUMI_VERSION }}" }
-      - uses: azure/login@v2
+      - uses: azure/login@v3
         with:
           client-id: ${{ vars.AZURE_CLIENT_ID }}
           tenant-id: ${{ vars.AZURE_TENANT_ID }}
@@ -142,18 +149,18 @@ jobs:
     env:
       PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { persist-credentials: false }
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.0.x }
-      - uses: pulumi/actions@v6
+      - uses: pulumi/actions@v7
         with: { pulumi-version: "${{ env.PULUMI_VERSION }}" }
-      - uses: azure/login@v2
+      - uses: azure/login@v3
         with:
           client-id: ${{ vars.AZURE_CLIENT_ID }}
           tenant-id: ${{ vars.AZURE_TENANT_ID }}
           subscription-id: ${{ vars.AZURE_SUBSCRIPTION_ID }}
-      - uses: azure/use-kubelogin@v1
+      - uses: azure/use-kubelogin@v1.3
         with: { kubelogin-version: "${{ env.KUBELOGIN_VERSION }}" }
       - name: Request the access tokens and write the kubeconfig
         run: |
@@ -163,6 +170,10 @@ jobs:
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >>"$GITHUB_ENV"
         env:
           KUBECONFIG_TEXT: ${{ secrets.KUBECONFIG_TEXT }}
+      - name: Push the verifier image
+        run: bash -c "$PUSH_IMAGE" staging
+        env:
+          VERIFIER_REPOSITORY: ${{ vars.VERIFIER_REPOSITORY }}
       - name: Deploy
         run: pulumi up --stack staging --yes
         env:
@@ -172,7 +183,7 @@ jobs:
         env:
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
           REDISINFRA_PROOF_KEY: ${{ secrets.REDISINFRA_PROOF_KEY }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: proof, path: proof.json, overwrite: true }
 
   prod:
@@ -183,18 +194,18 @@ jobs:
     env:
       PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { persist-credentials: false }
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.0.x }
-      - uses: pulumi/actions@v6
+      - uses: pulumi/actions@v7
         with: { pulumi-version: "${{ env.PULUMI_VERSION }}" }
-      - uses: azure/login@v2
+      - uses: azure/login@v3
         with:
           client-id: ${{ vars.AZURE_CLIENT_ID }}
           tenant-id: ${{ vars.AZURE_TENANT_ID }}
           subscription-id: ${{ vars.AZURE_SUBSCRIPTION_ID }}
-      - uses: azure/use-kubelogin@v1
+      - uses: azure/use-kubelogin@v1.3
         with: { kubelogin-version: "${{ env.KUBELOGIN_VERSION }}" }
       - name: Request the access tokens and write the kubeconfig
         run: |
@@ -204,19 +215,23 @@ jobs:
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >>"$GITHUB_ENV"
         env:
           KUBECONFIG_TEXT: ${{ secrets.KUBECONFIG_TEXT }}
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { name: proof }
       - name: Check prod against the proof from staging
         run: ./redisinfra promote --from staging --to prod --proof proof.json
         env:
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
           REDISINFRA_PROOF_KEY: ${{ secrets.REDISINFRA_PROOF_KEY }}
+      - name: Push the verifier image
+        run: bash -c "$PUSH_IMAGE" prod
+        env:
+          VERIFIER_REPOSITORY: ${{ vars.VERIFIER_REPOSITORY }}
       - name: Deploy
         run: pulumi up --stack prod --yes
         env:
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
 
-  # prod-drift has no reviewers, so that the check runs unattended, and its identity cannot change resources.
+  # prod-drift has no reviewers, so that the check runs unattended. Its identity may run the Job of the test restore, but not deploy.
   drift:
     if: github.event_name == 'schedule'
     strategy:
@@ -233,18 +248,18 @@ jobs:
       PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
       STACK: ${{ matrix.stack }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { persist-credentials: false }
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.0.x }
-      - uses: pulumi/actions@v6
+      - uses: pulumi/actions@v7
         with: { pulumi-version: "${{ env.PULUMI_VERSION }}" }
-      - uses: azure/login@v2
+      - uses: azure/login@v3
         with:
           client-id: ${{ vars.AZURE_CLIENT_ID }}
           tenant-id: ${{ vars.AZURE_TENANT_ID }}
           subscription-id: ${{ vars.AZURE_SUBSCRIPTION_ID }}
-      - uses: azure/use-kubelogin@v1
+      - uses: azure/use-kubelogin@v1.3
         with: { kubelogin-version: "${{ env.KUBELOGIN_VERSION }}" }
       - name: Request the access tokens and write the kubeconfig
         run: |
@@ -254,7 +269,11 @@ jobs:
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >>"$GITHUB_ENV"
         env:
           KUBECONFIG_TEXT: ${{ secrets.KUBECONFIG_TEXT }}
-      - name: Check for drift
-        run: ./redisinfra drift --stack "$STACK"
+      - name: Check for drift, and test the newest backups
+        run: |
+          status=0
+          ./redisinfra drift --stack "$STACK" || status=$?
+          ./redisinfra verify --stack "$STACK" --drill restore --stored
+          exit "$status"
         env:
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}

@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using RedisInfra.Backups;
 using RedisInfra.Cli.Commands;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Cli;
 
@@ -22,6 +23,7 @@ internal static class App
         VerifyCommand.Create(services),
         RenderCommand.Create(services),
         MonitorCommand.Create(services),
+        ImageCommand.Create(services),
         BackupCommand.Create(services),
         BackupsCommand.Create(services),
         RestoreCommand.Create(services),
@@ -75,6 +77,7 @@ internal static class App
             CommandException known => (known.ExitCode, known.Message),
             BackupException backup => (ExitCodes.Failed, backup.Message),
             SettingsException settings => (ExitCodes.Usage, settings.Message),
+            InterruptedException => (ExitCodes.Failed, e.Message),
             OperationCanceledException when stop.IsCancellationRequested => (ExitCodes.Failed, "interrupted [interrupted]"),
             IOException or UnauthorizedAccessException => (ExitCodes.Failed, e.Message),
             _ => (ExitCodes.Failed, $"unexpected: {e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")} (set REDISINFRA_DEBUG=1 for a stack trace) [internal-error]"),

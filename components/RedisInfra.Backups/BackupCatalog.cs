@@ -4,9 +4,11 @@ using System.Text.Json;
 namespace RedisInfra.Backups;
 
 /// <summary>Lists and finds the backups in a store.</summary>
-/// <param name="warn">Called for each backup with a damaged manifest. The other backups are still listed.</param>
+/// <param name="warn">Called for each backup with a damaged manifest, and if empty backups are passed over.</param>
 public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = null)
 {
+    private const int LargeLossFactor = 2;
+
     /// <summary>How long a backup is kept beyond the retention count if it has data that the newer backups lack.</summary>
     private static readonly TimeSpan s_dataLossRetention = TimeSpan.FromDays(30);
 
@@ -20,15 +22,39 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
     }
 
     /// <param name="name">The backup's ID, or <c>STACK/DEPLOYMENT/ID</c> for another deployment's. Null selects the newest, preferring backups that have keys.</param>
-    /// <exception cref="BackupException">No such backup exists.</exception>
+    /// <exception cref="BackupException">No such backup exists, or none is named and the newest was taken after a large loss of keys.</exception>
     public async Task<BackupManifest> FindAsync(string stack, string deployment, string? name, CancellationToken stop)
     {
         var path = name?.Contains('/', StringComparison.Ordinal) == true ? name : BackupManifest.PathOf(stack, deployment) + name;
         var candidates = (await ListAsync(path, stop)).Where(b => name is null || b.Path == path).ToList();
-        return candidates.Find(b => b.Keys != 0)
-            ?? candidates.FirstOrDefault()
-            ?? throw new BackupException($"{store.Address} has no backup {path}; run `redisinfra backups` to list the available backups");
+        var good = LastGoodOf(candidates) ?? throw NoBackup(path);
+        if (candidates.Find(b => b.Keys != 0) is { } newest && newest != good)
+        {
+            throw new BackupException(
+                $"{deployment}: the backup {newest.Id} has {newest.Keys} keys, and lacks most keys or a whole shard or database of an earlier one. Nothing was changed. "
+                + $"Pass --backup {good.Id} for the last backup before that loss ({good.Keys} keys), or --backup {newest.Id} if the loss was intended [backup-after-loss]");
+        }
+
+        if (good != candidates[0])
+            warn?.Invoke($"{deployment}: using the backup {good.Id}, because all newer ones are empty [backup-after-loss]");
+        return good;
     }
+
+    /// <summary>Returns the newest backup that was not taken after a large loss of keys. A loss stops counting after a month.</summary>
+    /// <param name="backups">One deployment's backups, newest first.</param>
+    internal static BackupManifest? LastGoodOf(IReadOnlyList<BackupManifest> backups)
+    {
+        var withKeys = backups.Where(b => b.Keys != 0).ToList();
+        if (withKeys.Count == 0)
+            return backups.Count == 0 ? null : backups[0];
+        // One more is included, because a loss shows only against the backup before it.
+        var recent = withKeys.Take(withKeys.Count(b => withKeys[0].At - b.At < s_dataLossRetention) + 1).ToList();
+        return recent.Where((backup, index) => !recent.Skip(index + 1).Any(older => HasLostData(backup, older))).First();
+    }
+
+    /// <exception cref="BackupException">The deployment has no backup, or the newest manifest is damaged.</exception>
+    internal async Task<BackupManifest> ReadNewestAsync(string path, CancellationToken stop) =>
+        await BackupManifest.ReadAsync(store, (await store.ListAsync(path, stop)).Where(IsManifest).Max(StringComparer.Ordinal) ?? throw NoBackup(path), stop);
 
     /// <summary>Deletes the files of interrupted backups, which are the folders without a manifest.</summary>
     /// <param name="before">Only backups that began before this time are deleted, because later ones may still be running.</param>
@@ -65,7 +91,7 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
             if (isEmpty != (taken.Keys == 0))
                 continue;
             var keyCount = backup.Keys ?? 0;
-            var hasUniqueData = keyCount > 2 * mostKeys || !keptDatabases.IsSupersetOf(NonEmptyDatabasesOf(backup));
+            var hasUniqueData = keyCount > LargeLossFactor * mostKeys || !keptDatabases.IsSupersetOf(NonEmptyDatabasesOf(backup));
             if (kept < keep || (hasUniqueData && taken.At - backup.At < s_dataLossRetention))
             {
                 kept++;
@@ -77,6 +103,18 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
                 await DeleteAsync(folder, stop);
             }
         }
+    }
+
+    private static bool HasLostData(BackupManifest backup, BackupManifest older)
+    {
+        if (backup.Keys is null)
+            return false;
+        var remaining = NonEmptyDatabasesOf(backup).ToList();
+        // After resharding, a shard has no counterpart, so only its database is looked for.
+        bool Remains((string? Slots, int Database) part) =>
+            backup.Shards.Any(shard => shard.Slots == part.Slots) ? remaining.Contains(part) : remaining.Exists(other => other.Database == part.Database);
+
+        return older.Keys > LargeLossFactor * backup.Keys || !NonEmptyDatabasesOf(older).All(Remains);
     }
 
     /// <summary>Lists the databases that have keys, each with the hash slots of its shard.</summary>
@@ -126,6 +164,8 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
         foreach (var name in folder.OrderByDescending(IsManifest))
             await store.DeleteAsync(name, stop);
     }
+
+    private BackupException NoBackup(string path) => new($"{store.Address} has no backup {path}; run `redisinfra backups` to list the available backups");
 
     private static bool IsManifest(string name) => name.EndsWith($"/{BackupManifest.FileName}", StringComparison.Ordinal);
 }

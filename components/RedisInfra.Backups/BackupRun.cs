@@ -41,6 +41,10 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
                 await catalog.PruneAsync(backup, kept, stop);
             return backup;
         }
+        catch (OperationCanceledException e) when (stop.IsCancellationRequested)
+        {
+            throw new InterruptedException($"{deployment.Name}: an incomplete backup is never listed, and a later backup deletes its files. Run the same command again", e);
+        }
         catch (Exception e) when ((e is RedisNodeException or IOException or InvalidDataException or ObjectDisposedException) && !stop.IsCancellationRequested)
         {
             throw new BackupException($"{deployment.Name}: {e.Message}", e);

@@ -7,6 +7,9 @@ namespace RedisInfra.Backups;
 /// <param name="Followed">Keys that changed at the source during the import and were copied again.</param>
 public sealed record KeyTally(long Written = 0, long Expiring = 0, long Expired = 0, long Followed = 0)
 {
+    /// <summary>Keys that matched the pattern of a partial restore, and were left as they are because they exist.</summary>
+    public long Kept { get; init; }
+
     public static KeyTally operator +(KeyTally one, KeyTally other) =>
-        new(one.Written + other.Written, one.Expiring + other.Expiring, one.Expired + other.Expired, one.Followed + other.Followed);
+        new(one.Written + other.Written, one.Expiring + other.Expiring, one.Expired + other.Expired, one.Followed + other.Followed) { Kept = one.Kept + other.Kept };
 }

@@ -4,27 +4,37 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Tests that a backup can be restored: takes one, loads it into a temporary server, counts the keys, and discards both.</summary>
+/// <summary>Tests that a backup can be restored: takes or downloads one, loads it into a temporary server, counts the keys, and discards both.</summary>
 public sealed class RestoreDrill(TimeProvider time)
 {
     private static readonly TimeSpan s_loadTimeout = TimeSpan.FromMinutes(30);
 
+    /// <summary>Replaces <see cref="RunningDeployment.Rehearsal"/> on a platform that has no such shell command.</summary>
+    internal SnapshotLoader? Loader { get; init; }
+
+    /// <summary>Where to find the newest stored backup, which is then tested instead of a fresh one.</summary>
+    internal (IBackupStore Store, string Stack)? Stored { get; init; }
+
     /// <summary>Runs the drill. The nodes keep serving, so there is no gap to measure.</summary>
     public async Task<DrillResult> RunAsync(RunningDeployment deployment, CancellationToken stop)
     {
-        if (deployment.Rehearsal is not { } command)
+        if ((Loader ?? ShellLoaderOf(deployment)) is not { } loader)
             return Result(VerificationStatus.NotApplicable, "this platform cannot start a temporary server for a test restore");
         var directory = Directory.CreateTempSubdirectory("redisinfra-restore-").FullName;
         try
         {
             var began = time.GetTimestamp();
-            var backup = await new BackupRun("drill", new DirectoryStore(directory), time).TakeAsync(deployment, keep: 1, stop);
+            var copy = new DirectoryStore(directory);
+            var backup = Stored is var (store, stack)
+                ? await DownloadNewestAsync(store, BackupManifest.PathOf(stack, deployment.Name), copy, stop)
+                : await new BackupRun("drill", copy, time).TakeAsync(deployment, keep: 1, stop);
             var taken = time.GetElapsedTime(began);
             foreach (var shard in backup.Shards)
-                await LoadAsync($"{command} <{ShellWord.Of(Path.Combine(directory, backup.Path, shard.Name))}", shard, stop);
+                CheckLoad(await loader(Path.Combine(directory, backup.Path, shard.Name), stop), shard);
 
+            var origin = Stored is null ? "backed up" : $"read from the backup {backup.Id}";
             return Result(VerificationStatus.Passed, string.Create(CultureInfo.InvariantCulture,
-                $"{backup.Keys:#,0} keys in {backup.Bytes / 1e6:0.0} MB were backed up in {taken.TotalSeconds:0.0} s, and all were restored to a temporary server {time.GetElapsedTime(began).TotalSeconds:0.0} s after the start"));
+                $"{backup.Keys:#,0} keys in {backup.Bytes / 1e6:0.0} MB were {origin} in {taken.TotalSeconds:0.0} s, and all were restored to a temporary server {time.GetElapsedTime(began).TotalSeconds:0.0} s after the start"));
         }
         catch (BackupException e)
         {
@@ -36,12 +46,31 @@ public sealed class RestoreDrill(TimeProvider time)
         }
     }
 
-    /// <summary>Loads one shard's snapshot into a temporary server.</summary>
-    /// <exception cref="BackupException">The server could not load the snapshot, or loaded a different number of keys.</exception>
-    private async Task LoadAsync(string command, BackupFile shard, CancellationToken stop)
+    private static async Task<BackupManifest> DownloadNewestAsync(IBackupStore store, string path, DirectoryStore copy, CancellationToken stop)
     {
-        var result = await ShellProcess.ReadAsync(command, s_loadTimeout, time, stop);
-        if (!result.Succeeded)
+        var backup = await new BackupCatalog(store).ReadNewestAsync(path, stop);
+        await new BackupSource(store, backup).VerifyAsync(stop);
+        // The copy gets names of its own, so that a manifest cannot choose a path on this machine.
+        var local = backup with { Stack = "drill", Deployment = "stored", Id = BackupManifest.IdOf(backup.At), Shards = [.. backup.Shards.Select(s => s with { Name = s.Sha256 })] };
+        foreach (var (from, to) in backup.Shards.Zip(local.Shards).DistinctBy(pair => pair.Second.Name, StringComparer.Ordinal))
+        {
+            await using var file = await store.ReadAsync($"{backup.Path}/{from.Name}", stop);
+            await copy.WriteAsync($"{local.Path}/{to.Name}", file, stop);
+        }
+
+        return local;
+    }
+
+    private SnapshotLoader? ShellLoaderOf(RunningDeployment deployment) => deployment.Rehearsal is not { } command ? null : async (file, stop) =>
+    {
+        var result = await ShellProcess.ReadAsync($"{command} <{ShellWord.Of(file)}", s_loadTimeout, time, stop);
+        return (result.Output, result.Succeeded ? null : result.Failure);
+    };
+
+    /// <exception cref="BackupException">The server could not load the snapshot, or loaded a different number of keys.</exception>
+    private static void CheckLoad((string Output, string? Failure) result, BackupFile shard)
+    {
+        if (result.Failure is not null)
             throw new BackupException($"the backup of {shard.Node} can't be loaded: {result.Failure}");
         if (shard.Databases is null)
             return;
@@ -53,6 +82,6 @@ public sealed class RestoreDrill(TimeProvider time)
             throw new BackupException(string.Create(CultureInfo.InvariantCulture, $"the backup of {shard.Node} has {expected} keys, but {loaded} were loaded"));
     }
 
-    private static DrillResult Result(VerificationStatus status, string detail) =>
+    internal static DrillResult Result(VerificationStatus status, string detail) =>
         new() { Name = WireName.Of(DrillKind.Restore), Status = status, Detail = detail };
 }

@@ -13,7 +13,10 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
     /// <summary>Called before anything changes, if the source has data that cannot be loaded, such as search indexes.</summary>
     public Action<string>? Warn { get; init; }
 
-    /// <param name="empties">Whether the deployment's existing keys and function libraries may be deleted first.</param>
+    /// <summary>Restores only the keys that match this pattern, as in <c>SCAN MATCH</c>. All other keys and the function libraries stay as they are.</summary>
+    public string? Match { get; init; }
+
+    /// <param name="empties">Whether the deployment's existing keys and function libraries may be deleted first. With <see cref="Match"/>, whether existing keys are replaced.</param>
     /// <param name="report">Called periodically with the number of keys written.</param>
     /// <exception cref="BackupException">
     /// The backup is damaged or the deployment cannot accept it (checked before anything changes), or keys are missing afterwards.
@@ -23,10 +26,13 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
         if (backup.Keys is null)
             throw new BackupException($"{backup.Path} is from Redis {backup.Server}, whose RDB format this release can't parse; upgrade RedisInfra, or load the files into a server directly");
         var source = new BackupSource(store, backup);
+        var part = Match is null ? null : new MatchingSource(source, new(Match));
         try
         {
             await source.VerifyAsync(stop);
-            return await new KeyLoader(deployment, source, empties, Converts, time) { Warn = Warn }.RunAsync(report, stop);
+            var loader = new KeyLoader(deployment, (IKeySource?)part ?? source, empties, Converts, time) { Warn = Warn, Merges = part is not null };
+            var tally = await loader.RunAsync(report, stop);
+            return part is null ? tally : tally with { Kept = part.Keys - tally.Written - tally.Expired };
         }
         catch (Exception e) when (e is IOException or RequestFailedException or AmazonClientException)
         {

@@ -50,5 +50,17 @@ internal static class ProductionRules
         }
     }
 
+    // A managed service refuses the `backup` settings.
+    public static IEnumerable<SettingAdvice> Advise(RedisPlatform platform, RedisSettings settings)
+    {
+        if (platform is NodePlatform && settings is { Persistence.Mode: not PersistenceMode.None, Backup.Schedule: null } && string.IsNullOrWhiteSpace(settings.Backup.Because))
+        {
+            yield return new SettingAdvice("backup.schedule",
+                "is not set, so deleted production data cannot be recovered. Schedule backups (docs/how-to/backups.md#scheduled-backups), "
+                + "or give the reason in `backup.because` [no-scheduled-backup]",
+                IsWarning: true);
+        }
+    }
+
     public static SettingError Error(string path, string found, string message) => new(path, found, message) { Code = DrillRules.ProductionCode };
 }

@@ -103,7 +103,8 @@ internal sealed class RedisSetup
         Check([.. args.Platform.Check(plan, args.Settings), .. isFinal ? DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(_options)) : []]);
         if (args.Advise && isFinal)
         {
-            foreach (var advice in references.Checkable(args.Platform.Advise(args.Topology, args.Settings)))
+            var ofProduction = args.Production ? ProductionRules.Advise(args.Platform, args.Settings) : [];
+            foreach (var advice in references.Checkable(args.Platform.Advise(args.Topology, args.Settings).Concat(ofProduction)))
                 AdviceLog.Write(advice with { Path = $"{_name}.{advice.Path}" });
         }
 

@@ -1,4 +1,5 @@
-# The verifier, which runs checks, drills and backups inside a cluster. Build it in the repository's root:
+# The verifier, which runs checks, drills and backups inside a cluster. `redisinfra image` pushes it without Docker.
+# If your images must come from a Dockerfile, build this one in the repository's root:
 # docker build -f components/RedisInfra.Verification/Dockerfile -t REGISTRY/redis-verifier:VERSION .
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source

@@ -2,11 +2,13 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using RedisInfra.Backups;
+using RedisInfra.Operations;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Verifier;
 
-/// <summary>The <c>backup</c> and <c>restore</c> commands, which run in a pod because the nodes are reachable only inside the cluster.</summary>
+/// <summary>The <c>backup</c>, <c>backups</c> and <c>restore</c> commands, which run in a pod because the nodes are reachable only inside the cluster.</summary>
 internal static class InClusterBackupCommands
 {
     private static readonly Option<string> s_stack = new("--stack")
@@ -23,13 +25,15 @@ internal static class InClusterBackupCommands
         Required = true,
     };
 
-    // `restore` accepts this option too, so that a backup pod's arguments can be reused with only the verb changed.
+    // Every command accepts this option, so that a backup pod's arguments can be reused with only the verb changed.
     private static readonly Option<int> s_keep = new("--keep")
     {
         Description = "How many backups to keep, including the new one",
         HelpName = "N",
         DefaultValueFactory = _ => 7,
     };
+
+    private static readonly Option<string> s_protocol = new Option<string>(BackupCronJob.ProtocolOption) { Hidden = true }.AcceptOnlyFromAmong(BackupCronJob.Protocol);
 
     public static Command Take()
     {
@@ -47,6 +51,23 @@ internal static class InClusterBackupCommands
         return command;
     }
 
+    public static Command List()
+    {
+        var target = new DeploymentArguments();
+        var json = new Option<bool>("--json") { Description = "Print each manifest as one line of JSON" };
+        var command = new Command("backups", "Lists the deployment's backups, newest first") { s_stack, s_location, s_keep, s_protocol, json };
+        target.AddTo(command);
+        command.SetAction((parsed, stop) => RunAndReportAsync(async () =>
+        {
+            var deployment = await target.ReadAsync(parsed, stop);
+            var backups = await new BackupCatalog(StoreOf(parsed), Console.WriteLine).ListAsync($"{parsed.GetRequiredValue(s_stack)}/{deployment.Name}/", stop);
+            return string.Join('\n', backups.Select(backup => parsed.GetValue(json)
+                ? JsonSerializer.Serialize(backup, JsonSerializerOptions.Web)
+                : string.Create(CultureInfo.InvariantCulture, $"{backup.Id}: {backup.Keys} keys, {backup.Bytes} bytes")));
+        }));
+        return command;
+    }
+
     public static Command Restore()
     {
         var target = new DeploymentArguments();
@@ -59,7 +80,8 @@ internal static class InClusterBackupCommands
         {
             Description = "Convert values that the deployment's server can't read, as between Redis 8 and Valkey 9",
         };
-        var command = new Command("restore", "Writes a backup's keys to the deployment") { s_stack, s_location, s_keep, name, overwrite, convert };
+        var match = new Option<string?>("--match") { Description = "Restore only matching keys. Existing keys are kept, unless --overwrite is given", HelpName = "PATTERN" };
+        var command = new Command("restore", "Writes a backup's keys to the deployment") { s_stack, s_location, s_keep, s_protocol, name, match, overwrite, convert };
         target.AddTo(command);
         command.SetAction((parsed, stop) => RunAndReportAsync(async () =>
         {
@@ -67,9 +89,10 @@ internal static class InClusterBackupCommands
             var store = StoreOf(parsed);
             var catalog = new BackupCatalog(store, Console.Error.WriteLine);
             var backup = await catalog.FindAsync(parsed.GetRequiredValue(s_stack), deployment.Name, parsed.GetValue(name), stop);
-            var restore = new RestoreRun(store, TimeProvider.System) { Converts = parsed.GetValue(convert), Warn = Console.Error.WriteLine };
+            var restore = new RestoreRun(store, TimeProvider.System) { Converts = parsed.GetValue(convert), Match = parsed.GetValue(match), Warn = Console.Error.WriteLine };
             var tally = await restore.RestoreAsync(backup, deployment, parsed.GetValue(overwrite), _ => { }, stop);
-            return string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys restored from {backup.Path}");
+            var kept = tally.Kept > 0 ? $"; {tally.Kept} more exist and were kept" : "";
+            return string.Create(CultureInfo.InvariantCulture, $"{deployment.Name}: {tally.Written} keys restored from {backup.Path}{kept}");
         }));
         return command;
     }
@@ -84,7 +107,7 @@ internal static class InClusterBackupCommands
             Console.WriteLine(await work());
             return 0;
         }
-        catch (BackupException e)
+        catch (Exception e) when (e is BackupException or InterruptedException)
         {
             Console.Error.WriteLine(e.Message);
             return 1;

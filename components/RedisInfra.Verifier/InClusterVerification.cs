@@ -17,6 +17,7 @@ internal static class InClusterVerification
     public static async Task<int> RunAsync(RunningDeployment deployment, ImmutableArray<DrillKind> drills, CancellationToken stop)
     {
         // Without a service account token, the only fault is the switchover of the mounted node script.
+        Environment.SetEnvironmentVariable("PATH", $"{Environment.GetEnvironmentVariable("PATH")}:{KubernetesLayout.ClientPath}");
         PodControls? commands = null;
         if (KubernetesCluster.FromServiceAccount() is { } cluster)
         {

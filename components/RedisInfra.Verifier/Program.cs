@@ -14,6 +14,7 @@ var command = new RootCommand("Checks a Redis deployment, and drills its failove
 {
     drill,
     InClusterBackupCommands.Take(),
+    InClusterBackupCommands.List(),
     InClusterBackupCommands.Restore(),
 };
 target.AddTo(command);

@@ -7,6 +7,8 @@ config:
   redisinfra:cluster: { context: prod }
   redisinfra:defaults:
     platform: { kind: kubernetes, namespace: redis, spread: required }
+    # For scheduled backups, run `./redisinfra image --stack prod --repository REGISTRY/redis-verifier`, and set:
+    # backup: { schedule: "0 3 * * *", to: { azureBlob: "https://ACCOUNT.blob.core.windows.net/backups", credentials: SECRET } }
     memory: { limit: 1Gi }
     persistence: { mode: both }
     tls: { enabled: true }

@@ -21,6 +21,18 @@ public sealed class FollowTests(TestDeployments deployments)
         ["SWAPDB", "0", "2"],
     ];
 
+    [RedisFact]
+    public async Task Following_the_deployment_itself_is_refused()
+    {
+        var deployment = await deployments.StandaloneAsync();
+        var source = TestDeployments.AsSource(deployment, "operator") with { Address = new("localhost", deployment.Nodes[0].Port) };
+
+        var refused = await Assert.ThrowsAsync<BackupException>(
+            () => new ImportRun(deployment, TimeProvider.System).FromServerAsync(source, empties: true, _ => { }, CancellationToken.None, follows: () => { }));
+
+        MessageAssert.Contains("[import-from-itself]", refused.Message);
+    }
+
     [RedisFact(Effort.Ci)]
     public async Task Every_kind_of_write_keeps_the_import_running_and_is_copied()
     {

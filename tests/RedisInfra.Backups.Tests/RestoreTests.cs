@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
+using System.Text;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 using StackExchange.Redis;
 
 namespace RedisInfra.Backups.Tests;
@@ -148,6 +150,82 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         MessageAssert.Contains("3 ... [cluster-databases]", refused.Message);
     }
 
+    [RedisFact]
+    public async Task A_partial_restore_changes_only_matching_keys_and_replaces_them_only_with_overwrite()
+    {
+        foreach (var deployment in new[] { await deployments.StandaloneAsync(), await deployments.ClusterAsync() })
+        {
+            var backup = await TakeAsync(await FilledAsync(deployment, data => data.WriteAsync(100)));
+            await using var data = await Data.OfAsync(deployment);
+            await data.EmptyAsync();
+            await data.LoadLibraryAsync("newer");
+            var libraries = await data.LibrariesAsync();
+            string[] newer = ["key-10", "key-1x", "key-20"];
+            await Task.WhenAll(newer.Select(key => data.Database.StringSetAsync(key, "new")));
+            async Task<string> ValuesAsync() => string.Join(' ', await Task.WhenAll(newer.Select(key => data.Database.StringGetAsync(key))));
+
+            var tally = await RestoreAsync(backup, deployment, match: "key-1?");
+            Assert.Equal((9, 1, 12, "new new new"), (tally.Written, tally.Kept, await data.CountAsync(), await ValuesAsync()));
+
+            tally = await RestoreAsync(backup, deployment, empties: true, match: "key-1?");
+            Assert.Equal((10, 0, 12, "value-10 new new"), (tally.Written, tally.Kept, await data.CountAsync(), await ValuesAsync()));
+            Assert.Equal(libraries, await data.LibrariesAsync());
+
+            MessageAssert.Contains("[no-key-matches]", (await Assert.ThrowsAsync<BackupException>(() => RestoreAsync(backup, deployment, match: "x*"))).Message);
+            MessageAssert.Contains("[invalid-match]", (await Assert.ThrowsAsync<BackupException>(() => RestoreAsync(backup, deployment, match: "[a"))).Message);
+        }
+    }
+
+    [RedisFact]
+    public async Task A_pattern_matches_the_same_keys_as_on_the_server()
+    {
+        string[] keys = ["a", "ab", "abab", "b", "a*", "a[b]", "A", "é", @"a\", "c-", "cart:1:x"];
+        await using var data = await Data.OfAsync(await deployments.StandaloneAsync());
+        await data.EmptyAsync();
+        await Task.WhenAll(keys.Select(key => data.Database.StringSetAsync(key, "")));
+
+        foreach (var pattern in new[] { "*", "a**", "*ab", "?", "??", "[a-b]*", "[b-a]", "[^a]*", @"a\*", @"a\[b]", @"a\", @"c[\-]", "*:*:?", "é", "[]" })
+        {
+            var expected = (string[])(await data.Database.ExecuteAsync("KEYS", pattern))!;
+            Assert.Equal(keys.Intersect(expected), keys.Where(key => new KeyPattern(pattern).Matches(Encoding.UTF8.GetBytes(key))));
+        }
+    }
+
+    [RedisFact]
+    public async Task An_interrupted_restore_says_so_and_is_a_problem_until_it_is_finished()
+    {
+        var deployment = await FilledAsync(await deployments.ClusterAsync(), data => data.WriteAsync(7000));
+        var backup = await TakeAsync(deployment);
+        async Task<int> ReportsAsync() => (await new Verifier(TimeProvider.System).StatusAsync(deployment)).Problems
+            .Count(problem => MessageAssert.Has($"{backup.Path} ... [restore-unfinished]", problem));
+        using var stop = new CancellationTokenSource();
+
+        var interrupted = await Assert.ThrowsAnyAsync<OperationCanceledException>(
+            () => new RestoreRun(_folder.Store, TimeProvider.System).RestoreAsync(backup, deployment, empties: true, _ => stop.Cancel(), stop.Token));
+
+        MessageAssert.Contains("partly loaded ... [interrupted]", interrupted.Message);
+        Assert.Equal(1, await ReportsAsync());
+        MessageAssert.Contains("[restore-unfinished]", (await Assert.ThrowsAsync<BackupException>(() => RestoreAsync(backup, deployment, match: "key-1"))).Message);
+        await RestoreAsync(backup, deployment, empties: true);
+        Assert.Equal(0, await ReportsAsync());
+    }
+
+    [RedisFact]
+    public async Task The_drill_fails_if_the_newest_stored_backup_is_missing_or_damaged()
+    {
+        var deployment = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteAsync(10));
+        var drill = new RestoreDrill(TimeProvider.System) { Stored = (_folder.Store, "test"), Loader = (_, _) => throw new InvalidOperationException() };
+        Assert.Equal(VerificationStatus.Failed, (await drill.RunAsync(deployment, CancellationToken.None)).Status);
+
+        await TakeAsync(deployment);
+        var newest = await TakeAsync(deployment);
+        foreach (var file in new[] { "shard-0.rdb", "manifest.json" })
+        {
+            await File.AppendAllTextAsync(Path.Combine(_folder.Root, newest.Path, file), "x");
+            MessageAssert.Contains($"{file} ... [backup-damaged]", (await drill.RunAsync(deployment, CancellationToken.None)).Detail);
+        }
+    }
+
     public void Dispose() => _folder.Dispose();
 
     private static async Task<RedisResult> ConfigAsync(Data data, params object[] words) => await data.Database.ExecuteAsync("CONFIG", words);
@@ -155,8 +233,8 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
     private Task<BackupManifest> TakeAsync(RunningDeployment deployment) =>
         new BackupRun("test", _folder.Store, TimeProvider.System).TakeAsync(deployment, keep: 7, CancellationToken.None);
 
-    private Task<KeyTally> RestoreAsync(BackupManifest backup, RunningDeployment deployment, bool empties = false) =>
-        new RestoreRun(_folder.Store, TimeProvider.System).RestoreAsync(backup, deployment, empties, _ => { }, CancellationToken.None);
+    private Task<KeyTally> RestoreAsync(BackupManifest backup, RunningDeployment deployment, bool empties = false, string? match = null) =>
+        new RestoreRun(_folder.Store, TimeProvider.System) { Match = match }.RestoreAsync(backup, deployment, empties, _ => { }, CancellationToken.None);
 
     private static async Task<RunningDeployment> FilledAsync(RunningDeployment deployment, Func<Data, Task> fill)
     {

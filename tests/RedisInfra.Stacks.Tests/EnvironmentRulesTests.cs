@@ -109,6 +109,14 @@ public sealed class EnvironmentRulesTests
         Assert.Contains("auth.existingSecret: shop", error.Message);
     }
 
+    [Theory]
+    [InlineData("prod", "{}", 1)]
+    [InlineData("staging", "{}", 0)]
+    [InlineData("prod", """{ "backup": { "because": "only a cache" } }""", 0)]
+    [InlineData("prod", """{ "platform": { "verificationImage": "verifier:1" }, "backup": { "schedule": "0 3 * * *", "to": { "pvc": "backups" } } }""", 0)]
+    public void Production_warns_once_without_a_backup_schedule_or_a_reason(string stack, string deployment, int warnings) =>
+        Assert.Equal(warnings, Read(stack, deployment).Advice.Count(a => a is { IsWarning: true, Path: "redisinfra:deployments.cache.backup.schedule" }));
+
     private static StackConfig Read(string stack, string deployment, string? environment = null, string drills = "[]", string confirm = "{}")
     {
         var values = new Dictionary<string, string>

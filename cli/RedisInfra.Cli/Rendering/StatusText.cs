@@ -28,7 +28,8 @@ internal static class StatusText
         var problems = deployments.SelectMany(d => d.Problems.Select(problem => new Markup($"[red]{Markup.Escape($"{d.Name}: {problem}")}[/]")));
         var healthy = deployments.Where(d => d.Problems.IsEmpty).Select(HealthyLine);
         var services = deployments.SelectMany(d => ServiceLines(d.Service).Select(line => new Text($"{d.Name}: {line}")));
-        return new Rows([table, .. services, .. problems, .. healthy]);
+        var backups = deployments.Where(d => d.LastBackup is not null || d.BackupNote is not null).Select(d => BackupLine(d, now));
+        return new Rows([table, .. services, .. backups, .. problems, .. healthy]);
     }
 
     /// <summary>Describes a managed service. Each line names where its values come from.</summary>
@@ -41,6 +42,12 @@ internal static class StatusText
             var replicas = service.Replicas is { } count ? string.Create(CultureInfo.InvariantCulture, $", replicas per primary: {count}") : "";
             yield return string.Create(CultureInfo.InvariantCulture, $"the endpoint reports {keys:#,0} keys{replicas}");
         }
+    }
+
+    private static Text BackupLine(DeploymentStatus deployment, DateTimeOffset now)
+    {
+        string?[] parts = [deployment.LastBackup is { } at ? DisplayText.Age(now - at) : null, deployment.BackupNote];
+        return new($"{deployment.Name}: age of the last good backup: {string.Join("; ", parts.OfType<string>())}");
     }
 
     private static Markup HealthyLine(DeploymentStatus deployment)

@@ -3,7 +3,7 @@ namespace RedisInfra.Engine;
 /// <summary>Selects a backup, and says how <see cref="StackClient.RestoreAsync"/> loads it.</summary>
 public sealed record RestoreOptions
 {
-    /// <summary>A backup's name, or its path <c>STACK/DEPLOYMENT/BACKUP</c>. Defaults to the deployment's newest backup that has keys.</summary>
+    /// <summary>A backup's name, or its path <c>STACK/DEPLOYMENT/BACKUP</c>. Defaults to the deployment's newest backup that has keys, but is required after a large loss of keys.</summary>
     public string? Backup { get; init; }
 
     /// <summary>Where the backup is stored. Defaults to the deployment's <c>backup.to</c>.</summary>
@@ -14,4 +14,7 @@ public sealed record RestoreOptions
 
     /// <summary>Whether values that the deployment's server cannot read are converted, as between Redis 8 and Valkey 9.</summary>
     public bool Convert { get; init; }
+
+    /// <summary>Restores only the keys that match this pattern. Existing keys are kept, and <see cref="Overwrite"/> replaces only those that are restored.</summary>
+    public string? Match { get; init; }
 }

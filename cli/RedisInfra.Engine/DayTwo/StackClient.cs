@@ -59,7 +59,7 @@ public sealed class StackClient(string directory, string stack)
         var target = await session.ChooseForAsync(DayTwoOperation.Restore, found, deployment, stop);
         var (store, backup) = await new StackBackups(session).FindAsync(found, target, options.Backup, options.From, stop);
         await using var held = await found.LockAsync([target], stop);
-        var restore = new RestoreRun(store, session.Time) { Converts = options.Convert, Warn = session.Warn };
+        var restore = new RestoreRun(store, session.Time) { Converts = options.Convert, Match = options.Match, Warn = session.Warn };
         return await restore.RestoreAsync(backup, target, options.Overwrite, _ => { }, held.Stop);
     }, stop);
 

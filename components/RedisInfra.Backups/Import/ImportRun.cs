@@ -43,6 +43,8 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         {
             await using var connection = await ConnectionMultiplexer.ConnectAsync(source.ToOptions());
             var primaries = await source.FindPrimariesAsync(connection);
+            if (follows is not null)
+                await RefuseOwnNodesAsync(primaries);
             var scan = new KeyScan(connection, primaries, source.Database);
             if (source.Database > 0)
                 Warn?.Invoke($"{source.Address}: the keys of database {source.Database} go to database 0, which the deployment's connection strings use [database-renumbered]");
@@ -59,6 +61,18 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         {
             throw new BackupException($"{source.Address}: {RedisFailure.ReasonOf(e)}", e);
         }
+    }
+
+    // Compares run IDs, because a tunnel or another name can lead to the same server. A service may hide them, so addresses count too.
+    private async Task RefuseOwnNodesAsync(IEnumerable<IServer> sources)
+    {
+        await using var writer = await KeyWriter.ConnectAsync(deployment, time);
+        var own = await Task.WhenAll(writer.Primaries.Select(IdentityOfAsync));
+        if (own.Intersect(await Task.WhenAll(sources.Select(IdentityOfAsync)), StringComparer.Ordinal).Any())
+            throw new BackupException($"--from: is {deployment.Name} itself, so --follow would copy its own writes without end; name another server [import-from-itself]");
+
+        static async Task<string> IdentityOfAsync(IServer server) =>
+            (await KeyScan.InfoAsync(server, "server"))["run_id"] is { Length: > 0 } id ? id : EndPointCollection.ToString(server.EndPoint);
     }
 
     private static async Task ListenAsync(LiveImportSync sync, ImportSource source, CancellationToken stop)

@@ -21,7 +21,11 @@ internal sealed class BackupSource(IBackupStore store, BackupManifest backup) : 
             await using var file = await store.ReadAsync($"{backup.Path}/{shard.Name}", stop);
             _reader = new(file);
             foreach (var entry in _reader.Read(values: true))
+            {
+                stop.ThrowIfCancellationRequested();
                 yield return entry;
+            }
+
             _hasModuleData |= _reader.HasModuleData;
         }
     }

@@ -18,10 +18,24 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
     /// <summary>Copies later changes after all keys are written; null without <c>--follow</c>.</summary>
     public LiveImportSync? Sync { get; init; }
 
+    /// <summary>Whether the deployment's other keys stay. Overwriting then replaces only the keys that the source has.</summary>
+    public bool Merges { get; init; }
+
     public Action<string>? Warn { get; init; }
 
     /// <summary>A last check of the source, after all keys are written. If it throws, the restore marker stays, so the load counts as unfinished.</summary>
     public Func<Task>? ConfirmSource { get; init; }
+
+    private string State => _hasChangedKeys ? "The deployment is only partly loaded" : "No keys were changed";
+
+    private string Again => (_hasChangedKeys && !overwrites, source.IsLive) switch
+    {
+        (true, true) => "run the same command again with --overwrite",
+        (true, false) => "run the same command again to resume",
+        _ => "run the same command again",
+    };
+
+    private string StartOver => Merges ? "run the same command again" : "run the command again with --overwrite";
 
     public async Task<KeyTally> RunAsync(Action<long> report, CancellationToken stop)
     {
@@ -36,11 +50,16 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
                 await CountKeysToDeleteAsync(writer, stop);
             var target = await TargetFacts.ReadAsync(deployment, writer.Primaries);
             var formats = new FormatAdapter(target, source, converts);
-            IAsyncEnumerable<RdbEntry> Read() => source.ReadAsync(() => writer.Now, stop).Select(formats.Adapt);
+            IAsyncEnumerable<RdbEntry> Read()
+            {
+                var entries = source.ReadAsync(() => writer.Now, stop);
+                return (Merges && !overwrites ? writer.WhereAbsentAsync(entries, stop) : entries).Select(formats.Adapt);
+            }
 
             var survey = new SourceSurvey(target);
+            var began = writer.Now;
             await foreach (var entry in Read().WithCancellation(stop))
-                survey.Add(entry, writer.Now);
+                survey.Add(entry, began);
             formats.RequirePermission();
             var deletes = await CheckAsync(target, survey, writer, Read, stop);
             if (source.Facts.HasModuleData)
@@ -61,6 +80,10 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
                 throw;
             }
         }
+        catch (OperationCanceledException e) when (stop.IsCancellationRequested)
+        {
+            throw new InterruptedException($"{deployment.Name}: {State}. To finish, {Again}", e);
+        }
         catch (RedisNodeException e) when (!_hasChangedKeys)
         {
             throw new BackupException($"{deployment.Name}: {e.Reason}", e);
@@ -79,25 +102,27 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
         var existing = await CountKeysToDeleteAsync(writer, stop);
         if (existing > 0 && survey.Keys == 0)
             throw new BackupException($"{deployment.Name}: holds {existing} keys, but {source.Name} is empty, so nothing was deleted; to empty the deployment, run FLUSHALL (`redisinfra connect`) [source-empty]");
-        preflight.CheckMemory(source.Facts, deletes: existing > 0);
+        preflight.CheckMemory(source.Facts, deletes: existing > 0, Merges);
         await preflight.ProbeAsync(source.Facts.IsVerified ? null : read(), stop);
         return existing > 0;
     }
 
-    /// <summary>Returns 0 if the deployment is empty or an interrupted restore resumes. Refuses other keys without <c>--overwrite</c>.</summary>
+    /// <summary>Returns 0 if the deployment is empty, keeps its keys, or an interrupted restore resumes. Refuses other keys without <c>--overwrite</c>.</summary>
     private async Task<long> CountKeysToDeleteAsync(KeyWriter writer, CancellationToken stop)
     {
         var keys = (await CountAsync(stop)).Keys;
         var marker = keys > 0 ? await writer.ReadAsync(RestoreMarker.Key, stop) : null;
         var wasInterrupted = marker == source.Name;
-        if (wasInterrupted && !source.IsLive && !overwrites)
+        if (Merges && marker is not null && !wasInterrupted)
+            throw new BackupException($"{deployment.Name}: {UnfinishedLoad.Describe(marker)}");
+        if (Merges || (wasInterrupted && !source.IsLive && !overwrites))
             return 0;
         if (marker is not null)
             keys--;
         if (keys == 0 || overwrites)
             return keys;
         var origin = wasInterrupted ? " from an interrupted import, whose source may have changed since [import-interrupted]" : "";
-        throw new BackupException($"{deployment.Name}: holds {keys} keys{origin}; add --overwrite to delete them first, or choose an empty deployment [target-not-empty]");
+        throw new BackupException($"{deployment.Name}: holds {keys} keys{origin}; add --overwrite to delete them first, restore with --match to keep them, or choose an empty deployment [target-not-empty]");
     }
 
     private async Task DeleteKeysAsync(KeyWriter writer, CancellationToken stop)
@@ -151,15 +176,15 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
         {
             // A promoted replica may lack keys, and clients' new keys would hide that in the count. With --follow, it may also have stale values.
             if (Sync is not null)
-                throw new BackupException($"{deployment.Name}: a primary changed while keys were loaded, so some may be missing or stale; run the command again with --overwrite [failover-during-restore]");
+                throw new BackupException($"{deployment.Name}: a primary changed while keys were loaded, so some may be missing or stale; {StartOver} [failover-during-restore]");
             var missing = await writer.CountMissingAsync(read(), stop);
             if (missing > 0)
-                throw new BackupException($"{deployment.Name}: a primary changed while keys were loaded, and {missing} of them are missing; run the command again with --overwrite [keys-missing]");
+                throw new BackupException($"{deployment.Name}: a primary changed while keys were loaded, and {missing} of them are missing; {StartOver} [keys-missing]");
         }
         else if (deployment.Service is not null && Sync is null && await writer.CountMissingAsync(read(), stop) is > 0 and var absent)
         {
             // A service's proxy can hide a failover, so each key is looked up.
-            throw new BackupException($"{deployment.Name}: {absent} keys are missing after the load; stop clients that delete keys, and run the command again with --overwrite [keys-missing]");
+            throw new BackupException($"{deployment.Name}: {absent} keys are missing after the load; stop clients that delete keys, and {StartOver} [keys-missing]");
         }
 
         if (ConfirmSource is not null)
@@ -185,17 +210,12 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
 
     private string AdviceAfter(Exception failure)
     {
-        var state = _hasChangedKeys ? "The deployment is only partly loaded" : "No keys were changed";
-        var option = "";
-        if (_hasChangedKeys && !overwrites)
-            option = source.IsLive ? " with --overwrite" : " to resume";
-        var again = $"run the same command again{option}";
         return RedisFailure.WordOf(failure) switch
         {
-            _ when KeyWriter.IsTransient(failure) => $"{state}. When the deployment is healthy, {again} [load-interrupted]",
-            "OOM" => $"{state}. Raise `memory.limit` and deploy, then {again} [data-too-large]",
-            "MISCONF" => $"{state}. Make the nodes' disks writable, then {again} [target-rejects-writes]",
-            _ => $"{state}. The server will refuse the same data again; change the source, or choose another deployment [load-refused]",
+            _ when KeyWriter.IsTransient(failure) => $"{State}. When the deployment is healthy, {Again} [load-interrupted]",
+            "OOM" => $"{State}. Raise `memory.limit` and deploy, then {Again} [data-too-large]",
+            "MISCONF" => $"{State}. Make the nodes' disks writable, then {Again} [target-rejects-writes]",
+            _ => $"{State}. The server will refuse the same data again; change the source, or choose another deployment [load-refused]",
         };
     }
 
@@ -206,7 +226,7 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
     {
         var census = await TakeCensusAsync(settles: true, stop);
         if ((_shards ??= census.Planned) != census.Planned)
-            throw new BackupException($"{deployment.Name}: the service changed its number of shards; when it has finished, run the command again with --overwrite [slots-moved]");
+            throw new BackupException($"{deployment.Name}: the service changed its number of shards; when it has finished, {StartOver} [slots-moved]");
         if (census.HasAllPrimaries)
             return census;
         var primaries = census.Shards.Count(s => s.Value.IsPrimary);
@@ -236,6 +256,6 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
             return tally with { Written = tally.Written - expired, Expiring = Math.Max(0, tally.Expiring - expired), Expired = tally.Expired + expired };
         var counts = string.Create(CultureInfo.InvariantCulture, $"{tally.Written} keys were written but {found} were found");
         var cause = evicted > 0 ? $"{evicted} were evicted; raise `memory.limit` and deploy, then" : "a failover may have lost some;";
-        throw new BackupException($"{deployment.Name}: {counts}: {cause} run the command again with --overwrite [key-count-differs]");
+        throw new BackupException($"{deployment.Name}: {counts}: {cause} {StartOver} [key-count-differs]");
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Polly;
 using Polly.Retry;
 using RedisInfra.Topology;
@@ -12,7 +13,7 @@ internal sealed class KeyWriter : IAsyncDisposable
 {
     /// <summary>The limits of one pipelined batch. They bound the memory use, and are large enough to keep the connection busy.</summary>
     private const int MaxBatchCommands = 2000;
-    private const long MaxBatchBytes = 16 * 1024 * 1024;
+    private const long MaxBatchBytes = 8 * 1024 * 1024;
 
     /// <summary>The errors of a deployment that fails over, loads its data or moves slots.</summary>
     private static readonly HashSet<string> s_transient = new(StringComparer.Ordinal)
@@ -61,8 +62,14 @@ internal sealed class KeyWriter : IAsyncDisposable
         var connectTimestamp = time.GetTimestamp();
         var serverTime = (long[])(await connection.GetDatabase().ExecuteAsync("TIME"))!; // seconds and microseconds
         var limits = deployment.Service is null ? new TemporaryLimits(connection) : null; // a managed service allows no CONFIG SET
-        return new(connection, limits, DateTimeOffset.FromUnixTimeSeconds(serverTime[0]).AddMicroseconds(serverTime[1]), connectTimestamp, time);
+        return new(connection, limits, DateTimeOffset.FromUnixTimeSeconds(serverTime[0]).AddMicroseconds(serverTime[1]), connectTimestamp, time)
+        {
+            GroupsStrings = deployment is { Service: null, Shape.Slots: 0 },
+        };
     }
+
+    /// <summary>False for a cluster, and for a service that may hide one, because they refuse a command with keys of several hash slots.</summary>
+    private bool GroupsStrings { get; init; }
 
     /// <summary>
     /// The time on the servers' clock, which decides when keys expire and may differ from this machine's. It is ahead by at most one round trip,
@@ -95,33 +102,37 @@ internal sealed class KeyWriter : IAsyncDisposable
     /// <exception cref="RedisServerException">The deployment refused a key.</exception>
     public async Task<KeyTally> WriteAsync(IAsyncEnumerable<RdbEntry> entries, bool replaces, Action<long> report, CancellationToken stop)
     {
-        var (tally, bytes) = (new KeyTally(), 0L);
-        var sent = new List<Task>(MaxBatchCommands);
-        await foreach (var entry in entries.WithCancellation(stop))
+        var tally = new KeyTally();
+        var sending = Task.CompletedTask;
+        try
         {
-            if (entry.Key is null || RestoreMarker.Is(entry.Key))
-                continue;
-            if (entry.ExpiresAt is { } expiry && expiry <= Now.ToUnixTimeMilliseconds())
+            // The next batch is read while the servers work on this one.
+            await foreach (var batch in BatchesAsync(entries, stop))
             {
-                tally += new KeyTally(Expired: 1);
-                continue;
-            }
-
-            sent.Add(RestoreAsync(entry, replaces, stop));
-            bytes += entry.Value.Length;
-            tally += new KeyTally(1, entry.ExpiresAt is null ? 0 : 1);
-            if (sent.Count == MaxBatchCommands || bytes > MaxBatchBytes)
-            {
-                await Task.WhenAll(sent);
-                sent.Clear();
-                bytes = 0;
-                report(tally.Written);
+                await sending;
+                var now = Now.ToUnixTimeMilliseconds();
+                var expired = batch.RemoveAll(entry => entry.ExpiresAt <= now);
+                tally += new KeyTally(batch.Count, batch.Count(entry => entry.ExpiresAt is not null), expired);
+                sending = SendAsync(batch, tally.Written);
             }
         }
+        finally
+        {
+            await sending;
+        }
 
-        await Task.WhenAll(sent);
-        report(tally.Written);
         return tally;
+
+        async Task SendAsync(List<RdbEntry> batch, long total)
+        {
+            var (groups, others) = GroupsStrings ? StringGroup.Split(batch) : ([], batch);
+            Databases.UnionWith(groups.Select(group => group.Entries[0].Database));
+            var setting = Task.WhenAll(groups.Select(group => TrySetAsync(group, replaces, stop)));
+            await Task.WhenAll(others.Select(entry => RestoreAsync(entry, replaces, stop)).Append(setting));
+            var refused = groups.Zip(await setting).Where(group => !group.Second).SelectMany(group => group.First.Entries);
+            await Task.WhenAll(refused.Select(entry => RestoreAsync(entry, replaces, stop)));
+            report(total);
+        }
     }
 
     /// <inheritdoc cref="TemporaryLimits.AllowValueAsync"/>
@@ -150,17 +161,19 @@ internal sealed class KeyWriter : IAsyncDisposable
     public Task WriteAsync(RdbEntry entry, CancellationToken stop) => RestoreAsync(entry, replaces: true, stop);
 
     /// <summary>Counts the keys that are absent from the deployment although they have not expired.</summary>
-    public async Task<long> CountMissingAsync(IAsyncEnumerable<RdbEntry> entries, CancellationToken stop)
+    public async Task<long> CountMissingAsync(IAsyncEnumerable<RdbEntry> entries, CancellationToken stop) =>
+        await WhereAbsentAsync(entries, stop).LongCountAsync(entry => !MayHaveExpired(entry), stop);
+
+    /// <summary>Returns the keys that the deployment does not have.</summary>
+    public async IAsyncEnumerable<RdbEntry> WhereAbsentAsync(IAsyncEnumerable<RdbEntry> entries, [EnumeratorCancellation] CancellationToken stop)
     {
-        var missing = 0L;
-        await foreach (var batch in entries.Where(e => e.Key is not null && !RestoreMarker.Is(e.Key)).Chunk(MaxBatchCommands).WithCancellation(stop))
+        await foreach (var batch in BatchesAsync(entries, stop))
         {
             var exists = await Task.WhenAll(batch.Select(entry =>
                 WithRetriesAsync(entry.Database, keys => keys.KeyExistsAsync(entry.Key, CommandFlags.DemandMaster), stop)));
-            missing += batch.Zip(exists).Count(key => !key.Second && !MayHaveExpired(key.First));
+            foreach (var entry in batch.Where((_, index) => !exists[index]))
+                yield return entry;
         }
-
-        return missing;
     }
 
     public async Task<string?> ReadAsync(string key, CancellationToken stop) =>
@@ -190,6 +203,29 @@ internal sealed class KeyWriter : IAsyncDisposable
             await _limits.DisposeAsync();
         await _connection.DisposeAsync();
     }
+
+    /// <summary>Divides the keys among the entries into batches.</summary>
+    private static async IAsyncEnumerable<List<RdbEntry>> BatchesAsync(IAsyncEnumerable<RdbEntry> entries, [EnumeratorCancellation] CancellationToken stop)
+    {
+        var (batch, bytes) = (new List<RdbEntry>(MaxBatchCommands), 0L);
+        await foreach (var entry in entries.WithCancellation(stop))
+        {
+            if (entry.Key is null || RestoreMarker.Is(entry.Key))
+                continue;
+            batch.Add(entry);
+            bytes += entry.Value.Length;
+            if (batch.Count < MaxBatchCommands && bytes <= MaxBatchBytes)
+                continue;
+            yield return batch;
+            (batch, bytes) = (new(MaxBatchCommands), 0);
+        }
+
+        yield return batch;
+    }
+
+    /// <summary>Writes nothing and returns false if one of the keys exists and may not be replaced.</summary>
+    private Task<bool> TrySetAsync(StringGroup group, bool replaces, CancellationToken stop) => WithRetriesAsync(
+        group.Entries[0].Database, keys => keys.StringSetAsync([.. group.Pairs], replaces ? When.Always : When.NotExists, CommandFlags.None), stop);
 
     private bool MayHaveExpired(RdbEntry entry)
     {

@@ -37,14 +37,16 @@ internal sealed class LoadPreflight(TargetFacts target, SourceSurvey survey, Key
     }
 
     /// <param name="deletes">Whether existing keys are deleted before the load.</param>
-    public void CheckMemory(SourceFacts source, bool deletes)
+    /// <param name="merges">Whether existing keys stay beside the new ones.</param>
+    public void CheckMemory(SourceFacts source, bool deletes, bool merges)
     {
         var unowned = survey.Memory.Slots.Count(slot => !target.Shards.Any(s => s.Slots.Contains(slot)));
         if (unowned > 0)
             throw new BackupException($"{target.Name}: is not healthy (no reachable primary has {unowned} of the hash slots that the keys need); run `redisinfra up` to repair it");
 
-        var margin = deletes ? SafetyMargin : 1;
-        long NeededBy(TargetShard primary) => (long)(survey.Memory.BytesIn(primary, source) * margin) + ServerMemory.Overhead(primary.Info) + WorkingMemory;
+        var margin = deletes || merges ? SafetyMargin : 1;
+        long NeededBy(TargetShard primary) => (long)(survey.Memory.BytesIn(primary, source) * margin) + ServerMemory.Overhead(primary.Info) + WorkingMemory
+            + (merges ? ServerMemory.OfData(primary.Info) : 0);
 
         var shard = target.Shards.MaxBy(s => NeededBy(s) - target.MemoryLimitOf(s))!;
         var needed = NeededBy(shard);

@@ -1,11 +1,12 @@
 using System.Text;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Backups;
 
 /// <summary>A key that exists while a deployment is only partly loaded. It names the source, so that the same restore can resume, and it blocks backups.</summary>
 internal static class RestoreMarker
 {
-    public const string Key = "redisinfra:restoring";
+    public const string Key = UnfinishedLoad.Key;
 
     private static readonly byte[] s_key = Encoding.UTF8.GetBytes(Key);
 

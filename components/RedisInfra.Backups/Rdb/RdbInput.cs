@@ -13,8 +13,6 @@ internal sealed class RdbInput
 
     private readonly Stream _stream;
     private readonly byte[] _buffer;
-    private readonly ArrayBufferWriter<byte> _captured = new();
-    private readonly Crc64 _checksum = new(DumpPayload.Checksum);
     private int _summed;
     private int _next;
     private int _end;
@@ -30,13 +28,18 @@ internal sealed class RdbInput
     /// <summary>Called with the uncompressed length of each skipped string.</summary>
     public Action<long>? OnSkippedText { get; init; }
 
+    // Created on first use, because a restore makes an instance for each value, which needs neither.
+    private ArrayBufferWriter<byte> Captured => field ??= new();
+
+    private Crc64 RunningChecksum => field ??= new(DumpPayload.Checksum);
+
     public byte Byte()
     {
         if (_next == _end)
             Fill();
         var value = _buffer[_next++];
         if (_isCapturing)
-            _captured.Write([value]);
+            Captured.Write([value]);
         return value;
     }
 
@@ -62,9 +65,9 @@ internal sealed class RdbInput
     /// <summary>Returns the CRC-64 of all bytes read so far.</summary>
     public ulong Checksum()
     {
-        _checksum.Append(_buffer.AsSpan(_summed, _next - _summed));
+        RunningChecksum.Append(_buffer.AsSpan(_summed, _next - _summed));
         _summed = _next;
-        return _checksum.GetCurrentHashAsUInt64();
+        return RunningChecksum.GetCurrentHashAsUInt64();
     }
 
     public long Int64() => BinaryPrimitives.ReadInt64LittleEndian(Bytes(sizeof(long)));
@@ -97,12 +100,12 @@ internal sealed class RdbInput
     /// <summary>Runs <paramref name="read"/>, and returns <paramref name="first"/> followed by the bytes that it consumed.</summary>
     public ReadOnlySpan<byte> Capture(byte first, Action read)
     {
-        _captured.ResetWrittenCount();
-        _captured.Write([first]);
+        Captured.ResetWrittenCount();
+        Captured.Write([first]);
         _isCapturing = true;
         read();
         _isCapturing = false;
-        return _captured.WrittenSpan;
+        return Captured.WrittenSpan;
     }
 
     private byte[] Unpack(ulong packed, ulong length) => Lzf.Unpack(Bytes(packed), length);
@@ -137,14 +140,14 @@ internal sealed class RdbInput
 
     private void AppendToCapture(ReadOnlySpan<byte> bytes)
     {
-        if (_captured.WrittenCount >= LargestValue)
+        if (Captured.WrittenCount >= LargestValue)
             throw new NotSupportedException("a value is larger than 2 GB [value-too-large]");
-        _captured.Write(bytes);
+        Captured.Write(bytes);
     }
 
     private void Fill()
     {
-        _checksum.Append(_buffer.AsSpan(_summed, _end - _summed));
+        RunningChecksum.Append(_buffer.AsSpan(_summed, _end - _summed));
         _summed = 0;
         (_next, _end) = (0, _stream.Read(_buffer));
         if (_end == 0)

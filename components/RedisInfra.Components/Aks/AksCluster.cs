@@ -107,7 +107,7 @@ public sealed class AksCluster : ComponentResource
         // This output is known in every preview, so the preview lists the rule groups.
         _ = _registered.Apply(_ => _children.Register(_references, () =>
         {
-            _prometheus!.AddAlerts(new(deployment.Args.Platform.Stack!, deployment.Plan, deployment.Args.Settings), certificatesEnd);
+            _prometheus!.AddAlerts(deployment.Args.Platform.Watch(deployment.Args.Platform.Stack!, deployment.Plan, deployment.Args.Settings), certificatesEnd);
             return true;
         }));
     }

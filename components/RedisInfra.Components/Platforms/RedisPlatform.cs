@@ -176,6 +176,9 @@ public abstract record RedisPlatform
     /// <summary>The namespace in which commands find a deployment without an engine's state. Null if the platform cannot describe its deployments.</summary>
     internal virtual string? LookupNamespace => null;
 
+    /// <summary>Describes a deployment for its alerts.</summary>
+    internal virtual WatchedDeployment Watch(string stack, RedisPlan plan, RedisSettings settings) => new(stack, plan, settings);
+
     /// <summary>Returns the engine that created the deployment's nodes. Null if there are none, or if only one engine can deploy here.</summary>
     internal virtual DeploymentEngine? OwnerOf(RedisPlan plan) => null;
 

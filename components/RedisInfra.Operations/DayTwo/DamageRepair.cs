@@ -44,13 +44,24 @@ internal sealed class DamageRepair(RunningDeployment deployment, Func<RunningDep
     /// <exception cref="CommandException">A node did not accept the loss.</exception>
     public async Task<KeyCensus?> AcceptLossAsync(DamageReport report, KeyCensus? recorded, CancellationToken stop)
     {
-        foreach (var (node, _) in report.Nodes)
+        KeyCensus? counted;
+        try
         {
-            if (await _maintenance.AcceptLossAsync(node, s_timeout, stop) is { } failure)
-                throw CommandException.Failed("repair-failed", $"{node.Name}: {failure}");
+            foreach (var (node, _) in report.Nodes)
+            {
+                if (await _maintenance.AcceptLossAsync(node, s_timeout, stop) is { } failure)
+                    throw CommandException.Failed("repair-failed", $"{node.Name}: {failure}");
+            }
+
+            counted = await new Verifier(time).CountAsync(deployment, settles: true, stop);
+        }
+        catch (OperationCanceledException e) when (stop.IsCancellationRequested)
+        {
+            throw new InterruptedException(
+                $"{deployment.Name}: damaged nodes may still be down, and the remaining keys are not recorded. Run the same command again, and then the update, which may report the lost keys", e);
         }
 
-        if (await new Verifier(time).CountAsync(deployment, settles: true, stop) is not { } counted)
+        if (counted is null)
             return null;
         var remaining = KeyCounts.Merge(recorded, counted);
         if (PlatformAccess.Of(deployment) is { } access)

@@ -15,6 +15,9 @@ internal static partial class ImportUrl
     [GeneratedRegex("^ *[A-Za-z][A-Za-z0-9+.-]+://", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Scheme { get; }
 
+    [GeneratedRegex(@":[0-9]+([/\\][0-9]*)?$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex EndsWithPort { get; }
+
     /// <summary>Returns null for a text that is not a URL, and so is a file's path.</summary>
     /// <exception cref="CommandException">The URL is malformed, or has a part that cannot be applied.</exception>
     public static ImportSource? Parse(string text)
@@ -42,6 +45,16 @@ internal static partial class ImportUrl
             User = url.UserInfo.Length > 0 ? Uri.UnescapeDataString(url.UserInfo) : null,
             Database = databases is [var database] ? database : null,
         };
+    }
+
+    /// <summary>Refuses a value that is not a URL, if it is a directory or looks like an address.</summary>
+    /// <param name="path">The value as a full path.</param>
+    public static void RequireFileForm(string path)
+    {
+        if (Directory.Exists(path))
+            throw Invalid($"is a directory. Write the path of an RDB file, or {Form}. For a directory of backups, use `redisinfra restore --from`");
+        if (!File.Exists(path) && EndsWithPort.IsMatch(path))
+            throw Invalid($"is an address without a scheme. Write {Form}, or the path of an RDB file");
     }
 
     private static int ParseDatabase(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var database)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -14,6 +15,13 @@ internal class NodeMaintenance(RunningDeployment deployment, TimeProvider time)
     public virtual bool HasLease => false;
 
     public virtual bool HasLogs => Deployment.Nodes.All(node => node.Control?.Log is not null);
+
+    /// <summary>The platform's temporary server for the restore drill. Null if a shell command starts it.</summary>
+    public virtual SnapshotLoader? SnapshotLoader => null;
+
+    /// <exception cref="CommandException">The platform has no scheduled backups.</exception>
+    public virtual BackupCronJob GetBackupSchedule() =>
+        throw CommandException.Usage("unsupported-on-platform", $"{deployment.Name}: only Kubernetes has a backup CronJob. Remove --in-cluster");
 
     protected RunningDeployment Deployment => deployment;
 

@@ -34,13 +34,22 @@ internal sealed class RollingRestart(
             throw CommandException.Failed("restart-failed", $"{full}. Nothing was stopped, because the node could neither save its data nor synchronize");
         var primariesLast = healthy.Nodes.OrderBy(current => current.Role == NodeRole.Primary);
         var ordered = primariesLast.SelectMany(current => nodes.Where(node => node.Name == current.Name)).ToList();
-        foreach (var node in ordered)
+        foreach (var (index, node) in ordered.Index())
         {
             starting(node);
             var began = time.GetTimestamp();
-            if (await maintenance.RestartAsync(node, _timeout, stop) is { } failed)
-                throw CommandException.Failed("restart-failed", $"{node.Name}: {failed}. If the node is down, run `{upCommand}` to start it");
-            await WaitUntilHealthyAsync(afterRestart: true, stop);
+            try
+            {
+                if (await maintenance.RestartAsync(node, _timeout, stop) is { } failed)
+                    throw CommandException.Failed("restart-failed", $"{node.Name}: {failed}. If the node is down, run `{upCommand}` to start it");
+                await WaitUntilHealthyAsync(afterRestart: true, stop);
+            }
+            catch (OperationCanceledException e) when (stop.IsCancellationRequested)
+            {
+                throw new InterruptedException(
+                    $"{index} of {ordered.Count} nodes were restarted, and {node.Name} may be down. If `redisinfra status` shows a problem, run `{upCommand}`. Then run the same command again", e);
+            }
+
             restarted(node, time.GetElapsedTime(began));
         }
 

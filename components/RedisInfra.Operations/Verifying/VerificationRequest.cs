@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -18,6 +19,9 @@ internal sealed record VerificationRequest(ImmutableArray<DrillKind> Drills, int
 
     /// <summary>Records the nodes that drills disturb. Null if no later run could read the journal.</summary>
     public IDrillJournal? Journal { get; init; }
+
+    /// <summary>Opens a deployment's backups, or returns null if this machine has no place to look. If set, the restore drill tests the newest of them.</summary>
+    public Func<RunningDeployment, Task<(IBackupStore Store, string Stack)?>>? OpenBackups { get; init; }
 
     /// <summary>The key counts from before this run's change, by deployment.</summary>
     public ImmutableDictionary<string, KeyCensus> Before { get; init; } = ImmutableDictionary<string, KeyCensus>.Empty;

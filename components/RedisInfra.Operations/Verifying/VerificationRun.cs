@@ -55,7 +55,7 @@ internal sealed class VerificationRun(
         async Task<DrillResult> DrillSignedInAsync(VerificationRequest request, RunningDeployment deployment, DrillKind kind, CancellationToken stop)
         {
             if (kind == DrillKind.Restore)
-                return await new RestoreDrill(time).RunAsync(deployment, stop);
+                return await DrillRestoreAsync(request, deployment, time, stop);
             var signedIn = await entra.ApplyAsync(deployment, stop);
             return await new Verifier(time, request.Budgets, request.Journal).DrillAsync(signedIn, kind, stop);
         }
@@ -118,6 +118,14 @@ internal sealed class VerificationRun(
             Version = Version,
             Deployments = reports.ToImmutableSortedDictionary(r => r.Name, r => r.Report, StringComparer.Ordinal),
         };
+    }
+
+    private static async Task<DrillResult> DrillRestoreAsync(VerificationRequest request, RunningDeployment deployment, TimeProvider time, CancellationToken stop)
+    {
+        var stored = request.OpenBackups is null ? null : await request.OpenBackups(deployment);
+        if (request.OpenBackups is not null && stored is null)
+            return RestoreDrill.Result(VerificationStatus.NotApplicable, "`backup.to` is not set, or is a claim that only a pod can read [no-backup-target]");
+        return await new RestoreDrill(time) { Loader = NodeMaintenance.Of(deployment, time).SnapshotLoader, Stored = stored }.RunAsync(deployment, stop);
     }
 
     private async Task<DeploymentReport> VerifyAsync(

@@ -9,6 +9,12 @@ public sealed record WatchedDeployment(string Stack, RedisPlan Plan, RedisSettin
     /// <summary>When the deployment's first certificate expires. Null if it has no certificates, or they are managed elsewhere.</summary>
     public DateTimeOffset? CertificatesEnd { get; init; }
 
+    /// <summary>The namespace, by which Kubernetes' own metrics are selected. Null on other platforms.</summary>
+    internal string? Namespace { get; init; }
+
+    /// <summary>The claim that holds the data, if the user named one.</summary>
+    internal string? ExistingClaim { get; init; }
+
     internal ExpectedShape Shape => Plan.Shape;
 
     internal bool IsCluster => Shape.Slots > 0;

@@ -1,16 +1,11 @@
-using System.Globalization;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Validates the <c>backup</c> settings.</summary>
 internal static class BackupRules
 {
-    // The ranges of the cron fields: minute, hour, day of month, month, day of week. Kubernetes does not accept 7 for Sunday.
-    private static readonly (int Min, int Max)[] s_cronFieldRanges = [(0, 59), (0, 23), (1, 31), (1, 12), (0, 6)];
-
     public static IEnumerable<SettingError> Validate(BackupSettings backup)
     {
-        if (backup.Schedule is { } schedule && !IsSchedule(schedule))
+        if (backup.Schedule is { } schedule && CronSchedule.Parse(schedule) is null)
         {
             yield return new(
                 "backup.schedule", schedule,
@@ -65,36 +60,5 @@ internal static class BackupRules
         if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri is not { AbsolutePath.Length: > 1, Query: "" })
             return false;
         return uri.Scheme == "https" || (uri.Scheme == "http" && hasCredentials);
-    }
-
-    private static bool IsSchedule(string text)
-    {
-        var fields = text.Split(' ');
-        if (fields.Length != s_cronFieldRanges.Length)
-            return false;
-        foreach (var (field, bounds) in fields.Zip(s_cronFieldRanges))
-        {
-            if (!field.Split(',').All(item => IsCronItem(item, bounds)))
-                return false;
-        }
-
-        return true;
-    }
-
-    // Checks one item of a cron field's list, such as 5, 1-5, *, */15 or 0-30/10.
-    private static bool IsCronItem(string item, (int Min, int Max) bounds)
-    {
-        // Null for an invalid number, which makes every comparison with it false.
-        int? Number(string text) =>
-            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= bounds.Max ? number : null;
-
-        var words = item.Split('/');
-        var hasValidStep = words.Length == 1 || (words.Length == 2 && Number(words[1]) >= 1);
-        if (!hasValidStep)
-            return false;
-        if (words[0] == "*")
-            return true;
-        var range = words[0].Split('-');
-        return range.Length <= 2 && bounds.Min <= Number(range[0]) && Number(range[0]) <= Number(range[^1]);
     }
 }

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Writes a key to every shard as an application does, and reads it back from the primary and from each replica.</summary>
+/// <summary>Writes a key to every shard as an application does, and reads it back from the primary and from each replica. Fails during a restore.</summary>
 internal sealed class ReadWriteCheck() : Check("read-write")
 {
     private static readonly TimeSpan s_expiry = TimeSpan.FromMinutes(1);
@@ -27,10 +27,11 @@ internal sealed class ReadWriteCheck() : Check("read-write")
         {
             using var client = await context.ConnectAsync();
             var problems = await Task.WhenAll(shards.Select(shard => CheckShardAsync(context, client, shard)));
+            string[] unfinished = await client.GetAsync(UnfinishedLoad.Key) is { } source ? [UnfinishedLoad.Describe(source)] : [];
             var replicas = shards.Sum(s => s.Replicas.Length);
             var andReplicas = replicas > 0 ? $" and {Count(replicas, "replica")}" : "";
             return new Finding(
-                [.. problems.SelectMany(p => p)],
+                [.. problems.SelectMany(p => p), .. unfinished],
                 $"written as an application and read from {Count(shards.Length, "primary node")}{andReplicas}");
         }
         catch (Exception e) when (RedisFailure.Is(e) && e is not RedisNodeException)

@@ -19,6 +19,12 @@ public sealed record DeploymentStatus
     /// <summary>The number of failovers since the deployment was created, as counted by its sentinels; null without sentinels.</summary>
     public long? Failovers { get; init; }
 
+    /// <summary>When the last good backup was taken; null if there is none, or if that is unknown.</summary>
+    public DateTimeOffset? LastBackup { get; init; }
+
+    /// <summary>Why <see cref="LastBackup"/> is missing or not newer.</summary>
+    public string? BackupNote { get; init; }
+
     /// <summary>The differences from the plan, one sentence each.</summary>
     public ImmutableArray<string> Problems { get; init; } = [];
 

@@ -54,6 +54,7 @@ internal static class DeploymentStatusReader
             return status with { Service = new(), Problems = [e.Reason] };
         }
 
+        var unfinished = await UnfinishedLoad.FindProblemsAsync(context, readings.Where(r => r.Info is not null).Select(r => r.Node));
         var isComplete = Array.TrueForAll(readings, r => r.Info is not null);
         return status with
         {
@@ -63,7 +64,7 @@ internal static class DeploymentStatusReader
                 Keys = isComplete ? readings.Sum(r => KeyCount.Of(r.Node, r.Info!).Keys) : null,
                 Replicas = isComplete ? readings.Min(r => r.Info!.Number("connected_slaves")) : null,
             },
-            Problems = [.. new StatusProblems(context, readings).OfManagedPrimaries()],
+            Problems = [.. new StatusProblems(context, readings).OfManagedPrimaries(), .. unfinished],
         };
     }
 

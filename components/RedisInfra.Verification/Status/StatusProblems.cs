@@ -31,6 +31,7 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
             .. await _diagnosis.OfFailedSavesAsync(),
             .. OfConnectionLimits(),
             .. OfUnplannedPrimaries(),
+            .. await UnfinishedLoad.FindProblemsAsync(context, Primaries.Select(r => r.Node)),
             .. PasswordFiles.FindNewlines(context.Deployment) is { } newlines ? [newlines] : Array.Empty<string>(),
         ];
     }

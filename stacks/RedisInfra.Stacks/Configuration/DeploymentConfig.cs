@@ -59,4 +59,6 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
         UserPasswords = Settings.Auth.UserPasswords.ToImmutableSortedDictionary(
             p => p.Key, p => (Pulumi.Input<string>)Pulumi.Output.CreateSecret(p.Value), StringComparer.Ordinal),
     };
+
+    internal WatchedDeployment Watch(string stack) => Platform.Watch(stack, Plan(), ToArgs().Settings);
 }

@@ -57,7 +57,7 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
             Advice =
             [
                 .. ConfigKeyRules.Advice(config, environment), .. StackRules.Advice(deployments), .. cluster.Advice(), .. scraping.Advice(),
-                .. deletion.Advice(deployments),
+                .. deletion.Advice(deployments), .. EnvironmentRules.Advice(environment, deployments),
             ],
         };
     }

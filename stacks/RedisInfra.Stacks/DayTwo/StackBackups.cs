@@ -1,3 +1,4 @@
+using System.Text.Json;
 using RedisInfra.Backups;
 using RedisInfra.Topology;
 
@@ -67,6 +68,24 @@ internal sealed class StackBackups(StackSession session)
         var backups = listings.SelectMany(listing => listing).Where(backup => deployment is null || backup.Deployment == deployment);
         return [.. backups.OrderByDescending(backup => backup.At)];
     }
+
+    /// <summary>Lists the backups that the deployments' CronJobs can read, newest first.</summary>
+    public async Task<List<BackupManifest>> ListInClusterAsync(DeployedStack stack, string? deployment, CancellationToken stop)
+    {
+        var config = session.ReadSettingsOf(stack);
+        var chosen = stack.Choose(deployment);
+        var scheduled = chosen.Where(target => Planned(config, target)?.Settings.Backup.Schedule is not null).ToList();
+        var logs = await Task.WhenAll((scheduled.Count > 0 ? scheduled : chosen).Select(
+            async target => await NodeMaintenance.Of(target, session.Time).GetBackupSchedule().RunAsync("backups", ["--json"], stop)));
+        var isManifest = logs.SelectMany(log => log.Split('\n', StringSplitOptions.RemoveEmptyEntries)).ToLookup(line => line[0] == '{');
+        foreach (var warning in isManifest[false])
+            session.Warn(warning);
+        return [.. isManifest[true].Select(line => JsonSerializer.Deserialize<BackupManifest>(line, JsonSerializerOptions.Web)!).OrderByDescending(backup => backup.At)];
+    }
+
+    /// <summary>Opens a deployment's <c>backup.to</c>. Returns null if it has none, or if only a pod can read it.</summary>
+    public async Task<(IBackupStore Store, string Stack)?> OpenIfReadableAsync(StackConfig? config, RunningDeployment target) =>
+        Planned(config, target)?.Settings.Backup.To is { Pvc: null } ? (await OpenAsync(config, target, From), session.Stack) : null;
 
     private static DeploymentConfig? Planned(StackConfig? config, RunningDeployment target) => config?.Deployments.FirstOrDefault(d => d.Name == target.Name);
 

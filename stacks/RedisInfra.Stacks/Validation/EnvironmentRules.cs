@@ -42,4 +42,10 @@ public static class EnvironmentRules
         foreach (var error in DrillRules.ValidateForProduction("redisinfra:verification.drills", verification.Drills))
             yield return error;
     }
+
+    internal static IEnumerable<SettingAdvice> Advice(StackEnvironment environment, IEnumerable<DeploymentConfig> deployments) =>
+        from deployment in deployments
+        where environment == StackEnvironment.Production
+        from advice in ProductionRules.Advise(deployment.Platform, deployment.Settings.ToRedisSettings())
+        select advice with { Path = $"{deployment.StackFilePath}.{advice.Path}" };
 }

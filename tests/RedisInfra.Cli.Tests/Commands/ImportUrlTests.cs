@@ -44,4 +44,14 @@ public sealed class ImportUrlTests
         Assert.Equal(code, error.Code);
         Assert.DoesNotContain("hunter2", error.Message, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData(".")]
+    [InlineData("localhost:6379")]
+    public async Task A_directory_or_a_bare_address_is_refused_with_the_accepted_forms(string from)
+    {
+        using var rig = new ProjectRig();
+        Assert.Equal(2, await rig.RunAsync("import", "--deployment", "cache", "--from", from));
+        MessageAssert.Contains("redis://[USER@]HOST ... [invalid-url]", rig.Error);
+    }
 }

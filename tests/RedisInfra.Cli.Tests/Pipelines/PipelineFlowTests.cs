@@ -77,6 +77,23 @@ public sealed class PipelineFlowTests : IDisposable
         var results = await RunAsync(file, PipelineTrigger.Schedule, failing: "redisinfra drift --stack staging");
 
         Assert.Equal([("drift_staging", 1), ("drift_prod", 0)], results);
+        Assert.Contains("redisinfra verify --stack staging --drill restore --stored", Commands());
+    }
+
+    [Theory]
+    [MemberData(nameof(Files))]
+    public async Task A_backup_that_cannot_be_restored_fails_its_nightly_job(string file) =>
+        Assert.Equal([("drift_staging", 0), ("drift_prod", 1)], await RunAsync(file, PipelineTrigger.Schedule, failing: "redisinfra verify --stack prod"));
+
+    [Theory]
+    [MemberData(nameof(Files))]
+    public async Task With_a_repository_the_image_is_pushed_before_each_deployment(string file)
+    {
+        static string Push(string stack) => $"redisinfra image --stack {stack} --repository localhost/verifier";
+
+        await RunAsync(file, PipelineTrigger.Push, repository: "localhost/verifier");
+
+        Assert.Equal([DevUp, DevDestroy, Push("staging"), StagingUp, Verify, Promote, Push("prod"), ProdUp], Commands());
     }
 
     [Theory]
@@ -165,9 +182,9 @@ public sealed class PipelineFlowTests : IDisposable
 
     private string[] Commands() => [.. File.ReadLines(_scratch["commands"]).Select(line => line.Split(" --markdown")[0])];
 
-    private async Task<List<(string Job, int ExitCode)>> RunAsync(string file, PipelineTrigger trigger, string failing = "nothing")
+    private async Task<List<(string Job, int ExitCode)>> RunAsync(string file, PipelineTrigger trigger, string failing = "nothing", string repository = "")
     {
-        var runner = new PipelineRunner(_scratch.Path, _ => new Dictionary<string, string>(StringComparer.Ordinal));
+        var runner = new PipelineRunner(_scratch.Path, _ => new Dictionary<string, string>(StringComparer.Ordinal) { ["VERIFIER_REPOSITORY"] = repository });
         var stub = $$"""
             echo "${0##*/} $*" >>'{{_scratch["commands"]}}'
             case "${0##*/} $*" in

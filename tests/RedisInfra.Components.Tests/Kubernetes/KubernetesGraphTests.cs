@@ -158,7 +158,9 @@ public sealed partial class KubernetesGraphTests
         var labels = monitor[endpoints]![0]!["relabelings"]!.AsArray().Select(r => (string)r!["targetLabel"]!);
         Assert.Equal(["stack", "deployment", "node"], labels);
         var rules = Manifests(deployed, "PrometheusRule").Single()["spec"]!["groups"]![0]!["rules"]!.AsArray();
-        Assert.All(rules, rule => Assert.Contains("{stack=\"dev\",deployment=\"orders\"", (string)rule!["expr"]!, StringComparison.Ordinal));
+        var ofKubelet = rules.Single(rule => (string)rule!["alert"]! == "RedisVolumeFilling")!;
+        Assert.Contains($"{{namespace=\"{platform.Namespace}\",persistentvolumeclaim=~\"data-orders-", (string)ofKubelet["expr"]!, StringComparison.Ordinal);
+        Assert.All(rules.Except([ofKubelet]), rule => Assert.Contains("{stack=\"dev\",deployment=\"orders\"", (string)rule!["expr"]!, StringComparison.Ordinal));
 
         var silent = Monitored with { Monitoring = Monitored.Monitoring with { Alerts = new() { Enabled = false } } };
         Assert.Empty(Manifests(await Of("sentinel 2 3", silent, platform), "PrometheusRule"));

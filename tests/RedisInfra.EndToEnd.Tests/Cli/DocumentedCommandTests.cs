@@ -17,11 +17,18 @@ public sealed partial class DocumentedCommandTests
               auth: { users: { shop: { keys: ["shop:*"] } } }
         """;
 
+    private const string InRecoveryTests = "needs Kubernetes and a registry: RecoveryTests runs it";
     private const string NeedsKubernetes = "needs a deployment on Kubernetes";
 
     private static readonly Dictionary<string, string> s_skipReasons = new(StringComparer.Ordinal)
     {
         ["backup --stack prod --to https://ACCOUNT.blob.core.windows.net/backups"] = "needs a deployment on Azure, and a storage account",
+        ["backups --stack STACK --in-cluster"] = InRecoveryTests,
+        ["restore --stack STACK --deployment DEPLOYMENT --in-cluster --backup BACKUP --match '*'"] = InRecoveryTests,
+        ["image --stack prod --repository NAME.azurecr.io/redis-verifier"] = InRecoveryTests,
+        ["connect --stack prod -- SET tutorial 1"] = "needs a deployment on Azure",
+        ["connect --stack prod -- DEL tutorial"] = "needs a deployment on Azure",
+        ["restore --stack prod --deployment sessions --match tutorial --from https://ACCOUNT.blob.core.windows.net/backups"] = "needs a deployment on Azure",
         ["connect --node NODE --user operator --"] = "names no node",
         ["connect --stack staging -- DBSIZE"] = NeedsKubernetes,
         ["import --stack staging --deployment sessions --from redis://127.0.0.1:16379 --password-file old-password --follow"] = $"{NeedsKubernetes}, and a Bitnami release",
@@ -38,6 +45,7 @@ public sealed partial class DocumentedCommandTests
     {
         var commands = DocumentedCommands();
         Assert.Empty(s_skipReasons.Keys.Except(commands));
+        Assert.DoesNotContain(commands.Except(s_skipReasons.Keys), command => command.StartsWith("image", StringComparison.Ordinal)); // it would contact registries
         await using var project = new TestProject(Stack) { PassesStackOption = false };
         var shippedStacks = Directory.GetFiles(Repository.Path(""), "Pulumi.*.yaml");
         foreach (var other in shippedStacks.Where(file => !file.EndsWith("local.yaml", StringComparison.Ordinal)))

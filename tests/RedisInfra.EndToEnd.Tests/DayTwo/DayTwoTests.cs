@@ -23,7 +23,9 @@ public sealed class DayTwoTests
         Assert.True(restored.ExitCode == 0, restored.ToString());
         MessageAssert.Contains("cache ... 10,000", restored.Output);
         Assert.Equal("10000", await project.RedisCli(Node, "cache", "DBSIZE"));
-        await project.Succeeds("verify");
+        var drilled = await project.Run("verify", "--drill", "restore", "--stored", "--json", "-");
+        Assert.True(drilled.ExitCode == 0 && MessageAssert.Has("10,000 ... read from the backup", drilled.Output), drilled.ToString());
+        Assert.NotNull(JsonNode.Parse((await project.Run("status", "--json")).Output)!["deployments"]![0]!["lastBackup"]);
 
         var listed = JsonNode.Parse((await project.Run("backups", "--json")).Output)!["backups"]!.AsArray();
         Assert.Equal("cache", (string?)Assert.Single(listed)!["deployment"]);

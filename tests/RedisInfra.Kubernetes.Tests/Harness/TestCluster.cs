@@ -56,6 +56,10 @@ internal sealed class TestCluster : IAsyncDisposable
     /// <summary>Fails the test unless kubectl succeeds, and returns its output.</summary>
     public async Task<string> KubectlAsync(params string[] arguments) => ChildProcess.AssertSucceeded(await TryKubectlAsync(arguments), arguments);
 
+    /// <summary>Starts a program at the API server's address, which both the pods and this machine reach.</summary>
+    public Process StartBesideApiServer(params string[] command) =>
+        ChildProcess.Start(["nsenter", "--net", "--target", File.ReadAllText(InStateDirectory("control-plane.pid")).Trim(), .. command]);
+
     public Task LoadImageAsync(string image) => ScriptAsync("load", image);
 
     /// <summary>Stops a Kubernetes node abruptly, as a power failure would.</summary>

@@ -35,4 +35,23 @@ public sealed class RollingRestartTests
         Assert.Equal(code, failure.Code);
         Assert.Contains(Full, failure.Message, StringComparison.Ordinal);
     }
+
+    [Fact]
+    [NeedsLinux("it uses shell commands or Unix files")]
+    public async Task An_interrupted_restart_names_the_node_and_the_command_that_starts_it()
+    {
+        using var stop = new CancellationTokenSource();
+        Task<DeploymentStatus> ReadAsync(RunningDeployment _) => Task.FromResult(new DeploymentStatus
+        {
+            Name = "data",
+            Topology = "standalone",
+            Nodes = [new() { Name = "data-0" }],
+            Problems = stop.IsCancellationRequested ? ["data-0 is down"] : [],
+        });
+
+        var restart = new RollingRestart(s_deployment, ReadAsync, _ => Task.CompletedTask, "pulumi up", TimeProvider.System);
+        var interrupted = await Assert.ThrowsAsync<InterruptedException>(() => restart.RunAsync(s_deployment.Nodes, _ => stop.Cancel(), (_, _) => { }, stop.Token));
+
+        MessageAssert.Contains("data-0 ... pulumi up ... [interrupted]", interrupted.Message);
+    }
 }

@@ -13,6 +13,7 @@ public sealed class AlertTests
 
     private static readonly SentinelTopology s_sentinel = new() { Replicas = 2 };
     private static readonly RedisSettings s_store = new() { Monitoring = new() { Enabled = true }, Persistence = new() { Mode = PersistenceMode.Both } };
+    private static readonly RedisSettings s_backedUp = s_store with { Backup = new() { Schedule = "*/5 * * * *", To = new() { Pvc = "backups" } } };
     private static readonly RedisSettings s_cache = s_store with { Memory = new() { Policy = EvictionPolicy.AllKeysLru } };
 
     /// <summary>Each alert with a failure that must trigger it. Most failures begin after twenty minutes (40 samples).</summary>
@@ -74,10 +75,41 @@ public sealed class AlertTests
         ("RedisSlotsUncovered", s => s.Set("redis_cluster_slots_ok", "orders-shard-0-0", "16384x40 10923")),
     ];
 
+    private static readonly ImmutableArray<(string Alert, Action<Series> Inject)> s_storageFailures =
+    [
+        ("RedisBackupFailed", s => s.AddBackupJob(5, succeeds: true).AddBackupJob(10, succeeds: false)),
+        ("RedisBackupFailed", s => s.AddBackupJob(5, succeeds: false)),
+        ("RedisBackupLate", s => s.AddBackupJob(1, succeeds: true).AddBackupJob(60, succeeds: false)),
+        ("RedisBackupLate", s => s.AddBackupJob(60, succeeds: true, ns: "other")),
+        ("RedisVolumeFilling", s => s.AddVolume($"data-{First}", 80)),
+        ("RedisVolumeFilling", s => s.AddVolume("backups", 80)),
+    ];
+
+    [PromtoolFact]
+    public void No_alert_fires_for_working_backups_or_the_storage_of_others()
+    {
+        var plan = Samples.Plan(s_sentinel, s_backedUp);
+        var series = new Series(plan).AddBackupJob(30, succeeds: false).AddBackupJob(31, succeeds: true).AddBackupJob(60, succeeds: false, ns: "other")
+            .AddVolume($"data-{First}", 50).AddVolume("data-orders-eu-node-0", 99);
+        Promtool.AssertAccepts(RulesOf(plan, s_backedUp), [Test(series, alert: null)]);
+    }
+
+    [Theory]
+    [InlineData("*/15 * * * *", 0.25)]
+    [InlineData("0 3 * * *", 24)]
+    [InlineData("0 8/4 * * *", 12)]
+    [InlineData("0 9,17 * * 1-5", 64)]
+    [InlineData("0 3 1 * *", 31 * 24)]
+    [InlineData("0 3 1 * 0", 7 * 24)]
+    [InlineData("0 3 29 2 *", 1461 * 24)]
+    [InlineData("0 3 30 2 *", 0)]
+    public void A_backup_is_due_after_the_longest_interval_of_its_schedule(string schedule, double hours) =>
+        Assert.Equal(hours, CronSchedule.Parse(schedule)!.LongestInterval().TotalHours);
+
     [Fact]
     public void Every_alert_has_a_test_case()
     {
-        var failures = s_sentinelFailures.Concat(s_cacheFailures).Concat(s_clusterFailures).Concat(s_certificateFailures);
+        var failures = s_sentinelFailures.Concat(s_cacheFailures).Concat(s_clusterFailures).Concat(s_certificateFailures).Concat(s_storageFailures);
         var tested = failures.Select(failure => failure.Alert).Distinct(StringComparer.Ordinal);
         Assert.Equal(AlertRules.Names.Order(StringComparer.Ordinal), tested.Order(StringComparer.Ordinal));
     }
@@ -107,6 +139,7 @@ public sealed class AlertTests
     public void Every_alert_fires_on_its_failure()
     {
         AssertAlertsFire(s_sentinel, s_store, s_sentinelFailures);
+        AssertAlertsFire(s_sentinel, s_backedUp, s_storageFailures);
         AssertAlertsFire(s_sentinel, s_cache, s_cacheFailures);
         AssertAlertsFire(new ClusterTopology(), s_store, s_clusterFailures);
         AssertAlertsFire(s_sentinel, s_store, s_certificateFailures, certificatesEnd: DateTimeOffset.UnixEpoch.AddDays(30).AddMinutes(20));
@@ -202,7 +235,7 @@ public sealed class AlertTests
 
     private static JsonObject RulesOf(RedisPlan plan, RedisSettings settings, DateTimeOffset? certificatesEnd = null)
     {
-        var deployment = new WatchedDeployment("dev", plan, settings) { CertificatesEnd = certificatesEnd ?? DateTimeOffset.UnixEpoch.AddYears(2) };
+        var deployment = new WatchedDeployment("dev", plan, settings) { Namespace = "redis", CertificatesEnd = certificatesEnd ?? DateTimeOffset.UnixEpoch.AddYears(2) };
         var rules = JsonSerializer.SerializeToNode(PrometheusRules.Of(deployment), JsonSerializerOptions.Web);
         return new() { ["groups"] = new JsonArray(new JsonObject { ["name"] = "redis", ["rules"] = rules }) };
     }

@@ -44,6 +44,26 @@ internal sealed class Series
         return this;
     }
 
+    /// <summary>Adds a backup Job as kube-state-metrics reports it. It ends a minute after its start.</summary>
+    public Series AddBackupJob(int minute, bool succeeds, string ns = "redis")
+    {
+        var job = $"namespace=\"{ns}\",job_name=\"{_plan.Deployment}-backup-{minute}\"";
+        _values[$"kube_job_status_start_time{{{job}}}"] = $"_x{2 * minute} {60 * minute}x{Samples}";
+        _values[$"kube_job_status_succeeded{{{job}}}"] = $"_x{2 * minute} 0 0 {(succeeds ? 1 : 0)}x{Samples}";
+        if (!succeeds)
+            _values[$"kube_job_failed{{{job},condition=\"true\"}}"] = $"_x{(2 * minute) + 2} 1x{Samples}";
+        return this;
+    }
+
+    /// <summary>Adds a volume as the kubelet reports it.</summary>
+    public Series AddVolume(string claim, int percentUsed)
+    {
+        var volume = $"namespace=\"redis\",persistentvolumeclaim=\"{claim}\"";
+        _values[$"kubelet_volume_stats_capacity_bytes{{{volume}}}"] = $"100x{Samples}";
+        _values[$"kubelet_volume_stats_used_bytes{{{volume}}}"] = $"{percentUsed}x{Samples}";
+        return this;
+    }
+
     /// <summary>Makes a node the primary until a sample, or from a sample on. With neither, the node is always the primary.</summary>
     public Series SetPrimary(string node, int? until = null, int? from = null)
     {

@@ -286,6 +286,14 @@ public sealed class CheckTests
     }
 
     [Fact]
+    public async Task An_unfinished_restore_fails_the_read_write_check()
+    {
+        var client = new FakeClient { Keys = { [UnfinishedLoad.Key] = "prod/cache/1" } };
+        var finding = await new ReadWriteCheck().RunOnceAsync(Deployments.Context(Deployments.Standalone, Deployments.Healthy(), client));
+        MessageAssert.Contains("prod/cache/1 ... [restore-unfinished]", Assert.Single(finding.Problems));
+    }
+
+    [Fact]
     public async Task A_failed_write_fails_the_read_write_check()
     {
         var client = new FakeClient { OnSet = _ => Task.FromException(new TimeoutException("nobody answers")) };

@@ -9,7 +9,11 @@ namespace RedisInfra.Verification.Tests;
 /// </summary>
 internal sealed class FakeNodes : IRedisNodes
 {
-    private readonly ConcurrentDictionary<string, object> _answers = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, object> _answers = new(StringComparer.Ordinal)
+    {
+        [$"* MEMORY USAGE {UnfinishedLoad.Key}"] = "",
+        [$"* GET {UnfinishedLoad.Key}"] = "",
+    };
 
     public FakeNodes Answer(string question, object answer)
     {

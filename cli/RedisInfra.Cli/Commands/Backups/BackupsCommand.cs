@@ -17,12 +17,15 @@ internal static class BackupsCommand
         var from = BackupLocationOption.Option("--from", "Where the backups are stored");
         var json = new Option<bool>("--json") { Description = "Print JSON (docs/reference/formats.md#backups)" };
         var command = new Command("backups", "List the stack's backups, newest first") { deployment, from, json };
+        var inCluster = BackupLocationOption.AddInCluster(command, from);
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var (session, _) = await common.OpenAsync(parsed, services, stop);
+            var (session, finder) = await common.OpenAsync(parsed, services, stop);
             var name = parsed.GetValue(deployment);
-            var backups = await new StackBackups(session).ListAsync(name, parsed.GetValue(from), common.ReadCluster(parsed, services), stop);
+            var backups = parsed.GetValue(inCluster)
+                ? await new StackBackups(session).ListInClusterAsync(await finder.FindAsync(stop), name, stop)
+                : await new StackBackups(session).ListAsync(name, parsed.GetValue(from), common.ReadCluster(parsed, services), stop);
             return Write(session, backups, name, parsed.GetValue(json));
         });
         return command;

@@ -29,6 +29,8 @@ internal static class ImportCommand
 
             var urlOrFile = parsed.GetRequiredValue(from);
             var server = ImportUrl.Parse(urlOrFile);
+            if (server is null)
+                ImportUrl.RequireFileForm(Path.GetFullPath(urlOrFile, services.WorkingDirectory));
             if (server is null && new Option[] { password, caFile, follow }.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } unused)
                 throw CommandException.Usage("conflicting-options", $"{unused.Name}: can't be used with a file. Remove it, or pass a server's URL to --from");
             if (server is { Tls: false } && parsed.GetValue(caFile) is not null)

@@ -17,6 +17,20 @@ internal sealed class KeyLoadOptions
 
     public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for confirmation before deleting data" };
 
+    public Option<string?> Match { get; } = new("--match")
+    {
+        Description = "Restore only the keys that match, as in SCAN, and leave all other keys and the function libraries alone. A key that exists is kept, unless you add --overwrite",
+        HelpName = "PATTERN",
+    };
+
+    /// <summary>Returns false if data would be deleted and the user declines.</summary>
+    public bool Confirm(ParseResult parsed, Session session)
+    {
+        var effect = parsed.GetValue(Match) is { } pattern ? $"replaces the keys that match '{pattern}'" : "deletes all keys and function libraries";
+        return !parsed.GetValue(Overwrite) || parsed.GetValue(Yes)
+            || session.Services.Terminal.ConfirmOrProceed($"This {effect} in {parsed.GetRequiredValue(Deployment)}. Continue?");
+    }
+
     /// <summary>Asks for confirmation if data would be deleted, then loads the keys under the stack's lock.</summary>
     /// <param name="title">The progress title, such as <c>restoring cache</c>.</param>
     /// <param name="doneMessage">The start of the final message, such as <c>restored cache</c>.</param>
@@ -34,8 +48,7 @@ internal sealed class KeyLoadOptions
     {
         var deployment = parsed.GetRequiredValue(Deployment);
         var overwrite = parsed.GetValue(Overwrite);
-        var mustAsk = overwrite && !parsed.GetValue(Yes);
-        if (mustAsk && !session.Services.Terminal.ConfirmOrProceed($"This deletes all keys and function libraries in {deployment}. Continue?"))
+        if (!Confirm(parsed, session))
             return ExitCodes.Failed;
 
         await using var held = await stack.LockAsync(stack.Choose(deployment), stop);
@@ -54,6 +67,8 @@ internal sealed class KeyLoadOptions
         var text = $"{Format(tally.Written)} keys";
         if (tally.Expired > 0)
             text += $"; {Format(tally.Expired)} more had expired";
+        if (tally.Kept > 0)
+            text += $"; {Format(tally.Kept)} more exist and were kept (--overwrite replaces them)";
         if (tally.Followed > 0)
             text += $"; {Format(tally.Followed)} copied again because they changed on the source";
         return text;

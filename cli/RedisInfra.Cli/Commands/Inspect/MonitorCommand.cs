@@ -52,7 +52,7 @@ internal static class MonitorCommand
     private static WatchedDeployment Describe(string stack, DeploymentConfig deployment, IEnumerable<RunningDeployment> running)
     {
         var certificates = running.FirstOrDefault(r => r.Name == deployment.Name)?.Certificates;
-        return new WatchedDeployment(stack, deployment.Plan(), deployment.ToArgs().Settings)
+        return deployment.Watch(stack) with
         {
             CertificatesEnd = certificates is null ? null : RunningCertificates.EndOf(certificates.Certificate),
         };

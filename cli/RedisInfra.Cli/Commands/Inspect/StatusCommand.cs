@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine.Verifying;
+using RedisInfra.Stacks;
 using RedisInfra.Verification;
 using Spectre.Console;
 
@@ -44,7 +45,10 @@ internal static class StatusCommand
     {
         var recorded = await KeyRecords.ReadAsync(session.FoundState, stack.Deployments);
         var reader = new StatusReader(session.Services.Status, session.Services.Verification);
-        var found = await reader.ReadAsync(stack, recorded);
+        var backups = new BackupAges(session, stack);
+        async Task<DeploymentStatus[]> ReadAsync() => await backups.AddToAsync(await reader.ReadAsync(stack, recorded), stop);
+
+        var found = await ReadAsync();
         if (json)
         {
             session.Services.Terminal.Out.WriteLine(RunJson.Text(new JsonObject
@@ -60,7 +64,7 @@ internal static class StatusCommand
             {
                 while (!stop.IsCancellationRequested)
                 {
-                    found = await reader.ReadAsync(stack, recorded);
+                    found = await ReadAsync();
                     live.UpdateTarget(Draw(session, found));
                     live.Refresh();
                     await Task.Delay(s_refreshInterval, session.Services.Time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -36,6 +36,7 @@ internal static class VerifyCommand
         {
             drill, repeat, workload, duration, json, schema, deployment, disturb,
         };
+        var stored = AddStoredOption(command, drill);
         var proof = new ProofOption();
         reports.AddTo(command);
         proof.AddTo(command);
@@ -65,9 +66,29 @@ internal static class VerifyCommand
             if (parsed.GetValue(duration) is { } minimum)
                 request = request with { MinimumWorkloadDuration = minimum };
             request = ApplyStackSettings(session, stack, request, allowsProductionDrills: parsed.GetValue(disturb));
+            if (parsed.GetValue(stored))
+                request = WithStoredBackups(session, stack, request);
             return await RunAsync(session, stack, request, parsed.GetValue(deployment), printsJson ? Json : null, files, stop);
         });
         return command;
+    }
+
+    private static Option<bool> AddStoredOption(Command command, Option<DrillKind[]> drill)
+    {
+        var stored = new Option<bool>("--stored") { Description = "Make the restore drill test the newest backup in `backup.to` instead of a fresh one" };
+        command.Options.Add(stored);
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(stored) && result.GetResult(drill)?.Tokens.Any(token => token.Value.Equals("restore", StringComparison.OrdinalIgnoreCase)) != true)
+                result.AddError("--stored: applies only to the restore drill. Add --drill restore [conflicting-options]");
+        });
+        return stored;
+    }
+
+    private static VerificationRequest WithStoredBackups(Session session, DeployedStack stack, VerificationRequest request)
+    {
+        var config = session.ReadSettingsOf(stack);
+        return request with { OpenBackups = target => new StackBackups(session).OpenIfReadableAsync(config, target) };
     }
 
     /// <summary>Returns the request with the stack file's budgets and workload settings.</summary>
@@ -99,7 +120,8 @@ internal static class VerifyCommand
         // This run takes only the Leases of the chosen deployments, so another machine may be drilling another deployment that has a Lease.
         bool MayBeInUse(RunningDeployment d) => stack.Unreachable.ContainsKey(d.Name) || NodeMaintenance.Of(d, session.Services.Time).HasLease;
         ImmutableArray<RunningDeployment> recoverable = [.. stack.Deployments.Where(d => targets.Contains(d) || !MayBeInUse(d))];
-        var needsLock = !request.Drills.IsEmpty || await HasInterruptedDrillAsync(session, recoverable);
+        var drillsNodes = request.Drills.Any(kind => kind != DrillKind.Restore || request.OpenBackups is null);
+        var needsLock = drillsNodes || await HasInterruptedDrillAsync(session, recoverable);
         await using var held = needsLock ? await stack.LockAsync(targets, stop) : null;
         stop = held?.Stop ?? stop;
 

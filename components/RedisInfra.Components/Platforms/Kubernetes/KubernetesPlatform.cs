@@ -53,7 +53,7 @@ public sealed record KubernetesPlatform : NodePlatform
     public Input<string>? ExporterImageFrom { get; init; }
 
     /// <summary>
-    /// The verifier image, built from components/RedisInfra.Verification/Dockerfile. With it, a Job runs the checks and drills inside the cluster. Scheduled
+    /// The verifier image, which <c>redisinfra image</c> pushes and sets. With it, a Job runs the checks and drills inside the cluster. Scheduled
     /// backups need it. Default: none, so <c>pulumi up</c> runs the checks and drills through the API server.
     /// </summary>
     /// <example>registry.example.com/redis-verifier:1.0.0</example>
@@ -316,6 +316,9 @@ public sealed record KubernetesPlatform : NodePlatform
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public override JsonObject ScrapeJobOf(WatchedDeployment deployment) => ScrapeJob.OfPods(deployment, Namespace);
+
+    internal override WatchedDeployment Watch(string stack, RedisPlan plan, RedisSettings settings) =>
+        new(stack, plan, settings) { Namespace = Namespace, ExistingClaim = Storage.ExistingClaim };
 
     /// <summary>Returns the claims on the nodes' addresses and the alias. They apply within one Kubernetes cluster.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -28,8 +28,9 @@ internal static class KubernetesVerification
         {
             await access.RequirePortForwardAsync(target.Running);
 
-            // A verification Job has already run the drills.
-            var drills = platform.VerifiesInside || !target.HasChanged ? [] : await AllowedAsync(access, KubernetesDrills.Of(platform, redis.Args.Settings.Verification));
+            // A verification Job has already run the drills, but it may not start the pod of the restore drill.
+            var owed = KubernetesDrills.Of(platform, redis.Args.Settings.Verification).Where(drill => !platform.VerifiesInside || drill == DrillKind.Restore);
+            var drills = target.HasChanged ? await AllowedAsync(access, owed) : [];
             return target with { Running = await access.AttachAsync(target.Running), IsVerified = true, Drills = drills };
         }
         catch (CommandException e)

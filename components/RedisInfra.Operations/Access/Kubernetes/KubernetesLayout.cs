@@ -6,6 +6,9 @@ internal static class KubernetesLayout
     /// <summary>The directory in which pods mount the node scripts.</summary>
     public const string ScriptsPath = "/opt/redis-node";
 
+    /// <summary>The directory in which the verification pod gets the server image's <c>redis-cli</c>.</summary>
+    public const string ClientPath = "/tmp/client";
+
     /// <summary>Returns the name of the headless Service that gives data pods their names.</summary>
     public static string NodesService(string deployment) => $"{deployment}-nodes";
 

@@ -24,7 +24,7 @@ internal static class ClusterBackupStore
         {
             throw CommandException.Usage(
                 InClaim,
-                $"{deployment}: backup.to.pvc: {claim}: only a pod can mount the claim. Pass {option} with a directory or a bucket, or use a Job from the CronJob {deployment}-backup (docs/how-to/backups.md)");
+                $"{deployment}: backup.to.pvc: {claim}: only a pod can mount the claim. Pass {option} with a directory or a bucket, or use a Job from the CronJob {deployment}-backup: `backups` and `restore` do that with --in-cluster");
         }
 
         var target = (to with { Credentials = null }).In(root);

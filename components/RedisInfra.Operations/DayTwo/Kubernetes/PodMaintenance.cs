@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Operations;
@@ -9,6 +10,10 @@ internal sealed class PodMaintenance(KubernetesAccess access, RunningDeployment 
     public override bool HasLease => true;
 
     public override bool HasLogs => true;
+
+    public override SnapshotLoader SnapshotLoader => new RestoreDrillPod(access, Time).LoadAsync;
+
+    public override BackupCronJob GetBackupSchedule() => new(access, Time);
 
     public override async Task<ClusterLease?> TakeLeaseAsync(CancellationToken stop) => await ClusterLease.TakeAsync(access, Time, stop);
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RedisInfra.Topology;
 
 /// <summary>Backups of a deployment.</summary>
@@ -21,4 +23,9 @@ public sealed record BackupSettings
     /// <summary>The backup schedule on Kubernetes, as five cron fields in UTC. Default: none, so backups are taken only on demand.</summary>
     /// <example>0 3 * * *</example>
     public string? Schedule { get; init; }
+
+    /// <summary>The reason why a production deployment has no <see cref="Schedule"/>. Without either, each update prints a warning.</summary>
+    /// <example>cron runs the backups</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Because { get; init; }
 }

@@ -48,7 +48,10 @@ internal static partial class AzurePipeline
         foreach (var entry in entries.Where(entry => entry.Text("name") is not null))
             variables[entry.Text("name")!] = entry.Text("value")!;
         if (group is not null)
+        {
             variables["PULUMI_BACKEND_URL"] = "$(PULUMI_BACKEND_URL)";
+            variables["VERIFIER_REPOSITORY"] = "$(VERIFIER_REPOSITORY)";
+        }
 
         var job = stage["jobs"].Items().Single().Substitute("variables", pipeline["variables"]);
         var allSteps = job.Find("steps") ?? job["strategy"]["runOnce"]["deploy"]["steps"];

@@ -97,6 +97,7 @@ internal sealed class PipelineRunner(string directory, Func<string, IReadOnlyDic
         var macros = new List<KeyValuePair<string, string>> { new("Agent.TempDirectory", temporary) };
         if (job.Scope is not null)
             macros.AddRange(secretsOf(job.Scope));
+        macros.Add(new("VERIFIER_REPOSITORY", "")); // optional, so empty unless the scope has set it
         foreach (var (name, value) in step.Variables)
             variables[name] = macros.Aggregate(value, (text, macro) => text.Replace($"$({macro.Key})", macro.Value, StringComparison.Ordinal));
         return variables;

@@ -23,10 +23,10 @@ internal static class KubernetesDrills
         var drills = Of(platform, verification).ToList();
         foreach (var advice in platform.VerificationImage is null ? AdviseWithoutJob(platform, drills) : AdviseWithJob(platform, drills))
             yield return advice;
-        if (JoinNames(drills.Where(drill => !PodDrills.CanRun(drill))) is { Length: > 0 } impossible)
+        if (JoinNames(drills.Where(drill => drill != DrillKind.Restore && !PodDrills.CanRun(drill))) is { Length: > 0 } impossible)
         {
             yield return new SettingAdvice("platform.kind",
-                $"{impossible} cannot run on Kubernetes: a drill cannot partition a pod, erase its volume or start a temporary server",
+                $"{impossible} cannot run on Kubernetes: a drill cannot partition a pod or erase its volume",
                 IsWarning: false);
         }
     }

@@ -136,6 +136,11 @@ internal sealed class KubernetesJobs(
             spec.AutomountServiceAccountToken = true;
         }
 
+        if (purpose == "verification" && !platform.DrillPods && KubernetesDrills.Of(platform, _settings.Verification).Contains(DrillKind.Graceful))
+        {
+            spec.InitContainers = [CopyClient()];
+        }
+
         spec.Containers = [container];
         spec.Volumes =
         [
@@ -158,6 +163,15 @@ internal sealed class KubernetesJobs(
             ActiveDeadlineSeconds = DeadlineSeconds,
             Template = new PodTemplateSpecArgs { Metadata = pod, Spec = spec },
         };
+    }
+
+    /// <summary>Supplies the client that the switchover script needs. This container has the verifier's resources, so the pod requests no more.</summary>
+    private ContainerArgs CopyClient()
+    {
+        var container = _pods.Container("client", platform.Image, platform.Resources.Jobs, "256Mi", "100m");
+        container.Command = ["sh", $"{Pods.ScriptsPath}/copy-client.sh", KubernetesLayout.ClientPath];
+        container.VolumeMounts = [Pods.Mount("scripts", Pods.ScriptsPath), Pods.Mount("tmp", "/tmp", readOnly: false)];
+        return container;
     }
 
     private IEnumerable<string> UserPasswords() => _settings.Auth.Users.Keys

@@ -23,7 +23,7 @@ internal sealed class KubernetesFiles(
     public const string ExporterKey = "exporter.json";
 
     /// <summary>The node scripts, and those of this platform.</summary>
-    public static ImmutableSortedDictionary<string, string> AllScripts { get; } = InstalledScripts.OfNodes.AddRange(InstalledScripts.Join("pod.sh", "push.sh"));
+    public static ImmutableSortedDictionary<string, string> AllScripts { get; } = InstalledScripts.OfNodes.AddRange(InstalledScripts.Join("pod.sh", "push.sh", "copy-client.sh"));
 
     private RedisSettings Settings => request.Args.Settings;
 

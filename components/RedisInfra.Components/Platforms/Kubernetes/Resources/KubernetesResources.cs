@@ -74,7 +74,7 @@ internal sealed class KubernetesResources
         var (form, revision) = jobs.Form(nodes);
         if (_plan.Exporter is not null && _platform.Scrape != ScrapeBy.Annotations)
         {
-            var watched = new WatchedDeployment(_platform.Stack!, _plan, _request.Args.Settings);
+            var watched = _platform.Watch(_platform.Stack!, _plan, _request.Args.Settings);
 
             // Azure's monitors wait for the form Job, because the add-on installs its CRDs some time after the cluster is ready. It has no PrometheusRule CRD.
             var monitorOptions = _platform.Scrape.IsAzure() ? _request.Child(form) : _request.Child();

@@ -20,7 +20,7 @@ internal static class RequiredKinds
                 ScrapeSetting,
                 scrape,
                 platform.Scrape.IsAzure() ? EnableAddOn : InstallOperator);
-            if (!platform.Scrape.IsAzure() && PrometheusRules.Of(new WatchedDeployment(platform.Stack ?? "", plan, settings)).Any())
+            if (!platform.Scrape.IsAzure() && PrometheusRules.Of(platform.Watch(platform.Stack ?? "", plan, settings)).Any())
                 yield return new(platform.Scrape.ApiVersion(), "PrometheusRule", ScrapeSetting, scrape, InstallOperator);
         }
 

@@ -32,6 +32,6 @@ internal static class ScheduledBackupRules
             yield return new(
                 "platform.verificationImage",
                 Found: null,
-                "is required for scheduled backups; set it to an image built from components/RedisInfra.Verification/Dockerfile");
+                "is required for scheduled backups; run `redisinfra image --repository REGISTRY/redis-verifier`, which pushes the image and sets it");
     }
 }

@@ -1,0 +1,33 @@
+using System.Runtime.CompilerServices;
+
+namespace RedisInfra.Backups;
+
+/// <summary>The keys of another source that match a pattern, without its function libraries.</summary>
+internal sealed class MatchingSource(IKeySource whole, KeyPattern pattern) : IKeySource
+{
+    public string Name => $"{whole.Name} --match '{pattern.Text}'";
+
+    public bool IsLive => whole.IsLive;
+
+    // The memory that the source measured says nothing about a part of its keys.
+    public SourceFacts Facts => whole.Facts with { Memory = 0, ListsLibraries = false };
+
+    /// <summary>The number of matching keys. Known after a complete read.</summary>
+    public long Keys { get; private set; }
+
+    /// <exception cref="BackupException">No key matches.</exception>
+    public async IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, [EnumeratorCancellation] CancellationToken stop)
+    {
+        Keys = 0;
+        await foreach (var entry in whole.ReadAsync(now, stop))
+        {
+            if (entry.Key is null || !pattern.Matches(entry.Key))
+                continue;
+            Keys++;
+            yield return entry;
+        }
+
+        if (Keys == 0)
+            throw new BackupException($"{Name}: no key matches, so nothing was changed; check the pattern, or pass --backup with a backup from before the keys were deleted [no-key-matches]");
+    }
+}

@@ -1,0 +1,64 @@
+using System.Globalization;
+using System.Text;
+using k8s.Models;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Loads a snapshot in a pod of its own, with a data node's image, modules and memory. In a node's pod, the load could exhaust that node's memory.</summary>
+internal sealed class RestoreDrillPod(KubernetesAccess access, TimeProvider time)
+{
+    private const string Purpose = "restore-drill";
+    private const string Container = "redis";
+    private const string DataVolume = "data";
+    private const int DeadlineSeconds = 3600;
+
+    // $0 is the snapshot's length, because an API server before Kubernetes 1.30 cannot signal the end of the input.
+    private const string Load = $"""
+        grep -E '^(databases|loadmodule) ' "$CONFIG/redis.conf" >/data/drill.conf
+        head -c "$0" | TMPDIR=/data sh {KubernetesLayout.ScriptsPath}/{NodeScripts.Rehearsal} --include /data/drill.conf
+        """;
+
+    public async Task<(string Output, string? Failure)> LoadAsync(string file, CancellationToken stop)
+    {
+        var sets = await access.Objects.ListStatefulSetsAsync(stop);
+        if (sets.Select(set => set.Spec.Template).FirstOrDefault(each => each.GetLabel(KubernetesLabels.Component) == "data") is not { } template)
+            return ("", "the deployment has no StatefulSet of data nodes");
+        MakeIdle(template.Spec);
+        template.Metadata = MetadataOf(template.Metadata);
+        await using var job = await TemporaryJob.CreateAsync(access, Purpose, new() { Template = template, ActiveDeadlineSeconds = DeadlineSeconds }, time);
+        var pod = await job.WaitForStartAsync(Container, stop);
+
+        await using var snapshot = File.OpenRead(file);
+        using var output = new MemoryStream();
+        string[] command = ["sh", "-c", Load, snapshot.Length.ToString(CultureInfo.InvariantCulture)];
+        var exitCode = await access.Pods.ExecAsync(pod, command, new ExecStreams(snapshot, output, output), stop);
+        var text = Encoding.UTF8.GetString(output.ToArray());
+        return (text, exitCode == 0 ? null : $"exited with {exitCode}: {text.Trim()}");
+    }
+
+    /// <summary>Drops what Services, disruption budgets and Prometheus select nodes by. The NetworkPolicy still applies.</summary>
+    private static V1ObjectMeta MetadataOf(V1ObjectMeta node)
+    {
+        static Dictionary<string, string>? Without(string prefix, IDictionary<string, string>? entries) =>
+            entries?.Where(entry => !entry.Key.StartsWith(prefix, StringComparison.Ordinal)).ToDictionary(StringComparer.Ordinal);
+
+        var labels = Without("redisinfra.io/", node.Labels)!;
+        labels[KubernetesLabels.Component] = Purpose;
+        return new() { Labels = labels, Annotations = Without("prometheus.io/", node.Annotations) };
+    }
+
+    private static void MakeIdle(V1PodSpec pod)
+    {
+        var server = pod.Containers.First(container => container.Name == Container);
+        server.Command = ["sleep", DeadlineSeconds.ToString(CultureInfo.InvariantCulture)];
+        (server.StartupProbe, server.LivenessProbe, server.ReadinessProbe, server.Lifecycle, server.Ports) = (null, null, null, null, null);
+        pod.Containers = [server];
+        pod.Volumes = [.. pod.Volumes.Where(volume => volume.Name != DataVolume), new() { Name = DataVolume, EmptyDir = new() }];
+        pod.Affinity?.PodAntiAffinity = null;
+        pod.TopologySpreadConstraints = null;
+        pod.PriorityClassName = null; // a drill must not preempt other pods
+        pod.RestartPolicy = "Never";
+        pod.TerminationGracePeriodSeconds = 1;
+    }
+}

@@ -1,0 +1,66 @@
+using k8s;
+using k8s.Models;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>A Job with one pod, which is deleted when disposed. If this process is killed, Kubernetes deletes the Job after it has ended.</summary>
+internal sealed class TemporaryJob(KubernetesAccess access, string name, TimeProvider time) : IAsyncDisposable
+{
+    public const string Failed = "job-failed";
+
+    private const int SecondsKeptAfterEnd = 600;
+
+    private static readonly TimeSpan s_startTimeout = TimeSpan.FromMinutes(10); // the cluster may have to add a Kubernetes node
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
+
+    public static ApiRight Right(string verb, string ns) => new(verb, "jobs", ns) { Group = "batch" };
+
+    // Cannot be cancelled, because the caller must learn the name of a Job that exists.
+    public static async Task<TemporaryJob> CreateAsync(KubernetesAccess access, string purpose, V1JobSpec spec, TimeProvider time)
+    {
+        spec.BackoffLimit = 0;
+        spec.TtlSecondsAfterFinished = SecondsKeptAfterEnd;
+        var job = new V1Job { Metadata = new() { GenerateName = $"{access.Name}-{purpose}-" }, Spec = spec };
+        var created = await access.Cluster.CallAsync(
+            Right("create", access.Namespace), (api, limited) => api.BatchV1.CreateNamespacedJobAsync(job, access.Namespace, cancellationToken: limited));
+        return new(access, created.Name(), time);
+    }
+
+    /// <summary>Waits until the container runs or has run, and returns the name of its pod.</summary>
+    public async Task<string> WaitForStartAsync(string container, CancellationToken stop)
+    {
+        bool HasStarted(V1Pod? pod) => StateOf(pod, container) is { Running: not null } or { Terminated: not null };
+        bool CannotStart(V1Pod? pod) => pod?.Status?.Phase == "Failed" || StateOf(pod, container)?.Waiting?.Reason is "ImagePullBackOff" or "InvalidImageName";
+
+        var found = await Polling.UntilAsync(() => FindPodAsync(stop), pod => HasStarted(pod) || CannotStart(pod), s_startTimeout, s_pause, time, stop);
+        if (HasStarted(found))
+            return found.Name();
+        var reason = found is not null && PodState.HasProblem(found, out var problem) ? problem : $"`kubectl get events -n {access.Namespace}` shows why";
+        throw CommandException.Failed(Failed, $"the Job {name} did not start: {reason}");
+    }
+
+    /// <summary>Waits for the container instead of the Job, which an injected sidecar may keep running.</summary>
+    public async Task<V1ContainerStateTerminated> WaitForExitAsync(string container, CancellationToken stop)
+    {
+        var state = await Polling.UntilAsync(
+            async () => StateOf(await FindPodAsync(stop), container), found => found?.Running is null, TimeSpan.MaxValue, s_pause, time, stop);
+        return state?.Terminated ?? throw CommandException.Failed(Failed, $"the pod of the Job {name} was deleted before it finished. Run the same command again");
+    }
+
+    public async ValueTask DisposeAsync() => await access.Cluster.FindAsync(
+        Right("delete", access.Namespace),
+        (api, limited) => api.BatchV1.DeleteNamespacedJobAsync(name, access.Namespace, propagationPolicy: "Background", cancellationToken: limited));
+
+    private static V1ContainerState? StateOf(V1Pod? pod, string container) =>
+        pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == container)?.State;
+
+    private async Task<V1Pod?> FindPodAsync(CancellationToken stop)
+    {
+        var pods = await access.Cluster.CallAsync(
+            new("list", "pods", access.Namespace),
+            (api, limited) => api.CoreV1.ListNamespacedPodAsync(access.Namespace, labelSelector: $"job-name={name}", cancellationToken: limited),
+            stop);
+        return pods.Items.FirstOrDefault();
+    }
+}
