@@ -17,6 +17,8 @@ internal sealed class KubernetesJobs(
     private const int FormRetries = 8;
     private const int DeadlineSeconds = 6 * 3600;
 
+    public const string ClientInitContainer = "copy-client";
+
     private const string TargetsPath = "/etc/redis-verification";
 
     // Makes Pulumi replace a failed Job. Otherwise the next update would wait for the same failed Job again.
@@ -168,7 +170,7 @@ internal sealed class KubernetesJobs(
     /// <summary>Supplies the client that the switchover script needs. This container has the verifier's resources, so the pod requests no more.</summary>
     private ContainerArgs CopyClient()
     {
-        var container = _pods.Container("client", platform.Image, platform.Resources.Jobs, "256Mi", "100m");
+        var container = _pods.Container(ClientInitContainer, platform.Image, platform.Resources.Jobs, "256Mi", "100m");
         container.Command = ["sh", $"{Pods.ScriptsPath}/copy-client.sh", KubernetesLayout.ClientPath];
         container.VolumeMounts = [Pods.Mount("scripts", Pods.ScriptsPath), Pods.Mount("tmp", "/tmp", readOnly: false)];
         return container;

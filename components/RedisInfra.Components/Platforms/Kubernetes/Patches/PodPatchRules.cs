@@ -12,7 +12,7 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
     [
         (PatchRole.Data, "redis"), (PatchRole.Data, "exporter"), (PatchRole.Sentinel, "sentinel"), (PatchRole.Sentinel, "exporter"),
         (PatchRole.Proxy, PrimaryProxy.Component), (PatchRole.Jobs, "form"), (PatchRole.Jobs, "verification"), (PatchRole.Backup, KubernetesBackup.Purpose),
-        (PatchRole.Data, HostsInitContainer), (PatchRole.Sentinel, HostsInitContainer),
+        (PatchRole.Data, HostsInitContainer), (PatchRole.Sentinel, HostsInitContainer), (PatchRole.Jobs, KubernetesJobs.ClientInitContainer),
     ];
 
     private static readonly string[] s_variables =
@@ -98,7 +98,7 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
         var generated = s_containers.Where(own => PatchTarget.Includes(role, own.Role)).Select(own => own.Name).Distinct(StringComparer.Ordinal).ToList();
         if (generated.Contains(name.Text!, StringComparer.Ordinal))
         {
-            var list = name.Text == HostsInitContainer ? "initContainers" : "containers";
+            var list = name.Text is HostsInitContainer or KubernetesJobs.ClientInitContainer ? "initContainers" : "containers";
             return container.Name == list && !container.Removes
                 ? GeneratedContainerErrors(container)
                 : [name.Refusal("the pod needs its container of this name; use another name")];
