@@ -5,11 +5,17 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>Builds the URI, connection string and environment variables for applications. Only values that can contain a password are secret.</summary>
+/// <summary>Builds the URI, connection string and environment variables for applications. Only values that can contain a credential are secret.</summary>
 /// <param name="authority">The PEM certificate of the nodes' CA. Null if the CA is publicly trusted, or is not known to the program.</param>
 internal sealed class ClientView(
     Output<ClientTarget> target, bool hasPassword, bool hasSentinels, string? user, Output<string?> password, Output<string>? authority)
 {
+    /// <summary>Whether clients must know several data nodes, because any of them can fail or be promoted and there are no sentinels to ask.</summary>
+    public bool ListsNodes { get; init; }
+
+    /// <summary>The client certificate and its key, if the nodes require one.</summary>
+    public (Output<string> Certificate, Output<string> Key)? Identity { get; init; }
+
     public Output<string> Uri => WithPassword((t, p) => (t.Tls ? "rediss" : "redis")
         + $"://{Login(p)}{t.Entry}");
 
@@ -38,6 +44,16 @@ internal sealed class ClientView(
             if (user is not null)
             {
                 variables["REDIS_USERNAME"] = Output.Create(user);
+            }
+
+            if (Identity is { } identity)
+            {
+                (variables["REDIS_CLIENT_CERT"], variables["REDIS_CLIENT_KEY"]) = identity;
+            }
+
+            if (ListsNodes)
+            {
+                variables["REDIS_ADDRS"] = target.Apply(t => string.Join(',', t.Addresses));
             }
 
             if (hasSentinels)

@@ -56,7 +56,11 @@ public sealed class Redis : ComponentResource
             }
         }
 
-        ClientView ViewOf(string? user, Output<string?> password) => new(target, HasPassword, Plan.SentinelMaster is not null, user, password, CertificateAuthority);
+        ClientView ViewOf(string? user, Output<string?> password) => new(target, HasPassword, Plan.SentinelMaster is not null, user, password, CertificateAuthority)
+        {
+            ListsNodes = args.Platform is NodePlatform && Plan is { SentinelMaster: null, Shape.ReplicasPerPrimary: > 0 },
+            Identity = tls.ClientCertificates == ClientCertificates.Required && ClientKey is not null ? (ClientCertificate!, ClientKey) : null,
+        };
 
         var clients = ViewOf(user: null, Password);
         ConnectionString = clients.ConnectionString;

@@ -6,6 +6,7 @@ WORKDIR /source
 COPY .editorconfig global.json Directory.Build.props Directory.Build.targets Directory.Packages.props ./
 COPY build build
 COPY components/RedisInfra.Topology components/RedisInfra.Topology
+COPY components/RedisInfra.Client components/RedisInfra.Client
 COPY components/RedisInfra.Verification components/RedisInfra.Verification
 COPY components/RedisInfra.Backups components/RedisInfra.Backups
 COPY components/RedisInfra.Workloads components/RedisInfra.Workloads

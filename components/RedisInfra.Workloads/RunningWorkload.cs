@@ -1,7 +1,6 @@
 using System.Globalization;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
-using StackExchange.Redis;
 
 namespace RedisInfra.Workloads;
 
@@ -56,7 +55,7 @@ internal sealed class RunningWorkload : IAsyncDisposable
         }
         catch
         {
-            await client.DisposeAsync();
+            client.Dispose();
             throw;
         }
     }
@@ -96,7 +95,7 @@ internal sealed class RunningWorkload : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _running.DisposeAsync();
-        await _context.Client.DisposeAsync();
+        _context.Connection.Dispose();
     }
 
     private static Workload Of(WorkloadKind kind, WorkloadContext context) => kind switch

@@ -23,13 +23,17 @@ public static class ApplicationOnAks
             Settings = new() { Tls = new() { Enabled = true } },
         }, new() { Providers = { aks.Provider } }).OnKubernetes();
 
-        // The Secret holds SENTINEL_ADDRS, REDIS_PASSWORD, REDIS_CA and the other variables. The pods start after Redis is ready.
+        // The image is examples/web-shop. RedisInfra.Client reads the mounted Secret again for each connection, and the fixed name keeps a rotation from
+        // restarting the pods. They start after Redis is ready.
+        var secret = sessions.AddConnectionSecret("web", new() { Name = "web-redis" });
         var container = new ContainerArgs
         {
             Name = "web",
             Image = "registry.example.com/shop/web:1.0.0",
-            EnvFrom = { new EnvFromSourceArgs { SecretRef = new SecretEnvSourceArgs { Name = sessions.AddConnectionSecret("web") } } },
+            Env = { new EnvVarArgs { Name = "RedisInfra__Client__sessions__SecretDirectory", Value = "/secrets/redis" } },
+            VolumeMounts = { new VolumeMountArgs { Name = "redis", MountPath = "/secrets/redis", ReadOnly = true } },
         };
+        var pod = new PodSpecArgs { Containers = { container }, Volumes = { new VolumeArgs { Name = "redis", Secret = new SecretVolumeSourceArgs { SecretName = secret } } } };
 
         // The client labels let the pods through Redis's NetworkPolicy.
         var labels = sessions.ClientLabels.Apply(client => client.Add("app", "web"));
@@ -39,7 +43,7 @@ public static class ApplicationOnAks
             Spec = new DeploymentSpecArgs
             {
                 Selector = new LabelSelectorArgs { MatchLabels = { ["app"] = "web" } },
-                Template = new PodTemplateSpecArgs { Metadata = new ObjectMetaArgs { Labels = labels }, Spec = new PodSpecArgs { Containers = { container } } },
+                Template = new PodTemplateSpecArgs { Metadata = new ObjectMetaArgs { Labels = labels }, Spec = pod },
             },
         }, new() { Provider = aks.Provider });
 

@@ -5,6 +5,7 @@ using ArchUnitNET.Fluent.Slices;
 using ArchUnitNET.Loader;
 using ArchUnitNET.xUnit;
 using RedisInfra.Backups;
+using RedisInfra.Client;
 using RedisInfra.Components;
 using RedisInfra.Engine.Core;
 using RedisInfra.Operations;
@@ -27,11 +28,12 @@ public sealed class ArchitectureTests
     {
         { typeof(RedisTopology).Assembly, [] },
         { typeof(Redis).Assembly, ["Operations", "Topology", "Verification"] },
-        { typeof(Verifier).Assembly, ["Topology"] },
+        { typeof(RedisClientSettings).Assembly, [] },
+        { typeof(Verifier).Assembly, ["Client", "Topology"] },
         { typeof(BackupManifest).Assembly, ["Topology", "Verification"] },
-        { typeof(WorkloadRun).Assembly, ["Topology", "Verification"] },
+        { typeof(WorkloadRun).Assembly, ["Client", "Topology", "Verification"] },
         { typeof(StackProgram).Assembly, ["Backups", "Components", "Operations", "Topology", "Verification"] },
-        { typeof(VerificationRun).Assembly, ["Backups", "Topology", "Verification", "Workloads"] },
+        { typeof(VerificationRun).Assembly, ["Backups", "Client", "Topology", "Verification", "Workloads"] },
         { typeof(StackEngine).Assembly, ["Backups", "Components", "Operations", "Stacks", "Topology", "Verification"] },
     };
 

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using RedisInfra.Backups;
+using RedisInfra.Client;
 using RedisInfra.Components;
 using RedisInfra.Engine;
 using RedisInfra.Stacks;
@@ -20,7 +21,7 @@ public sealed class VisibleApiTests
     private static readonly Type[] s_onePerPackage =
     [
         typeof(RedisTopology), typeof(Verifier), typeof(BackupRun), typeof(WorkloadRun), typeof(CommandException), typeof(Redis), typeof(StackProgram),
-        typeof(StackGraph), typeof(StackClient),
+        typeof(StackGraph), typeof(StackClient), typeof(RedisClientSettings),
     ];
 
     // The compiler generates types with special names for an extension block.

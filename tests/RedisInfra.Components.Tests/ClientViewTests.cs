@@ -17,7 +17,7 @@ public sealed class ClientViewTests
             new ReplicationTopology { Replicas = 1 },
             "127.0.0.1:6390,127.0.0.1:6391,password=p#ssword-of-16-chars,abortConnect=false,syncTimeout=1000,configCheckSeconds=1",
             "redis://default:p%23ssword-of-16-chars@127.0.0.1:6390",
-            "REDIS_HOST REDIS_PASSWORD REDIS_PORT REDIS_TLS REDIS_URL"
+            "REDIS_ADDRS REDIS_HOST REDIS_PASSWORD REDIS_PORT REDIS_TLS REDIS_URL"
         },
         {
             new SentinelTopology(),

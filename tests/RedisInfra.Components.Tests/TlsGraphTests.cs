@@ -20,6 +20,7 @@ public sealed class TlsGraphTests
         Assert.False(await Output.IsSecretAsync(redis.CertificateAuthority!));
         Assert.Equal("key-of-orders-client", await Deployed.Value(redis.ClientKey!));
         Assert.True(await Output.IsSecretAsync(redis.ClientKey!));
+        Assert.Equal((redis.ClientCertificate, redis.ClientKey), (redis.Variables["REDIS_CLIENT_CERT"], redis.Variables["REDIS_CLIENT_KEY"]));
         Assert.StartsWith("rediss://", await Deployed.Value(redis.Uri), StringComparison.Ordinal);
         Assert.Contains(",ssl=true,", await Deployed.Value(redis.ConnectionString), StringComparison.Ordinal);
         Assert.Equal("true", await Deployed.Value(redis.Variables["REDIS_TLS"]));

@@ -48,6 +48,28 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
     }
 
     [Fact]
+    public async Task An_application_needs_only_the_client_package()
+    {
+        Directory.CreateDirectory(workspace.PathOf("web"));
+        await File.WriteAllTextAsync(workspace.PathOf("web/web.csproj"), $"""
+            <Project Sdk="Microsoft.NET.Sdk.Web">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <ItemGroup><PackageReference Include="RedisInfra.Client" Version="{workspace.Version}" /></ItemGroup>
+            </Project>
+            """);
+        await File.WriteAllTextAsync(workspace.PathOf("web/Program.cs"), $"""
+            var builder = WebApplication.CreateBuilder(args);
+            {Repository.Read("README.md").Split("```csharp\n")[2].Split("```")[0]}
+            Console.WriteLine(string.Join(' ', builder.Services.Select(service => service.ServiceType.Name)));
+            """);
+
+        var services = await workspace.Succeeds("web", "dotnet", "run", "--", "ConnectionStrings:sessions=127.0.0.1:12490");
+
+        Assert.Contains(" IConnectionMultiplexer ", services, StringComparison.Ordinal);
+        Assert.Equal(["RedisInfra.Client.dll"], Directory.GetFiles(workspace.PathOf("web/bin/Debug/net10.0"), "RedisInfra.*.dll").Select(Path.GetFileName));
+    }
+
+    [Fact]
     public void Every_package_has_an_id_of_ours_and_a_version_that_names_its_package_set()
     {
         var packages = Directory.GetFiles(workspace.PathOf("feed"), "*.nupkg").Select(Manifest).ToList();
@@ -116,6 +138,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
 
     [Theory]
     [InlineData("RedisInfra.Topology")]
+    [InlineData("RedisInfra.Client")]
     [InlineData("RedisInfra.Components")]
     [InlineData("RedisInfra.Engine")]
     [InlineData("RedisInfra.Stacks")]

@@ -6,15 +6,6 @@ namespace RedisInfra.Topology;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClientConnection
 {
-    /// <summary>
-    /// Options that make StackExchange.Redis recover quickly from a failover. Queued commands wait for the failed server until <c>syncTimeout</c>
-    /// (5 s by default). Without sentinels, the client finds the new primary only after <c>configCheckSeconds</c> (60 by default).
-    /// </summary>
-    private static readonly string[] s_failoverOptions = ["syncTimeout=1000", "configCheckSeconds=1"];
-
-    /// <summary>Turns off StackExchange.Redis' own channel and key, which a user with key and channel patterns may not access.</summary>
-    private static readonly string[] s_restrictedUserOptions = ["configChannel=", "tiebreaker="];
-
     /// <summary>Builds a connection string.</summary>
     /// <param name="addresses">The addresses of the sentinels, of all data nodes, or of a service.</param>
     /// <param name="sentinelMaster">The name by which sentinels know the primary; null without sentinels.</param>
@@ -31,16 +22,16 @@ public static class ClientConnection
         if (user is not null)
         {
             parts.Add($"user={user}");
-            parts.AddRange(s_restrictedUserOptions);
+            parts.Add(ConnectionStringOptions.RestrictedUser);
         }
 
         if (password is not null)
             parts.Add($"password={password}");
         if (tls)
             parts.Add("ssl=true");
-        parts.Add("abortConnect=false");
+        parts.Add(ConnectionStringOptions.Always);
         if (failsOver)
-            parts.AddRange(s_failoverOptions);
+            parts.Add(ConnectionStringOptions.Failover);
         return string.Join(',', parts);
     }
 }

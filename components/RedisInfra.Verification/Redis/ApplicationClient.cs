@@ -1,3 +1,4 @@
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using StackExchange.Redis;
 
@@ -6,26 +7,21 @@ namespace RedisInfra.Verification;
 /// <summary>A StackExchange.Redis client that is set up as an application's would be, with the deployment's connection string and certificates.</summary>
 internal sealed class ApplicationClient : IApplicationClient
 {
-    private const int MinPoolThreads = 64;
-
+    private readonly DeploymentConnection _connection;
     private readonly ConnectionMultiplexer _multiplexer;
 
-    private ApplicationClient(ConnectionMultiplexer multiplexer) => _multiplexer = multiplexer;
+    private ApplicationClient(DeploymentConnection connection) => (_connection, _multiplexer) = (connection, connection.Multiplexer);
 
     /// <summary>The connect timeout. It is longer than StackExchange.Redis takes to give up when no node replies.</summary>
     private static readonly TimeSpan s_connectTimeout = TimeSpan.FromSeconds(60);
 
     public static async Task<ApplicationClient> ConnectAsync(RunningDeployment deployment) => new(await OpenAsync(deployment));
 
-    /// <summary>Opens a plain multiplexer, as a user's application does.</summary>
-    public static Task<ConnectionMultiplexer> OpenAsync(RunningDeployment deployment)
+    /// <summary>Connects through RedisInfra.Client, as a user's application does.</summary>
+    public static Task<DeploymentConnection> OpenAsync(RunningDeployment deployment)
     {
-        // Raise the minimum thread count. StackExchange.Redis blocks threads while it discovers nodes, and the pool adds only one or two a second.
-        // With few cores, waiting for a thread would be measured as the deployment's write gap.
-        ThreadPool.GetMinThreads(out var workers, out var ports);
-        ThreadPool.SetMinThreads(Math.Max(workers, MinPoolThreads), ports);
         var options = ConfigurationOptions.Parse(deployment.ConnectionString).WithTlsAndGatewayOf(deployment);
-        return ConnectionMultiplexer.ConnectAsync(options).WaitAsync(s_connectTimeout);
+        return DeploymentConnection.OpenAsync(options).WaitAsync(s_connectTimeout);
     }
 
     public Task SetAsync(string key, string value, TimeSpan expiry) => _multiplexer.GetDatabase().StringSetAsync(key, value, expiry);
@@ -49,5 +45,5 @@ internal sealed class ApplicationClient : IApplicationClient
         }
     }
 
-    public void Dispose() => _multiplexer.Dispose();
+    public void Dispose() => _connection.Dispose();
 }

@@ -19,7 +19,7 @@ public sealed class CSharpSampleTests
 
     // What a sample may use if it has no `using` of its own, and is therefore not a whole program.
     private const string Surroundings = """
-        global using System.Security.Cryptography.X509Certificates;
+        global using Microsoft.Extensions.Hosting;
         global using Pulumi;
         global using Pulumi.Kubernetes.Types.Inputs.Core.V1;
         global using RedisInfra.Components;
@@ -32,7 +32,7 @@ public sealed class CSharpSampleTests
 
         static class Given
         {
-            public static string connectionString, authority, certificate, key;
+            public static IHostApplicationBuilder builder;
             public static Redis sessions;
         }
 

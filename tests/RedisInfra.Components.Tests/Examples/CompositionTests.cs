@@ -30,7 +30,9 @@ public sealed class CompositionTests
         Assert.All(objects, resource => Assert.Contains("::aks-provider::", resource.Provider, StringComparison.Ordinal));
         Assert.All(objects.Where(resource => resource.Name != "shop"), resource => Assert.Equal("shop-0123abcd", (string?)Json(resource)["metadata"]!["namespace"]));
         var pod = Json(objects.Single(resource => resource.Name == "web"))["spec"]!["template"]!;
-        Assert.Equal("sessions-connection-web-0123abcd", (string?)pod["spec"]!["containers"]![0]!["envFrom"]![0]!["secretRef"]!["name"]);
+        Assert.Equal("web-redis", (string?)pod["spec"]!["volumes"]![0]!["secret"]!["secretName"]);
+        var container = pod["spec"]!["containers"]![0]!;
+        Assert.Equal((string?)container["volumeMounts"]![0]!["mountPath"], (string?)container["env"]![0]!["value"]);
         Assert.Equal("sessions", (string?)pod["metadata"]!["labels"]!["redisinfra.io/client"]);
         var variables = Json(objects.Single(resource => resource.Name == "sessions-connection-web"))["stringData"]!;
         Assert.Equal("true", (string?)variables["REDIS_TLS"]);

@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using RedisInfra.Backups;
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using StackExchange.Redis;
@@ -36,7 +37,9 @@ internal sealed class LocalService : IAsyncDisposable
     /// <summary>The deployment as the stack's outputs describe it, with the test's CA in place of a public one.</summary>
     public RunningDeployment Deployment { get; private set; } = null!;
 
-    public ConnectionMultiplexer Client { get; private set; } = null!;
+    public ConnectionMultiplexer Client => Connection!.Multiplexer;
+
+    private DeploymentConnection? Connection { get; set; }
 
     public IDatabase Keys => Client.GetDatabase();
 
@@ -67,8 +70,7 @@ internal sealed class LocalService : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (Client is not null)
-            await Client.DisposeAsync();
+        Connection?.Dispose();
         foreach (var server in _servers)
         {
             server.Kill();
@@ -105,7 +107,7 @@ internal sealed class LocalService : IAsyncDisposable
         using var nodes = new RedisNodes(Deployment, TimeProvider.System);
         foreach (var port in ports)
             await Eventually.TrueAsync(() => ServesAsync(nodes, Deployment.Nodes[0] with { Name = $"{port}", Port = port }));
-        Client = await ApplicationClient.OpenAsync(Deployment);
+        Connection = await ApplicationClient.OpenAsync(Deployment);
     }
 
     private async Task<bool> ServesAsync(RedisNodes nodes, RunningNode node)

@@ -1,4 +1,7 @@
+using System.Net;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RedisInfra.Topology;
+using StackExchange.Redis;
 
 namespace RedisInfra.Verification.Tests;
 
@@ -34,6 +37,43 @@ public sealed class ClusterOnRealServers(ClusterOnRealServers.Fixture fixture) :
 
     [RedisFact(Effort.Ci)]
     public async Task A_crash_is_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
+
+    [RedisFact(Effort.Ci)]
+    public async Task The_client_leaves_a_replaced_primary_that_hangs_without_waiting_for_a_timeout()
+    {
+        var deployment = await fixture.RunningAsync();
+        using var clients = new HostedClients(("events", $"{deployment.ConnectionString},syncTimeout=30000", null));
+        await clients.WaitForAsync("events", HealthStatus.Healthy);
+        var database = clients["events"].GetDatabase();
+        var port = ((IPEndPoint)(await database.IdentifyEndpointAsync("absent"))!).Port;
+
+        await fixture.WhileFrozenAsync(deployment.Nodes.Single(node => node.Port == port), async () =>
+        {
+            await Assert.ThrowsAsync<RedisConnectionException>(() => database.KeyDeleteAsync("absent"));
+            await clients.WaitForAsync("events", HealthStatus.Degraded, $":{port}");
+        });
+    }
+
+    [RedisFact]
+    public async Task The_health_check_fails_while_any_one_shard_refuses_writes()
+    {
+        var deployment = await fixture.RunningAsync();
+        using var nodes = new RedisNodes(deployment, TimeProvider.System);
+        using var clients = new HostedClients(("events", deployment.ConnectionString, ""));
+        await clients.WaitForAsync("events", HealthStatus.Healthy);
+        foreach (var shard in await Shard.FindAsync(deployment, nodes))
+        {
+            await nodes.TextAsync(shard.Primary, Login.Operator, "ACL", "SETUSER", "default", "resetkeys");
+            try
+            {
+                await clients.WaitForAsync("events", HealthStatus.Unhealthy, "NOPERM");
+            }
+            finally
+            {
+                await nodes.TextAsync(shard.Primary, Login.Operator, "ACL", "SETUSER", "default", "allkeys");
+            }
+        }
+    }
 
     public sealed class Fixture() : RealFixture(new ClusterTopology(), Quick, 21100);
 }

@@ -23,6 +23,22 @@ public abstract class RealFixture(RedisTopology topology, RedisSettings settings
     public async Task<DrillResult> DrillAsync(DrillKind kind) =>
         await Verifier.DrillAsync(await RunningAsync(), kind, CancellationToken.None);
 
+    /// <summary>Runs an action while a node hangs, and then waits until the deployment is healthy again.</summary>
+    public async Task WhileFrozenAsync(RunningNode node, Func<Task> action)
+    {
+        await RealDeployment.ShAsync(node.Control!.Freeze!);
+        try
+        {
+            await action();
+        }
+        finally
+        {
+            await RealDeployment.ShAsync(node.Control.Thaw!);
+        }
+
+        await Eventually.TrueAsync(async () => (await CheckAsync()).All(check => check.Status != VerificationStatus.Failed));
+    }
+
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()

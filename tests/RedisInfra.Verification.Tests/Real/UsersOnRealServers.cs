@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification.Tests;
@@ -36,6 +37,18 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
         await nodes.TextAsync(deployment.Nodes[0], Login.Operator, "SET", "stock", "7");
         await fixture.CheckAsync();
         Assert.Equal("7", await nodes.TextAsync(deployment.Nodes[0], Login.Operator, "GETDEL", "stock"));
+    }
+
+    [RedisFact]
+    public async Task The_health_check_of_a_restricted_user_writes_only_under_the_prefix_that_it_is_given()
+    {
+        var connection = $"{(await fixture.RunningAsync()).ConnectionString},user=shop,password=secret-of-shop,configChannel=,tiebreaker=";
+        using var clients = new HostedClients(("own", connection, "shop:"), ("none", connection, null), ("foreign", connection, "audit:"));
+
+        await clients.WaitForAsync("own", HealthStatus.Healthy, "accepts writes");
+        await clients.WaitForAsync("none", HealthStatus.Healthy, "HealthCheckKeyPrefix");
+        await clients.WaitForAsync("foreign", HealthStatus.Unhealthy, "NOPERM");
+        Assert.NotSame(clients["own"], clients["none"]);
     }
 
     [RedisTheory]

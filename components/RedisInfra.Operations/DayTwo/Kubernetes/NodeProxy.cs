@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -97,7 +98,7 @@ internal sealed class NodeProxy(RunningDeployment deployment, INodeGateway gatew
     {
         var issuers = new X509Certificate2Collection();
         issuers.ImportFromPem(certificates.Certificate + "\n" + certificates.Authority);
-        return SslStreamCertificateContext.Create(TlsIdentity.Of(certificates), issuers, offline: true);
+        return SslStreamCertificateContext.Create(PemTls.IdentityOf(certificates.Certificate, certificates.Key), issuers, offline: true);
     }
 
     private async Task RelayWithRedirectsAsync(Stream client, Stream server, CancellationToken stop)

@@ -5,7 +5,7 @@ namespace RedisInfra.Verification;
 
 /// <summary>
 /// Simulates an application during a drill. Each of its two StackExchange.Redis clients runs a write loop and a read loop per shard. The
-/// clients use only the deployment's connection string, so they measure what a user of that string would see.
+/// clients connect through RedisInfra.Client, so they measure what a user of that package would see.
 /// </summary>
 internal sealed class DrillApplication : IAsyncDisposable
 {

@@ -1,10 +1,12 @@
 // A writer, a blocking read and a subscriber, with the settings of docs/how-to/clients.md. Each prints its name and the numbers that it gets.
 const Redis = require("ioredis");
 
-const sentinels = process.env.SENTINEL_ADDRS.split(",").map(address => address.split(":")).map(([host, port]) => ({ host, port: Number(port) }));
-const password = process.env.REDIS_PASSWORD;
-const connect = () => new Redis({ sentinels, name: process.env.SENTINEL_MASTER_NAME, password, sentinelPassword: password })
-  .on("error", error => console.error(error.message));
+const { SENTINEL_ADDRS, SENTINEL_MASTER_NAME: name, REDIS_ADDRS, REDIS_PASSWORD: password } = process.env;
+const nodes = (SENTINEL_ADDRS ?? REDIS_ADDRS).split(",").map(address => address.split(":")).map(([host, port]) => ({ host, port: Number(port) }));
+const options = { password, connectTimeout: 1000, socketTimeout: 3000 };
+const connect = () => (SENTINEL_ADDRS
+  ? new Redis({ sentinels: nodes, name, sentinelPassword: password, failoverDetector: true, ...options })
+  : new Redis.Cluster(nodes, { redisOptions: options })).on("error", error => console.error(error.message));
 
 async function repeat(step) {
   for (;;) {
@@ -15,10 +17,12 @@ async function repeat(step) {
 
 const [writer, reader, subscriber] = [connect(), connect(), connect()];
 repeat(async () => {
+  if (!await writer.exists("counter")) return; // the test keeps the subscriber idle at first
   const number = await writer.incr("counter");
-  await writer.lpush("ioredis", number);
+  await writer.lpush("{counter}ioredis", number);
   await writer.publish("ioredis", number);
   console.log("writer", number);
 });
-repeat(async () => console.log("reader", (await reader.blpop("ioredis", 0))[1]));
-subscriber.on("message", (_, number) => console.log("subscriber", number)).subscribe("ioredis");
+repeat(async () => console.log("reader", (await reader.blpop("{counter}ioredis", 1))?.[1] ?? 0));
+subscriber.on("message", (_, number) => console.log("subscriber", number));
+setInterval(() => subscriber.subscribe("ioredis").catch(error => console.error(error.message)), 1000);

@@ -7,9 +7,13 @@ import time
 import redis
 
 password = os.environ["REDIS_PASSWORD"]
-addresses = [(host, int(port)) for host, port in (address.split(":") for address in os.environ["SENTINEL_ADDRS"].split(","))]
-sentinel = redis.Sentinel(addresses, sentinel_kwargs={"password": password, "socket_timeout": 1})
-primary = sentinel.master_for(os.environ["SENTINEL_MASTER_NAME"], password=password, decode_responses=True)
+sentinels = os.environ.get("SENTINEL_ADDRS")
+addresses = [(host, int(port)) for host, port in (address.split(":") for address in (sentinels or os.environ["REDIS_ADDRS"]).split(","))]
+options = {"password": password, "socket_timeout": 3, "socket_connect_timeout": 1}
+if sentinels:
+    primary = redis.Sentinel(addresses, sentinel_kwargs=options).master_for(os.environ["SENTINEL_MASTER_NAME"], decode_responses=True, **options)
+else:
+    primary = redis.RedisCluster(startup_nodes=[redis.cluster.ClusterNode(*address) for address in addresses], decode_responses=True, **options)
 
 
 def report(name, number):
@@ -17,28 +21,35 @@ def report(name, number):
 
 
 def write():
+    if not primary.exists("counter"):
+        return  # the test keeps the subscriber idle at first
     number = primary.incr("counter")
-    primary.lpush("redis-py", number)
+    primary.lpush("{counter}redis-py", number)
     primary.publish("redis-py", number)
     report("writer", number)
 
 
 def read():
-    report("reader", primary.blpop("redis-py")[1])
+    if item := primary.blpop("{counter}redis-py", timeout=1):
+        report("reader", item[1])
 
 
 def subscribe():
-    with primary.pubsub(ignore_subscribe_messages=True) as messages:
+    with primary.pubsub() as messages:
         messages.subscribe("redis-py")
-        for message in messages.listen():
-            report("subscriber", message["data"])
+        while True:
+            if not (message := messages.get_message(timeout=1)):
+                messages.ping()
+                message = messages.get_message(timeout=None)
+            if message and message["type"] == "message":
+                report("subscriber", message["data"])
 
 
 def repeat(step):
     while True:
         try:
             step()
-        except redis.RedisError as error:
+        except (redis.RedisError, redis.exceptions.RedisClusterException) as error:
             sys.stderr.write(f"{error}\n")
         time.sleep(0.1)
 

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 public sealed class ConnectionSecretArgs
 {
     /// <summary>
-    /// A fixed name, for an application that this program does not deploy. That Secret is updated in place, and you restart the application. Default: a
+    /// A fixed name, for an application that mounts the Secret, or that this program does not deploy. That Secret is updated in place. Default: a
     /// generated name that changes with the content, which restarts the pods that use it.
     /// </summary>
     public Input<string>? Name { get; init; }
