@@ -23,7 +23,7 @@ internal static class CommandRevision
     public static Output<string> Of(Output<string> inputs, string readApplied, string probe) => Output.Unsecret(inputs.Apply(text =>
     {
         var digest = Digest.Of(text);
-        if (Placeholder.IsIn(text + readApplied))
+        if (Placeholder.IsIn(text) || Placeholder.IsIn(readApplied))
         {
             return New(digest);
         }

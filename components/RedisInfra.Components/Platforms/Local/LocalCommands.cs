@@ -36,14 +36,17 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
         return directories.Any(directory => File.Exists(Path.Combine(directory, "conf", "node.env"))) ? DeploymentEngine.Embedded : null;
     }
 
+    /// <summary>Returns the <see cref="FileBundle"/> that installs an entry point and other scripts.</summary>
+    public static string BundleOf(string entry, IEnumerable<KeyValuePair<string, string>> others) => others
+        .Aggregate(new FileBundle(), (all, script) => all.Add(script.Key, script.Value))
+        .Add(entry, InstalledScripts.Join(entry)[entry], "700")
+        .ToString();
+
     /// <summary>Registers the Command that installs the scripts. It is deleted last, and removes whatever an interrupted create left behind.</summary>
     /// <param name="entry">The script whose presence shows that the scripts are installed.</param>
-    /// <param name="others">The other scripts' contents, by file name.</param>
-    public Command Scripts(string entry, IEnumerable<KeyValuePair<string, string>> others)
+    /// <param name="bundle">The result of <see cref="BundleOf"/>.</param>
+    public Command Scripts(string entry, string bundle)
     {
-        var bundle = others.Aggregate(new FileBundle(), (all, script) => all.Add(script.Key, script.Value))
-            .Add(entry, InstalledScripts.Join(entry)[entry], "700")
-            .ToString();
         var hasOtherOwner = engine == DeploymentEngine.Pulumi ? $"[ -d {ShellWord.Of(_bin)} ] && {IsReplaced(_bin)}" : $"[ -f {Instance(_bin)} ]";
         var scripts = new LocalCommand($"{request.Name}-scripts", _bin, Output.Create(bundle))
         {
@@ -116,7 +119,7 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
     }
 
     private static Output<string> RevisionOf(LocalCommand command) => CommandRevision.Of(
-        Output.All([command.Bundle, .. command.RunsAgainAfter]).Apply(texts => string.Join('\n', texts)),
+        command.RunsAgainAfter.IsEmpty ? command.Bundle : Output.All([command.Bundle, .. command.RunsAgainAfter]).Apply(texts => string.Join('\n', texts)),
         $"cat {ShellWord.Of(Path.Combine(command.Directory, RevisionFile))}",
         command.Probe);
 

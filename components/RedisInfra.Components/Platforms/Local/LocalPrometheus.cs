@@ -20,7 +20,7 @@ internal sealed class LocalPrometheus(string home)
             .EndWith($"exec {Script("\"$1\"")}"));
         var commands = new LocalCommands(request, engine, home);
         var server = new LocalCommand($"{request.Name}-server", home, bundle) { Delete = Script("delete"), Probe = Script("probe") };
-        return commands.Register(server, commands.Scripts(Entry, [])).Resource;
+        return commands.Register(server, commands.Scripts(Entry, LocalCommands.BundleOf(Entry, []))).Resource;
     }
 
     /// <summary>Checks that Prometheus is installed and that no other process uses the port.</summary>

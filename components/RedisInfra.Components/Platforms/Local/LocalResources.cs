@@ -8,12 +8,15 @@ namespace RedisInfra.Components.Local;
 internal sealed class LocalResources(
     PlatformRequest request, RedisPlan plan, Credentials credentials, LocalLayout layout)
 {
+    // Built once, because the scripts are the same for every deployment and larger than all its other files.
+    private static readonly string s_scripts = LocalCommands.BundleOf(LocalLayout.Entry, InstalledScripts.OfNodes.AddRange(InstalledScripts.Join(LocalLayout.Partition)));
+
     private readonly LocalCommands _commands = new(request, request.Args.Platform.Engine, layout.Nodes);
 
     /// <summary>Registers all resources. The result resolves once the deployment has been bootstrapped.</summary>
     public DeployedNodes Register()
     {
-        var scripts = _commands.Scripts(LocalLayout.Entry, InstalledScripts.OfNodes.AddRange(InstalledScripts.Join(LocalLayout.Partition)));
+        var scripts = _commands.Scripts(LocalLayout.Entry, s_scripts);
         var (form, revision) = Form(scripts, Nodes(scripts));
         var formed = plan.Exporter is null ? form.Stdout : Output.Tuple(form.Stdout, Exporter(form).Stdout).Apply(t => t.Item1);
         return new(formed) { Revision = revision, TrackedInputs = [.. _commands.Revisions] };
