@@ -24,19 +24,19 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # Package versions and the compatibility tests need the history.
           persist-credentials: false
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       - name: Install micromamba, which installs Kubernetes and the newer servers
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Install the Pulumi CLI and its .NET language host
-        uses: pulumi/actions@v6
+        uses: pulumi/actions@v7
         with:
           pulumi-version: ^3
       # The tests turn plugin downloads off, so each plugin is installed here, in the version of its package.
@@ -52,8 +52,9 @@ jobs:
       - name: Install the keys that verify the test images' Debian packages
         run: sudo apt-get update -q && sudo apt-get install -yq debian-archive-keyring
       # The tests create network namespaces, which Ubuntu restricts for other users than root.
+      # The variables are named, because sudo-rs ignores a bare --preserve-env.
       - name: Build and test
-        run: sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/run
+        run: sudo --preserve-env=PULUMI_PACKAGES,PULUMI_SKIP_UPDATE_CHECK,DOTNET_ROOT,MAMBA_ROOT_PREFIX env "PATH=$PATH" "HOME=$HOME" .ci/run
 
   portable:
     strategy:
@@ -63,11 +64,11 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       # The default shell is PowerShell on Windows, where this name starts redisinfra.cmd.
