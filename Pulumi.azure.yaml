@@ -6,7 +6,7 @@ config:
   redisinfra:defaults:
     platform:
       kind: azure-managed-redis
-      location: westeurope
+      location: swedencentral
       network:
         # /subscriptions/<id>/resourceGroups/<group>/providers/Microsoft.Network/virtualNetworks/<network>/subnets/<subnet>
         subnet: /subscriptions/00000000-0000-0000-0000-000000000000/resourceGroups/network/providers/Microsoft.Network/virtualNetworks/hub/subnets/redis

@@ -10,7 +10,7 @@ config:
   redisinfra:cluster:
     aks:
       name: redis-prod
-      location: westeurope
+      location: swedencentral
       # Limit the API server to the addresses of your pipeline and your operators:
       # authorizedRanges: [203.0.113.0/24]
       # Sign in with Entra instead of the cluster's certificates. The identity that deploys must be in one of these groups:

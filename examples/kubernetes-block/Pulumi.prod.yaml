@@ -3,7 +3,7 @@ config:
   redisinfra:cluster:
     aks:
       name: cache-prod
-      location: westeurope
+      location: swedencentral
       authorizedRanges: [203.0.113.0/24]
       user: { vmSize: Standard_E4ds_v5, min: 3, max: 9 }
   redisinfra:deployments:

@@ -24,7 +24,7 @@ internal static partial class AksRules
         new("K2", "location",
             isBroken: settings => !settings.Existing && settings.Location.Length == 0,
             found: _ => null,
-            message: "must be an Azure region name in lower case, such as westeurope"),
+            message: "must be an Azure region name in lower case, such as swedencentral"),
         new("K2", "resourceGroup",
             isBroken: settings => settings is { Existing: true, ResourceGroup: null },
             found: _ => null,

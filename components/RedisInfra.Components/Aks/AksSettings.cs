@@ -22,7 +22,7 @@ public sealed record AksSettings
     /// <summary>Whether to use an existing cluster. Only its kubeconfig is fetched, so only its name and resource group are needed.</summary>
     public bool Existing { get; init; }
 
-    /// <summary>The region, such as <c>westeurope</c>, with three availability zones.</summary>
+    /// <summary>The region, such as <c>swedencentral</c>, with three availability zones.</summary>
     [Reference(IsGuarded = true)]
     public string Location { get; init; } = "";
 

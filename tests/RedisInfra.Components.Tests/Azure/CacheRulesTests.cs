@@ -194,7 +194,7 @@ public sealed class CacheRulesTests
     public void After_the_cutoff_a_new_cache_is_refused_and_an_existing_one_gets_a_warning()
     {
         var refused = Assert.Single(CachePlan(platform: Cache with { AcknowledgeRetirement = false }).Errors());
-        Assert.Contains("2026-10-01", refused.Message);
+        Assert.Contains("2026-04-01", refused.Message);
         Assert.Contains("`kind: azure-managed-redis`", refused.Message);
         Assert.Contains("acknowledgeRetirement: true", refused.Message);
         Assert.Empty(CachePlan(platform: Adopted).Errors());

@@ -88,6 +88,11 @@ public sealed class ManagedRedisRulesTests
             "platform.tags",
             ManagedPlan(platform: Managed with { Tags = Managed.Tags.Add("a/b", "c") }),
             ManagedPlan(platform: Managed with { Tags = Managed.Tags.Add("a.b", "c") })),
+        new("A10", "platform.tags", Tagged(13), Tagged(12)),
+        new("A10", "platform.tags", Tagged(13), Tagged(40, zone: Identity)),
+        new("A10", "platform.tags", Tagged(1, "cost center"), Tagged(1, "cost center", zone: Identity)),
+        new("A10", "platform.tags", Tagged(1, "1st"), Tagged(1, "cost-center")),
+        new("A10", "platform.tags", Tagged(12, access: Exported("vault", "group")), Tagged(11, access: Exported("vault", "group"))),
         new(
             "A11",
             "platform.access.entra",
@@ -376,6 +381,13 @@ public sealed class ManagedRedisRulesTests
 
     private static ManagedRedisPlatform Encrypted(string url, string identity) =>
         Managed with { CustomerManagedKey = new() { KeyUrl = url, Identity = identity } };
+
+    private static ManagedRedisPlan Tagged(int count, string name = "tag", string? zone = null, AzureAccess? access = null) => ManagedPlan(platform: Managed with
+    {
+        Tags = Managed.Tags.AddRange(Enumerable.Range(0, count).Select(number => KeyValuePair.Create($"{name}{number}", "value"))),
+        Network = new() { Subnet = Subnet, DnsZone = zone },
+        Access = access ?? new(),
+    });
 
     private static ManagedRedisPlan Keyed(AzureAccess access) => ManagedPlan(platform: Managed with { Access = access });
 

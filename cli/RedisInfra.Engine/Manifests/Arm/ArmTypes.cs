@@ -47,7 +47,7 @@ internal static class ArmTypes
         ["monitor:MetricAlert"] = new("Microsoft.Insights/metricAlerts", "2018-03-01", "ruleName") { Adapt = RenameCriteriaType },
         ["authorization:ManagementLockByScope"] = new("Microsoft.Authorization/locks", "2020-05-01", "lockName") { Scope = "scope" },
         ["authorization:RoleAssignment"] = new("Microsoft.Authorization/roleAssignments", "2022-04-01", "roleAssignmentName") { Scope = "scope" },
-        ["keyvault:Secret"] = new("Microsoft.KeyVault/vaults/secrets", "2024-11-01", "vaultName", "secretName"),
+        ["keyvault:Secret"] = new("Microsoft.KeyVault/vaults/secrets", "2026-02-01", "vaultName", "secretName"),
         ["managedidentity:UserAssignedIdentity"] = new("Microsoft.ManagedIdentity/userAssignedIdentities", "2023-01-31", "resourceName"),
         ["containerservice:ManagedCluster"] = new("Microsoft.ContainerService/managedClusters", Aks, "resourceName")
         {

@@ -53,7 +53,7 @@ internal static class AksChangeGuard
         new("K14", "location",
             isBroken: change => change.Location is { } location && !AzureChanges.SameRegion(location, change.Settings.Location),
             found: change => change.Settings.Location,
-            message: change => $"the cluster is in {change.Location}. Another region would replace it, and Azure would delete the disks of all volumes with it, "
+            message: change => $"the cluster is in {AzureChanges.RegionName(change.Location!)}. Another region would replace it, and Azure would delete the disks of all volumes with it, "
                 + $"so all Redis data in the cluster would be lost. {MoveData}") { Code = "cluster-replacement" },
     ];
 

@@ -11,8 +11,8 @@ namespace RedisInfra.Components;
 /// <summary>A managed Redis service on Azure. The planned topology is translated into a SKU and its options.</summary>
 public abstract record AzurePlatform : ServicePlatform
 {
-    /// <summary>The region, such as <c>westeurope</c>.</summary>
-    /// <example>westeurope</example>
+    /// <summary>The region, such as <c>swedencentral</c>.</summary>
+    /// <example>swedencentral</example>
     [Reference(IsGuarded = true)]
     public string Location { get; init; } = "";
 
@@ -166,7 +166,7 @@ public abstract record AzurePlatform : ServicePlatform
         Comment = "Replace with your region and subnet.",
         Settings =
         [
-            "location: westeurope",
+            "location: swedencentral",
             "network: { subnet: /subscriptions/00000000-0000-0000-0000-000000000000/resourceGroups/network/providers/Microsoft.Network/virtualNetworks/hub/subnets/redis }",
         ],
         IsManaged = true,

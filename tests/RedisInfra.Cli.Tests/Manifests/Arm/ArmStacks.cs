@@ -9,7 +9,7 @@ internal static class ArmStacks
         config:
           redisinfra:defaults:
             platform:
-              location: westeurope
+              location: swedencentral
               network: { subnet: {{Id}}/net/providers/Microsoft.Network/virtualNetworks/hub/subnets/redis }
               diagnostics: { workspace: {{Id}}/logs/providers/Microsoft.OperationalInsights/workspaces/logs }
               actionGroups: [{{Id}}/logs/providers/Microsoft.Insights/actionGroups/oncall]
@@ -27,7 +27,7 @@ internal static class ArmStacks
                 kind: azure-cache
                 acknowledgeRetirement: true
                 resourceGroup: shared
-                storage: { connectionString: "AccountName=s;AccountKey=secret-of-storage", location: westeurope }
+                storage: { connectionString: "AccountName=s;AccountKey=secret-of-storage", location: swedencentral }
                 maintenance: [{ day: sunday, startHour: 3 }]
             world:
               topology: { kind: replication, replicas: 1 }
@@ -44,7 +44,7 @@ internal static class ArmStacks
             aks:
               name: nodes
               adminGroups: [6f9619ff-8b86-d011-b42d-00c04fc964ff]
-              location: westeurope
+              location: swedencentral
               workspace: {{Id}}/logs/providers/Microsoft.OperationalInsights/workspaces/logs
               subnet: /subscriptions/11111111-0000-0000-0000-000000000000/resourceGroups/net/providers/Microsoft.Network/virtualNetworks/hub/subnets/nodes
           redisinfra:defaults: { platform: { kind: kubernetes }, memory: { limit: 256Mi } }
@@ -55,7 +55,7 @@ internal static class ArmStacks
     public const string Brackets = """
         config:
           redisinfra:cluster:
-            aks: { name: nodes, location: westeurope, tags: { "[all]": "[resourceGroup().id]", half: "[half", twice: "[[twice]", inner: "[a] b [c]" } }
+            aks: { name: nodes, location: swedencentral, tags: { "[all]": "[resourceGroup().id]", half: "[half", twice: "[[twice]", inner: "[a] b [c]" } }
           redisinfra:defaults: { platform: { kind: kubernetes }, memory: { limit: 256Mi } }
           redisinfra:deployments:
             cache: { topology: { kind: standalone } }
@@ -63,7 +63,7 @@ internal static class ArmStacks
               topology: { kind: replication, replicas: 1 }
               platform:
                 kind: azure-managed-redis
-                location: westeurope
+                location: swedencentral
                 network: { publicAccess: true }
                 tags: { "[all]": "[resourceGroup().id]", half: "[half", twice: "[[twice]", inner: "[a] b [c]" }
         """;
@@ -74,7 +74,7 @@ internal static class ArmStacks
           redisinfra:cluster:
             aks:
               name: resizing
-              location: westeurope
+              location: swedencentral
               user: { name: redis2, vmSize: Standard_E8ds_v5 }
               retiring: { name: redis }
               prometheus:

@@ -25,7 +25,7 @@ public sealed class ArmTemplateTests : IDisposable
             Assert.Equal(TypeOf(r).Count(c => c == '/'), name.StartsWith('[') ? 1 : name.Split('/').Length);
             Assert.DoesNotContain("", name.Split('/'));
             if (NeedsLocation(TypeOf(r)))
-                Assert.Contains((string?)r["location"], (string?[])["westeurope", "global"]);
+                Assert.Contains((string?)r["location"], (string?[])["swedencentral", "global"]);
         });
     }
 

@@ -50,7 +50,7 @@ internal sealed partial class Bicep(Scratch scratch)
         scratch.Write("template.bicepparam", "using './template.json'\n" + string.Concat(
             ((JsonObject)template["parameters"]!).Select(p => $"param {p.Key} = 'left-out'\n")));
         var (code, log) = await RunAsync(
-            "snapshot", "template.bicepparam", "--mode", "overwrite", "--location", "westeurope", "--subscription-id", "22222222-0000-0000-0000-000000000000");
+            "snapshot", "template.bicepparam", "--mode", "overwrite", "--location", "swedencentral", "--subscription-id", "22222222-0000-0000-0000-000000000000");
         Assert.True(code == 0, log);
         return [.. ((JsonArray)JsonNode.Parse(await File.ReadAllTextAsync(scratch["template.snapshot.json"]))!["predictedResources"]!).OfType<JsonObject>()];
     }

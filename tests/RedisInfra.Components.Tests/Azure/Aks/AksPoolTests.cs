@@ -42,7 +42,7 @@ public sealed class AksPoolTests
 
     [Fact]
     public async Task Another_region_is_refused_even_without_protection() => MessageAssert.Contains(
-        "aks.location: northeurope: ... West Europe ... all Redis data ... [cluster-replacement]",
+        "aks.location: northeurope: ... westeurope ... all Redis data ... [cluster-replacement]",
         await Refusal(AksDeployed.Settings with { Location = "northeurope", Protect = false }));
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed class ReplacementTests
         }
 
         MessageAssert.Contains(
-            $"orders.{change}: ... {previous.Nodes[0].Name} ... [service-replacement]",
+            $"orders.{change}: ... {previous.Nodes[0].Name} ... westeurope ... [service-replacement]",
             await AzureDeployed.RefusalOf(Replicated, settings, next, OnlyPrevious, previous));
         Assert.Contains(
             "orders-service",

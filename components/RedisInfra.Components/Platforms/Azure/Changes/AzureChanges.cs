@@ -53,9 +53,10 @@ internal static partial class AzureChanges
     public static Task<T> SettledAsync<T>(Func<Task<T>> read, Func<T, bool> isSettling, bool preview, TimeProvider clock) =>
         Polling.UntilAsync(read, state => preview || !isSettling(state), s_settleTimeout, s_pollInterval, clock, CancellationToken.None);
 
-    /// <summary>Compares two regions. Azure writes the same region as <c>West Europe</c> and as <c>westeurope</c>.</summary>
-    public static bool SameRegion(string left, string right) => string.Equals(
-        left.Replace(" ", "", StringComparison.Ordinal), right.Replace(" ", "", StringComparison.Ordinal), StringComparison.OrdinalIgnoreCase);
+    /// <summary>Returns a region as the settings write it. Azure writes the same region as <c>West Europe</c> and as <c>westeurope</c>.</summary>
+    public static string RegionName(string region) => region.Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant();
+
+    public static bool SameRegion(string left, string right) => RegionName(left) == RegionName(right);
 
     /// <summary>
     /// Whether an error message says that the requested resource does not exist. If the message has an error code, only the code counts, because a missing

@@ -26,7 +26,7 @@ internal static class ServiceMoveGuard
         }
 
         var (path, found) = ChangedSetting(plan, was, region);
-        var message = $"the service is {was.Name}, in {region} and the resource group {was.Group}. This change would replace it with an empty service, "
+        var message = $"the service is {was.Name}, in {AzureChanges.RegionName(region)} and the resource group {was.Group}. This change would replace it with an empty service, "
             + $"{plan.ServiceName} in {plan.GroupName}; restore the previous value. To make this change, create a second deployment, move the data, then remove this deployment (A14)";
         DeploymentRules.ThrowIfErrors(plan.Deployment, [new SettingError(path, found, message) { Code = "service-replacement" }]);
     }

@@ -2,11 +2,11 @@ namespace RedisInfra.Components.Azure;
 
 /// <summary>
 /// The retirement dates of Azure Cache for Redis in one cloud (R1). They come from the notice in Microsoft's own module for the resource
-/// (Azure/bicep-registry-modules, avm/res/cache/redis, 2026-08). Other sources say that existing customers can create caches for longer, and
+/// (Azure/bicep-registry-modules, avm/res/cache/redis, 2026-08). Secondary sources say that the cut-off for existing customers was withdrawn, and
 /// <c>acknowledgeRetirement</c> is for those customers.
 /// </summary>
 /// <param name="NewCustomers">The day from which new customers cannot create caches.</param>
-/// <param name="Creation">The day from which no customer can create caches.</param>
+/// <param name="Creation">The day from which a new cache needs <c>acknowledgeRetirement</c>.</param>
 /// <param name="Off">The day on which existing caches are turned off.</param>
 internal sealed record CacheRetirement(DateOnly NewCustomers, DateOnly Creation, DateOnly Off)
 {

@@ -13,7 +13,7 @@ internal static partial class AzureRules
         new("A1", "platform.location",
             isBroken: plan => !RegionPattern().IsMatch(plan.Platform.Location),
             found: plan => plan.Platform.Location,
-            message: "must be an Azure region name in lower case, such as westeurope"),
+            message: "must be an Azure region name in lower case, such as swedencentral"),
         new("A2", "topology.kind",
             isBroken: plan => plan.RequestedShape.Sentinels > 0,
             found: plan => plan.Topology.Kind,
@@ -95,6 +95,18 @@ internal static partial class AzureRules
             isBroken: plan => plan.Platform.Tags.Count > 40 || plan.Platform.Tags.Any(IsInvalidTag),
             found: _ => null,
             message: "must be at most 40 tags, with keys of 1 to 128 characters without < > % & \\ ? / and values of at most 256 characters"),
+        new("A10", "platform.tags",
+            isBroken: plan => CreatesZone(plan) && plan.Platform.Tags.Count > 12,
+            found: plan => string.Join(", ", plan.Platform.Tags.Keys),
+            message: "must be at most 12 tags, because a private DNS zone takes 15 and three are always set; remove some, or set `platform.network.dnsZone` to an existing zone"),
+        new("A10", "platform.tags",
+            isBroken: plan => CreatesZone(plan) && plan.Platform.Tags.Keys.Any(IsInvalidZoneTag),
+            found: plan => plan.Platform.Tags.Keys.First(IsInvalidZoneTag),
+            message: "must be ASCII without spaces, parentheses or a leading digit on a private DNS zone; rename the tag, or set `platform.network.dnsZone` to an existing zone"),
+        new("A10", "platform.tags",
+            isBroken: plan => plan.Platform.Access.KeyVault is not null && plan.Platform.Tags.Count > 11,
+            found: plan => string.Join(", ", plan.Platform.Tags.Keys),
+            message: "must be at most 11 tags with `platform.access.keyVault`, because a secret takes 15 and four are always set"),
         new("A11", "platform.access.entra",
             isBroken: plan => plan.Platform.Access.Entra.Any(e => !Guid.TryParse(e.ObjectId, out _)),
             found: plan => plan.Platform.Access.Entra.First(e => !Guid.TryParse(e.ObjectId, out _)).ObjectId,
@@ -173,6 +185,10 @@ internal static partial class AzureRules
 
     private static IEnumerable<string> ThresholdsWithoutMetric(AzurePlan plan) =>
         plan.Settings.Monitoring.Alerts.Thresholds.Keys.Except(AzureAlert.Rules, StringComparer.Ordinal);
+
+    private static bool CreatesZone(AzurePlan plan) => plan.Platform.Network is { Subnet: not null, DnsZone: null };
+
+    private static bool IsInvalidZoneTag(string key) => key is [>= '0' and <= '9', ..] || key.Any(c => c is ' ' or '(' or ')' || !char.IsAscii(c));
 
     private static bool IsInvalidTag(KeyValuePair<string, string> tag) =>
         tag.Key.Length is 0 or > 128 || tag.Value.Length > 256 || tag.Key.IndexOfAny(['<', '>', '%', '&', '\\', '?', '/']) >= 0;

@@ -33,9 +33,9 @@ internal static partial class CacheRules
         new("R1", "platform.kind",
             isBroken: plan => plan.Today < plan.Retirement.Off && IsTooLateToCreate(plan),
             found: plan => plan.Service.Kind,
-            message: plan => $"Azure stopped creating caches on {plan.Retirement.Creation:yyyy-MM-dd} and turns existing ones off on {plan.Retirement.Off:yyyy-MM-dd}; "
+            message: plan => $"Azure creates no caches for new customers since {plan.Retirement.NewCustomers:yyyy-MM-dd}, and turns existing ones off on {plan.Retirement.Off:yyyy-MM-dd}; "
                 + "use `kind: azure-managed-redis`. For an existing cache, set `platform.existing` to its resource id. "
-                + "If your subscription can still create caches, set `acknowledgeRetirement: true`"),
+                + "If your tenant had a cache before then, it may still create them, so set `acknowledgeRetirement: true`"),
         new("R1", "platform.kind",
             isBroken: plan => plan.Today >= plan.Retirement.Off,
             found: plan => plan.Service.Kind,
@@ -43,8 +43,7 @@ internal static partial class CacheRules
         new("R1", "platform.kind",
             isBroken: plan => plan.Today < plan.Retirement.Off && !IsTooLateToCreate(plan),
             found: _ => null,
-            message: plan => $"Azure Cache for Redis is being retired. Creating caches ends on {plan.Retirement.NewCustomers:yyyy-MM-dd} for new customers "
-                + $"and on {plan.Retirement.Creation:yyyy-MM-dd} for all customers. "
+            message: plan => $"Azure Cache for Redis is being retired. Creating caches ends on {plan.Retirement.NewCustomers:yyyy-MM-dd} for new customers. "
                 + $"Existing caches are turned off on {plan.Retirement.Off:yyyy-MM-dd}; plan the move to `azure-managed-redis`",
             isWarning: true),
         new("R1", "platform.existing",
