@@ -7,13 +7,18 @@ public sealed partial class TutorialTests
 {
     private const string EndOfBlock = "--- end of block ---";
 
-    [ClusterFact(Effort.Thorough)]
-    public async Task The_tutorial_leads_from_a_kubeconfig_to_a_verified_deployment()
+    [ClusterTheory(Effort.Thorough)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_tutorial_leads_from_a_kubeconfig_to_a_verified_deployment(bool withPulumi)
     {
         await using var data = await PulumiDeployment.CreateAsync();
         var (ns, project) = (data.Namespace, data.Pulumi.WithPulumiOnPath());
         await File.WriteAllTextAsync(Path.Combine(project.Root, "redisinfra"), $"#!/bin/sh\nexec dotnet '{project.Cli}' \"$@\"\n");
         var blocks = ShellBlock().Matches(Repository.Read("docs/tutorials/kubernetes.md")).Select(block => block.Groups["commands"].Value).ToList();
+        blocks = withPulumi
+            ? blocks.FindAll(block => !block.Contains("kubectl apply", StringComparison.Ordinal))
+            : blocks.ConvertAll(block => string.Join('\n', block.Split('\n').Where(line => !line.StartsWith("pulumi ", StringComparison.Ordinal))));
         var script = string.Join($"echo '{EndOfBlock}'\n", blocks).Replace("redis-tutorial", ns.Name, StringComparison.Ordinal);
 
         await ns.WithDiagnosticsAsync(async () =>
@@ -24,7 +29,8 @@ public sealed partial class TutorialTests
             var outputs = ChildProcess.AssertSucceeded(run, ["the tutorial"]).Split(EndOfBlock);
             string OutputOf(string command) => outputs[blocks.FindIndex(block => block.Contains(command, StringComparison.Ordinal))].Trim();
 
-            Assert.Matches(@"^[1-9]\d* checks passed$", OutputOf("stack output verification"));
+            if (withPulumi)
+                Assert.Matches(@"^[1-9]\d* checks passed$", OutputOf("stack output verification"));
             Assert.Contains("sessions-sentinel-2", OutputOf("redisinfra status"), StringComparison.Ordinal);
             Assert.Matches(@"crash\b.*\d", OutputOf("--drill crash"));
             Assert.EndsWith("hello", OutputOf("GET greeting"), StringComparison.Ordinal);
