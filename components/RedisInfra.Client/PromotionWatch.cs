@@ -44,7 +44,7 @@ internal sealed class PromotionWatch(TimeProvider time) : IDisposable
 
     private static void Disconnect(Node node)
     {
-        node.IsWaiting = false;
+        (node.IsWaiting, node.WasReplaced) = (false, true);
         foreach (var socket in node.Sockets.Values)
             socket.Close(timeout: 0);
     }
@@ -63,6 +63,9 @@ internal sealed class PromotionWatch(TimeProvider time) : IDisposable
             if (node.IsReplica && !isReplica)
                 _promoted = time.GetTimestamp();
             (node.IsReplica, node.IsWaiting) = (isReplica, false);
+            // The library may have chosen this node again before its demotion, and it skips a search for the primary while another one runs.
+            if (isReplica && node.WasReplaced)
+                node.WasReplaced = !await server.Multiplexer.ConfigureAsync();
         }
         catch (Exception e) when (e is RedisException or RedisCommandException or TimeoutException or OperationCanceledException or ObjectDisposedException)
         {
@@ -76,6 +79,7 @@ internal sealed class PromotionWatch(TimeProvider time) : IDisposable
         public ConcurrentDictionary<ConnectionType, Socket> Sockets { get; } = new();
         public Task Probe { get; set; } = Task.CompletedTask;
         public bool IsReplica { get; set; }
+        public bool WasReplaced { get; set; }
         public bool IsWaiting { get; set; }
 
         /// <summary>The timestamp of the first unanswered probe, or else of the last probe.</summary>

@@ -15,6 +15,9 @@ internal sealed class ApplicationClient : IApplicationClient
     /// <summary>The connect timeout. It is longer than StackExchange.Redis takes to give up when no node replies.</summary>
     private static readonly TimeSpan s_connectTimeout = TimeSpan.FromSeconds(60);
 
+    private static readonly TimeSpan s_refreshTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromMilliseconds(50);
+
     public static async Task<ApplicationClient> ConnectAsync(RunningDeployment deployment) => new(await OpenAsync(deployment));
 
     /// <summary>Connects through RedisInfra.Client, as a user's application does.</summary>
@@ -37,7 +40,8 @@ internal sealed class ApplicationClient : IApplicationClient
     {
         try
         {
-            await _multiplexer.ConfigureAsync();
+            // The library does nothing while an earlier search still waits for the failed node.
+            await Polling.UntilAsync(() => _multiplexer.ConfigureAsync(), ran => ran, s_refreshTimeout, s_refreshInterval, TimeProvider.System, CancellationToken.None);
         }
         catch (Exception e) when (RedisFailure.Is(e))
         {

@@ -21,17 +21,17 @@ internal sealed record WriteTally(long Acknowledged, long AcknowledgedLost, long
         var tally = new WriteTally(0, 0, 0, 0);
         foreach (var batch in writes.Chunk(BatchSize))
         {
-            var values = await RepeatOnTimeoutAsync(() => Task.WhenAll(batch.Select(w => client.GetAsync(w.Key))), time).Unwrap();
+            var values = await RepeatAsync(() => Task.WhenAll(batch.Select(w => client.GetAsync(w.Key))), time).Unwrap();
             foreach (var (write, value) in batch.Zip(values))
                 tally = tally.Add(write.Outcome == WriteOutcome.Acknowledged, string.Equals(value, write.Key, StringComparison.Ordinal), excused(write));
-            await RepeatOnTimeoutAsync(() => Task.WhenAll(batch.Select(w => client.DeleteAsync(w.Key))), time);
+            await RepeatAsync(() => Task.WhenAll(batch.Select(w => client.DeleteAsync(w.Key))), time);
         }
 
         return tally;
     }
 
     // The client has an application's timeout of one second, which a whole batch can exceed on a busy machine. Returns the batch that succeeded.
-    private static async Task<TBatch> RepeatOnTimeoutAsync<TBatch>(Func<TBatch> send, TimeProvider time)
+    private static async Task<TBatch> RepeatAsync<TBatch>(Func<TBatch> send, TimeProvider time)
         where TBatch : Task
     {
         for (var attempt = 1; ; attempt++)
@@ -42,9 +42,9 @@ internal sealed record WriteTally(long Acknowledged, long AcknowledgedLost, long
                 await batch.WaitAsync(s_timeout, time);
                 return batch;
             }
-            catch (RedisTimeoutException) when (attempt < Attempts)
+            catch (Exception e) when (e is RedisTimeoutException or RedisConnectionException && attempt < Attempts)
             {
-                // Reading and deleting a key can both be repeated.
+                // Reading and deleting a key can both be repeated. A connection fails when the old primary is demoted.
             }
         }
     }
