@@ -15,6 +15,7 @@ public sealed class DeploymentSet
     private readonly Lock _lock = new();
     private readonly Dictionary<string, string> _names = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<(string Providers, string Thing), string> _claims = [];
+    private readonly List<(Resource? Parent, string Name, Func<string?> Place)> _components = [];
 
     /// <summary>The deployments of the running Pulumi program. One process can run several programs, and each has its own set.</summary>
     internal static DeploymentSet OfProgram => s_ofPrograms.GetValue(Deployment.Instance, _ => new DeploymentSet());
@@ -44,6 +45,22 @@ public sealed class DeploymentSet
                 .. ReserveNames(name, "a Prometheus", [name]),
                 .. ReserveClaims([new("monitoring.prometheus.port", string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}"), name)], ""),
             ];
+        }
+    }
+
+    /// <summary>Refuses a component whose data would be that of another. Pulumi allows a repeated name under another type of parent.</summary>
+    /// <param name="place">Returns the <see cref="PlannedDeployment.DataPlace"/>. It is called only for a repeated name.</param>
+    internal IEnumerable<SettingError> AddComponent(string name, Resource? parent, Func<string?> place)
+    {
+        static string Under(Resource? owner) => RenameRules.Under(owner is null ? null : $"{owner.GetResourceType()}::{owner.GetResourceName()}");
+
+        lock (_lock)
+        {
+            _components.Add((parent, name, place));
+            var twin = _components.Find(other => other.Name == name && other.Parent != parent && place() is { } own && other.Place() == own);
+            return twin.Name is null
+                ? []
+                : [new("", name, $"the components {Under(twin.Parent)} and {Under(parent)} have this name, so they would share their data; rename the new one") { Code = "name-conflict" }];
         }
     }
 

@@ -11,6 +11,9 @@ internal static class PulumiCli
     /// <summary>The first release whose .NET language host passes the project's root directory to the program.</summary>
     public static Version MinimumVersion { get; } = new(3, 188, 0);
 
+    /// <summary>False for an inline program of the Automation API, and for a component provider.</summary>
+    public static bool StartedThisProcess => Environment.GetEnvironmentVariable("PULUMI_MONITOR") is { Length: > 0 };
+
     /// <summary>Looks for the CLI on the PATH and asks for its version.</summary>
     public static HostNeed Need
     {
@@ -37,8 +40,8 @@ internal static class PulumiCli
         }
         catch (InvalidOperationException e)
         {
-            // An inline program and a component provider never get the directory. The CLI sets this variable only for a program that it starts.
-            return Environment.GetEnvironmentVariable("PULUMI_MONITOR") is { Length: > 0 }
+            // An inline program and a component provider never get the directory.
+            return StartedThisProcess
                 ? throw new RunException($"this Pulumi CLI is too old. Install version {MinimumVersion} or later: {Download} [pulumi-too-old]", e)
                 : Directory.GetCurrentDirectory();
         }

@@ -72,7 +72,7 @@ public sealed class Redis : ComponentResource
         PartialError = Registered.Apply(d => PartialUpdate.FindErrorAsync(Args.Checked, d));
         _ = Registered.Apply(d =>
         {
-            if (Args.Checked?.Own is { } own)
+            if (setup.Update is { } own)
                 ComponentUpdate.FinishWhenRunning(own, [this], args.Settings.Verification);
             return d;
         });
@@ -160,6 +160,9 @@ public sealed class Redis : ComponentResource
     internal Output<PlatformDeployment> Registered { get; }
 
     internal PlatformDeployment Deployed => _setup.Deployed!;
+
+    /// <inheritdoc cref="RedisSetup.Memory"/>
+    internal ComponentMemory? Memory => _setup.Memory;
 
     /// <inheritdoc cref="RedisSetup.HasOutputs"/>
     internal bool HasOutputArgs => _setup.HasOutputs;

@@ -28,7 +28,7 @@ public sealed class RedisArgs : ResourceArgs
 
     /// <summary>
     /// Consent to one change that gives up data, or to a loss of keys. The error that refuses such an update prints the value, which is valid for
-    /// that change only. <c>unprotect</c> lets a production deployment turn <see cref="KubernetesPlatform.Protect"/> off. Default: none.
+    /// that change only. <c>unprotect</c> lifts the protection of a production deployment, on Kubernetes together with <see cref="KubernetesPlatform.Protect"/>. Default: none.
     /// </summary>
     public string? Confirm { get; init; }
 

@@ -38,35 +38,46 @@ internal sealed class RedisSetup
     /// <summary>Null until the children are registered.</summary>
     public PlatformDeployment? Deployed { get; private set; }
 
+    /// <summary>Null under mocks and the embedded engine.</summary>
+    public ComponentMemory? Memory { get; private set; }
+
+    /// <summary>The update that the component runs by itself. Null for a stack file, which has one update for all its deployments.</summary>
+    public PulumiUpdate? Update { get; private set; }
+
     /// <summary>Whether <see cref="Args"/> may still change, because a reference is an output.</summary>
     public bool HasOutputs => _references.HasOutputs;
 
     public ComponentResourceOptions Options =>
-        _children.AddTo(ReplaceableChildren.Unprotect(Args.Platform, _options), (child, args) => Args.Platform.Patch(_name, child, args));
+        _children.AddTo(ChildProtection.AddTo(_options, Args.Platform, runsGuards: IsDeferred), (child, args) => Args.Platform.Patch(Args, child, args));
 
     private bool IsDeferred { get; }
 
     private bool PlansAgain => HasOutputs || (IsDeferred && _given.Platform.AsksMachine);
 
     /// <summary>Registers the children, now or in the background. The result is known in every preview.</summary>
-    public Output<PlatformDeployment> Deploy(Redis redis) => IsDeferred ? _children.Defer(redis, () => DeployAsync(redis)) : Output.Create(Register(redis));
+    public Output<PlatformDeployment> Deploy(Redis redis)
+    {
+        if (IsDeferred)
+            return _children.Defer(redis, () => DeployAsync(redis));
+        Memory = HostInspection.IsEnabled ? new(redis, isOfStack: true) : null;
+        return Output.Create(Register(redis));
+    }
 
     private async Task<PlatformDeployment> DeployAsync(Redis redis)
     {
         var hasEngine = await HostInspection.HasEngine;
-        var memory = hasEngine ? new ReferenceMemory(_name, redis) : null;
-        var identity = hasEngine ? new ComponentIdentity(redis) : null;
-        var references = await _references.ResolveAsync(_name, memory);
+        Memory = hasEngine ? new(redis, isOfStack: false) : null;
+        var references = await _references.ResolveAsync(_name, redis);
         var args = PlansAgain ? ValidateAndPlan(OnThisMachine(_given.With(references), hasEngine), isFinal: true) : Args;
-        if (identity is not null)
+        if (hasEngine)
         {
-            var previous = new ComponentMemory(redis);
             var located = args.With(await _children.Register(references, () => args.Platform.LocateAsync(new(_name, redis, args), _options)), args.Plan);
-            args = references.PostponesGuards ? args : await ComponentUpdate.BeginAsync(located, identity, previous);
+            if (!references.PostponesGuards)
+                (Update, args) = await ComponentUpdate.BeginAsync(redis, located, _options?.Parent);
         }
 
         Args = args;
-        _references.Remember(references, memory);
+        _references.Remember();
         var deployed = Register(redis);
         if (hasEngine)
             _ = new DeletionGuard(redis, deployed.Bootstrapped, _options);
@@ -100,6 +111,8 @@ internal sealed class RedisSetup
         }
 
         var plan = args.Platform.Plan(_name, args);
+        if (!references.PostponesGuards)
+            Check(DeploymentSet.OfProgram.AddComponent(_name, _options?.Parent, () => args.Platform.Describe(args.Topology, args.Settings, plan).DataPlace));
         Check([.. args.Platform.Check(plan, args.Settings), .. isFinal ? DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(_options)) : []]);
         if (args.Advise && isFinal)
         {

@@ -53,7 +53,7 @@ public sealed class RedisDeployments
         {
             return register();
         }
-        catch (Exception e) when (e is SettingsException or RunException)
+        catch (Exception e) when (e is SettingsException or RunException or CommandException)
         {
             throw SecretTexts.Hide(e as RunException ?? new RunException(e.Message, e));
         }

@@ -215,6 +215,25 @@ public sealed class OwnProgramTests
         await Refused(() => New("a", new LocalPlatform()), () => New("a-node-0", new LocalPlatform(), port: 7000)));
 
     [Fact]
+    public async Task A_repeated_name_is_refused_only_where_the_data_would_be_shared()
+    {
+        static ComponentResourceOptions Under(string type) => new() { Parent = new ComponentResource($"shop:index:{type}", "team") };
+        var azure = new ManagedRedisPlatform { Location = "westeurope", Network = new() { Subnet = Azure.AzureSamples.Subnet } };
+        foreach (var platform in new RedisPlatform[] { new LocalPlatform(), s_docker, azure })
+        {
+            IMocks mocks = platform == azure ? new Azure.AzureMocks(preview: false) : new RecordingMocks();
+            var error = await Assert.ThrowsAsync<RunException>(() => Deployment.TestAsync(mocks, new TestOptions { IsPreview = false }, () =>
+            {
+                New("a", platform, new ReplicationTopology { Replicas = 1 }, options: Under("Carts"));
+                New("a", platform, new ReplicationTopology { Replicas = 1 }, options: Under("Orders"));
+            }));
+            MessageAssert.Contains("`shop:index:Carts::team` ... `shop:index:Orders::team` ... [name-conflict]", error.Message);
+        }
+
+        await Run(() => New("a", new KubernetesPlatform(), options: Under("Carts")), () => New("a", new KubernetesPlatform { Namespace = "other" }, options: Under("Orders")));
+    }
+
+    [Fact]
     public async Task An_alias_must_be_unique_only_within_its_Kubernetes_cluster()
     {
         var platform = new KubernetesPlatform { Alias = "redis-master" };

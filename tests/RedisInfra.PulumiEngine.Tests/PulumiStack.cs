@@ -101,9 +101,21 @@ internal sealed class PulumiStack : IAsyncDisposable
         return run;
     }
 
-    /// <summary>An update that must succeed. It skips the preview, which would run the program and every plugin a second time.</summary>
-    public Task<ProcessResult> Up(params string[] options) => Succeeds(["up", "--yes", "--skip-preview", .. options]);
+    /// <summary>An update that must succeed. Only the thorough run includes its preview, which runs the program and every plugin a second time.</summary>
+    public Task<ProcessResult> Up(params string[] options) => Efforts.Thorough ? PreviewAndUp(options) : PreviewAndUp(["--skip-preview", .. options]);
 
+    public Task<ProcessResult> PreviewAndUp(params string[] options) => Succeeds(["up", "--yes", .. options]);
+
+    /// <summary>Saves the plan of a preview, and applies it. Returns what both commands printed.</summary>
+    public async Task<string> UpWithPlan()
+    {
+        Environment["PULUMI_EXPERIMENTAL"] = "true";
+        var printed = $"{await Succeeds("preview", "--diff", "--save-plan", "plan.json")}{await Up("--diff", "--plan", "plan.json")}";
+        Environment.Remove("PULUMI_EXPERIMENTAL");
+        return printed;
+    }
+
+    /// <summary>An update that must fail. It has no preview, as under the Automation API, so that the failure can reach the state.</summary>
     public Task<ProcessResult> UpFails(params string[] options) => Fails(["up", "--yes", "--skip-preview", .. options]);
 
     public Task<ProcessResult> Destroy() => Succeeds("destroy", "--yes", "--skip-preview");

@@ -1,4 +1,6 @@
 using Pulumi;
+using Pulumi.Command.Local;
+using Pulumi.Utilities;
 using RedisInfra.Components;
 using RedisInfra.Topology;
 
@@ -10,14 +12,32 @@ internal static class BareComponent
     public static IDictionary<string, object?> Define()
     {
         var config = new Config();
-        var isProduction = config.GetBoolean("production") ?? false;
-        var (platform, directives) = (new LocalPlatform(), new RedisSettings().Directives);
         if (config.GetBoolean("removed") == true)
             return new Dictionary<string, object?>();
         var options = new ComponentResourceOptions { Protect = config.GetBoolean("protect") };
+        if (config.Get("parent") is { } type)
+            options.Parent = new ComponentResource($"sample:index:{type}", "first", new() { Protect = config.GetBoolean("protectParent") });
         if (config.Get("alias") is { } previousName)
             options.Aliases.Add(new Alias { Name = previousName });
-        _ = new Redis(config.Get("name") ?? "cache", new RedisArgs
+        if (config.GetBoolean("wasAtRoot") == true)
+            options.Aliases.Add(new Alias { NoParent = true });
+        var redis = new Redis(config.Get("name") ?? "cache", ArgsOf(config, config.GetInt32("port") ?? 12100), options);
+        if (config.GetBoolean("twin") == true)
+            _ = new Redis("cache", ArgsOf(config, 12300), new() { Parent = new ComponentResource("sample:index:Twin", "second") });
+        if (config.Get("unrelated") is { } command)
+            _ = new Command("unrelated", new() { Create = command });
+        if (config.Get("application") is { } dependent)
+            _ = new Command("application", new() { Create = dependent }, new() { DependsOn = { redis } });
+        if (config.GetBoolean("blocks") == true && Task.WaitAny([OutputUtilities.GetValueAsync(redis.Uri)], TimeSpan.FromSeconds(29)) < 0)
+            Console.WriteLine("still blocked");
+        return new Dictionary<string, object?>();
+    }
+
+    private static RedisArgs ArgsOf(Config config, int port)
+    {
+        var isProduction = config.GetBoolean("production") ?? false;
+        var (platform, directives) = (new LocalPlatform(), new RedisSettings().Directives);
+        return new()
         {
             Topology = config.Get("topology") switch
             {
@@ -28,14 +48,14 @@ internal static class BareComponent
             Platform = config.Get("platform") switch
             {
                 "kubernetes" => new KubernetesPlatform(),
-                "docker" => new DockerPlatform { Image = config.Require("image") },
+                "docker" => new DockerPlatform { ImageFrom = Output.CreateSecret(config.Require("image")), Subnet = "10.128.0.0/11" },
                 _ => platform with { Directory = config.Get("directory") ?? platform.Directory },
             },
             Settings = new()
             {
-                Tls = new() { Because = isProduction ? "loopback only" : null },
+                Tls = new() { Enabled = config.GetBoolean("tls") ?? false, Because = isProduction ? "loopback only" : null },
                 Monitoring = new() { Enabled = isProduction },
-                Networking = new() { Port = config.GetInt32("port") ?? 12100 },
+                Networking = new() { Port = port },
                 Directives = config.GetInt32("databases") is { } databases ? directives.Add("databases", databases) : directives,
                 Verification = new() { Drills = config.GetBoolean("drill") == true ? [DrillKind.Restart] : [] },
             },
@@ -43,7 +63,6 @@ internal static class BareComponent
             Advise = config.GetBoolean("advise") ?? false,
             Confirm = config.Get("confirm"),
             Verify = config.GetBoolean("verify") ?? true,
-        }, options);
-        return new Dictionary<string, object?>();
+        };
     }
 }

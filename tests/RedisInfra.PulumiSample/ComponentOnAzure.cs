@@ -20,6 +20,8 @@ internal static class ComponentOnAzure
         });
         if (new Config().GetBoolean("application") != false)
             _ = new Command("application", new() { Create = "getent hosts \"${REDIS%%:*}\"", Environment = { ["REDIS"] = cache.ConnectionString } });
+        if (new Config().Get("unrelated") is { } command)
+            _ = new Command("unrelated", new() { Create = command });
         return new Dictionary<string, object?>();
     }
 }

@@ -13,6 +13,8 @@ internal static class ComponentWithSettings
         var deployment = StackConfig.Read(settings, Directory.GetCurrentDirectory(), Deployment.Instance.StackName).Deployments.Single();
         var provider = new Pulumi.Kubernetes.Provider("cluster", new() { Context = "redisinfra-test", EnableConfigMapMutable = true, EnableSecretMutable = true });
         _ = new Redis(deployment.Name, deployment.ToArgs(), new ComponentResourceOptions { Providers = { provider } });
+        if (new Config().GetBoolean("twin") == true)
+            _ = new Redis(deployment.Name, deployment.ToArgs(), new() { Parent = new ComponentResource("sample:index:Twin", "second"), Providers = { provider } });
         return new Dictionary<string, object?>();
     }
 }

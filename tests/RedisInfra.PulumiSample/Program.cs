@@ -1,7 +1,7 @@
 using Pulumi;
 using RedisInfra.PulumiSample;
 
-return await Deployment.RunAsync(() => new Config().Require("scenario") switch
+return await InlineHost.RunAsync(() => new Config().Require("scenario") switch
 {
     "graph" => Scenarios.Graph(),
     "before" => Scenarios.Changes(changed: false),

@@ -48,9 +48,6 @@ internal sealed class Session : EngineSession
         return new(Project, Stack, Services.Definition.Read, Passphrases.Decrypt, Passphrases.Encrypt);
     }
 
-    /// <summary>Returns a new session with additional <c>-c</c> overrides.</summary>
-    public Session With(IEnumerable<ConfigOverride> more) => new(Services, Project, Stack, [.. Overrides, .. more]);
-
     public override Task<int> ApplyRotationAsync(CancellationToken stop) => new TerminalUpdate(this, new() { Yes = true, SkipDrills = true }, stop).RunAsync();
 
     /// <summary>Recovers the nodes from the faults of an interrupted drill. The caller holds the stack's lock.</summary>

@@ -30,8 +30,8 @@ internal static class EmbeddedPreflight
             RetainsData = platform => !deletesData && StackPreflight.RetainsData(platform),
         };
 
-    public static UpdateVerifier Verifier(EngineSession session, IRunView view) =>
-        new(session.Services.Verification, session.DrillJournal, new(view.Print, view.Progress), view.Print) { View = view };
+    public static UpdateSequence Sequence(EngineSession session, PreflightRequest request, IRunView view, CancellationToken stop) =>
+        new(request, new(session.Services.Verification, session.DrillJournal, new(view.Print, view.Progress), view.Print) { View = view }, stop);
 
     /// <summary>Prints the guards' advice, unless they refuse the update.</summary>
     /// <exception cref="SettingsException">A guard refuses the update.</exception>

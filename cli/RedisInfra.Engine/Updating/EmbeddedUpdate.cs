@@ -8,21 +8,8 @@ using RedisInfra.Verification;
 namespace RedisInfra.Engine;
 
 /// <summary>The embedded engine's part in the <see cref="UpdateSequence"/>. A subclass asks for consent and reports the results.</summary>
-internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, EmbeddedUpdateOptions options, CancellationToken stop) : IUpdateEngine
+internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, EmbeddedUpdateOptions options, CancellationToken stop)
 {
-    // RunAsync sets these before the sequence begins.
-    private StackFile _file = null!;
-    private StackConfig _config = null!;
-    private StateStore _store = null!;
-    private StackEngine _engine = null!;
-
-    private Plan _plan = new([], []);
-    private ImmutableArray<DeploymentUpdate> _updates = [];
-    private Outcome? _outcome;
-
-    /// <summary>The nodes after which <c>--canary</c> stopped the update.</summary>
-    private IReadOnlyCollection<string> _canaryNodes = [];
-
     protected IRunView View => view;
 
     protected CancellationToken Stop => stop;
@@ -30,56 +17,30 @@ internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, Emb
     /// <returns>The command's exit code.</returns>
     public async Task<int> RunAsync()
     {
-        (_file, _config) = session.Configure();
-        using var store = _store = session.OpenStore(_file.EncryptionSalt);
-        using var engine = _engine = session.CreateEngine();
+        var (file, config) = session.Configure();
+        using var store = session.OpenStore(file.EncryptionSalt);
+        using var engine = session.CreateEngine();
         engine.DeletesData = options.DeleteData;
-        var request = EmbeddedPreflight.Request(session, _config, store.State, options.DeleteData, stop);
-        if (await new UpdateSequence(request, this, EmbeddedPreflight.Verifier(session, view)).RunAsync(stop) is not { } report)
-            return ExitCodes.Failed;
-        await FinishAsync(report);
-        return report.Passed ? ExitCodes.Done : ExitCodes.Failed;
-    }
-
-    public async Task<bool> PlanAsync()
-    {
-        _plan = await view.WhileAsync("planning", () => _engine.PlanAsync(session.Run, _store.State));
-        CheckPlan(_plan, _file);
-        return _plan.Changes.Any();
-    }
-
-    public async Task<bool> ApproveAsync(PreflightResult verdict)
-    {
+        var sequence = EmbeddedPreflight.Sequence(session, EmbeddedPreflight.Request(session, config, store.State, options.DeleteData, stop), view, stop);
+        Plan plan = new([], []);
+        var verdict = await sequence.GuardAsync(async () =>
+        {
+            plan = await view.WhileAsync("planning", () => engine.PlanAsync(session.Run, store.State));
+            CheckPlan(plan, file);
+            return plan.Changes.Any();
+        });
         EmbeddedPreflight.Enforce(session, verdict);
-        return await ConfirmAsync(_plan, _file, _config, _store.State, verdict.Unconfirmed);
-    }
+        if (!await ConfirmAsync(plan, file, config, store.State, verdict.Unconfirmed))
+            return ExitCodes.Failed;
+        await sequence.BeginAsync();
 
-    public async Task<AppliedUpdate?> ApplyAsync(ImmutableArray<DeploymentUpdate> updates)
-    {
         // Save the key counts before any change, so that the next run has them even if this one is killed.
-        _updates = updates;
-        _store.SetCounts(KeyRecords.Write(KeyRecords.Read(_store.State).SetItems(updates.KeysByName(update => update.Expected)).Without(_plan)));
-
-        var outcome = _outcome = await DeployAsync();
-        var stoppedAtCanary = _canaryNodes.Count > 0;
-        if (!outcome.Succeeded && !stoppedAtCanary)
-        {
-            ReportFailures(outcome);
-            return null;
-        }
-
-        if (stoppedAtCanary)
-            _store.SetOutputs(_store.State.Outputs with { Failures = [] }); // stopping after the canary is not a failure
-        PrintOutputs(_store.State.Outputs);
-
-        var verification = _config.Verification;
-        return new(
-            [.. session.Targets(_store.State).Select(running => new AppliedDeployment(running, HasChanged: outcome.ChangedAnything && !stoppedAtCanary))],
-            options.SkipDrills ? new([]) : new(verification.Drills) { Workloads = verification.Workloads, Budgets = verification.Budgets },
-            stoppedAtCanary ? UpdateCompletion.Partial : UpdateCompletion.Complete)
-        {
-            AcceptsLoss = options.AcceptLoss,
-        };
+        store.SetCounts(KeyRecords.Write(KeyRecords.Read(store.State).SetItems(sequence.Updates.KeysByName(update => update.Expected)).Without(plan)));
+        var (outcome, canaryNodes) = await DeployAsync(engine, store, plan);
+        if (outcome.Succeeded || canaryNodes.Count > 0)
+            return await FinishAsync(sequence, store, config.Verification, outcome, canaryNodes);
+        ReportFailures(outcome);
+        return ExitCodes.Failed;
     }
 
     /// <exception cref="CommandException">This plan must not be applied.</exception>
@@ -103,29 +64,41 @@ internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, Emb
     /// <param name="losses">The consents that would accept the lost keys.</param>
     protected abstract Task ReportResultAsync(Outcome outcome, VerificationReport report, ImmutableArray<Confirmation> losses, IReadOnlyCollection<string> canaryNodes);
 
-    private async Task<Outcome> DeployAsync()
+    /// <returns>The outcome, and the nodes after which <c>--canary</c> stopped the update.</returns>
+    private async Task<(Outcome Outcome, IReadOnlyCollection<string> CanaryNodes)> DeployAsync(StackEngine engine, StateStore store, Plan plan)
     {
         var began = session.Time.GetTimestamp();
         ImmutableHashSet<string> canaryCandidates = [];
         if (options.Canary)
-            canaryCandidates = [.. session.Targets(_store.State).SelectMany(d => d.DataNodes).Select(node => node.Name)];
+            canaryCandidates = [.. session.Targets(store.State).SelectMany(d => d.DataNodes).Select(node => node.Name)];
         using var stopUpdate = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var canary = new Canary(view, canaryCandidates, stopUpdate);
 
-        var outcome = await view.WhileAsync("deploying", () => _engine.ApplyAsync(session.Run, _store, _plan, canary, stopUpdate.Token));
+        var outcome = await view.WhileAsync("deploying", () => engine.ApplyAsync(session.Run, store, plan, canary, stopUpdate.Token));
         PrintSummary(outcome, session.Time.GetElapsedTime(began));
-        if (outcome.Failures.IsEmpty && !stop.IsCancellationRequested)
-            _canaryNodes = canary.Nodes;
-        return outcome;
+        return (outcome, outcome.Failures.IsEmpty && !stop.IsCancellationRequested ? canary.Nodes : []);
     }
 
-    private async Task FinishAsync(VerificationReport report)
+    private async Task<int> FinishAsync(UpdateSequence sequence, StateStore store, VerificationConfig verification, Outcome outcome, IReadOnlyCollection<string> canaryNodes)
     {
-        SwitchoverCosts.Save(session.Paths, report);
-        _store.SetCounts(KeyRecords.Write(_updates.KeysByName(update => update.Expected)));
-        if (report.Passed)
-            _store.Close();
+        var stoppedAtCanary = canaryNodes.Count > 0;
+        if (stoppedAtCanary)
+            store.SetOutputs(store.State.Outputs with { Failures = [] }); // stopping after the canary is not a failure
+        PrintOutputs(store.State.Outputs);
 
-        await ReportResultAsync(_outcome!, report, _updates.KeyLossesIn(report), _canaryNodes);
+        var report = await sequence.FinishAsync(new(
+            [.. session.Targets(store.State).Select(running => new AppliedDeployment(running, HasChanged: outcome.ChangedAnything && !stoppedAtCanary))],
+            options.SkipDrills ? new([]) : new(verification.Drills) { Workloads = verification.Workloads, Budgets = verification.Budgets },
+            stoppedAtCanary ? UpdateCompletion.Partial : UpdateCompletion.Complete)
+        {
+            AcceptsLoss = options.AcceptLoss,
+        });
+        SwitchoverCosts.Save(session.Paths, report);
+        store.SetCounts(KeyRecords.Write(sequence.Updates.KeysByName(update => update.Expected)));
+        if (report.Passed)
+            store.Close();
+
+        await ReportResultAsync(outcome, report, sequence.Updates.KeyLossesIn(report), canaryNodes);
+        return report.Passed ? ExitCodes.Done : ExitCodes.Failed;
     }
 }

@@ -133,10 +133,9 @@ public sealed class AksCluster : ComponentResource
 
     private async Task<Output<string>> RegisterLaterAsync(AksClusterArgs args, ReferenceSet references)
     {
-        var memory = await HostInspection.HasEngine ? new ReferenceMemory(_name, this) : null;
-        _references = await references.ResolveAsync(_name, memory);
+        _references = await references.ResolveAsync(_name, this);
         _settings = Validated(_name, args.Settings, _references);
-        references.Remember(_references, memory);
+        references.Remember();
         return RegisterUnlessExisting(args);
     }
 

@@ -9,8 +9,25 @@ namespace RedisInfra.Components;
 /// <summary>Where a deployment runs. A platform translates any plan into resources and does not depend on a specific topology.</summary>
 public abstract record RedisPlatform
 {
+    // What every platform has. A ServicePlatform supplies Plan and Deploy, and the members of all later groups have defaults.
+
     /// <summary>The name in stack files and outputs.</summary>
     public abstract string Kind { get; }
+
+    /// <summary>Returns the errors that are specific to this platform, such as unsupported settings.</summary>
+    public abstract IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings);
+
+    /// <summary>Returns notes and warnings for valid settings, such as an automatic choice or a risky value.</summary>
+    public virtual IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) => [];
+
+    /// <summary>Plans a deployment with this platform's addresses.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public abstract RedisPlan Plan(string name, RedisArgs args);
+
+    /// <summary>Registers the deployment's resources under its component.</summary>
+    internal abstract PlatformDeployment Deploy(PlatformRequest request);
+
+    // What the platform can do. The order of the public properties decides the names of Kubernetes Jobs.
 
     /// <summary>Whether deployments can read passwords from the platform's existing secrets.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -26,6 +43,42 @@ public abstract record RedisPlatform
 
     /// <summary>Whether clients on the machine that deploys can reach the nodes.</summary>
     public virtual bool ReachableFromHere => true;
+
+    /// <summary>Whether the application's password can be set. A managed service may generate its own.</summary>
+    public virtual bool TakesPassword => true;
+
+    /// <summary>Whether applications get a password.</summary>
+    public virtual bool GivesPassword(RedisSettings settings) =>
+        settings.Auth is { Enabled: true, ExistingSecret: null };
+
+    /// <summary>Whether a deployment's data is still stored after the deployment was removed.</summary>
+    internal virtual bool RetainsData => false;
+
+    /// <summary>Whether the platform has a <c>protect</c> setting that is on by default, so that a production deployment needs no further protection.</summary>
+    internal virtual bool HasProtectSetting => false;
+
+    /// <summary>What a new stack file needs for this platform.</summary>
+    internal virtual StarterSettings Starter => new();
+
+    /// <summary>Whether the password is one of two <see cref="ServiceEndpoint.Keys"/>.</summary>
+    internal virtual bool HasAccessKeys => false;
+
+    /// <summary>Whether the nodes listen on one host, so that each needs its own port.</summary>
+    internal virtual bool SharesHostPorts => false;
+
+    /// <summary>Whether the platform runs the checks and drills itself, beside the nodes.</summary>
+    internal virtual bool VerifiesInside => false;
+
+    /// <summary>Whether the embedded engine can only render the platform's resources, so that a deployment needs Pulumi.</summary>
+    internal virtual bool NeedsPulumi => false;
+
+    /// <summary>Whether these settings rule persistence out, so that production cannot require it.</summary>
+    internal virtual bool ForbidsPersistence => false;
+
+    /// <summary>Whether these settings ask for a drill after each change, in addition to the configured ones.</summary>
+    internal virtual bool AddsDrill => false;
+
+    // Further rules on the settings.
 
     /// <summary>Returns every error in a deployment's settings on this platform, including those from the rules that all platforms share.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -83,9 +136,6 @@ public abstract record RedisPlatform
         }
     }
 
-    /// <summary>Returns the errors that are specific to this platform, such as unsupported settings.</summary>
-    public abstract IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings);
-
     /// <summary>Returns the errors in the backup settings. By default, a platform supports no backups.</summary>
     private protected virtual IEnumerable<SettingError> Validate(BackupSettings backup) =>
         [
@@ -99,15 +149,18 @@ public abstract record RedisPlatform
     [EditorBrowsable(EditorBrowsableState.Never)]
     public virtual IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) => PortRules.Validate(plan);
 
-    /// <summary>Returns notes and warnings for valid settings, such as an automatic choice or a risky value.</summary>
-    public virtual IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) => [];
+    /// <summary>Returns what a deployment needs exclusively, so that conflicts within a stack can be detected.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public virtual IEnumerable<Claim> Claims(RedisPlan plan) => [];
 
-    /// <summary>Whether the application's password can be set. A managed service may generate its own.</summary>
-    public virtual bool TakesPassword => true;
+    /// <summary>Returns the errors in the settings that this platform forbids in production.</summary>
+    /// <param name="consent">The deployment's confirmation, if it has one.</param>
+    internal virtual IEnumerable<SettingError> ValidateProduction(string? consent) => [];
 
-    /// <summary>Whether applications get a password.</summary>
-    public virtual bool GivesPassword(RedisSettings settings) =>
-        settings.Auth is { Enabled: true, ExistingSecret: null };
+    /// <summary>Validates a component's resource options, for example that they include a provider that the platform needs.</summary>
+    internal virtual IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options) => [];
+
+    // The stack, the engine and the machine that deploy.
 
     /// <summary>Checks this machine for missing programs and ports in use before anything is changed. Returns nothing if the platform runs elsewhere.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -116,19 +169,6 @@ public abstract record RedisPlatform
     /// <summary>The platform's prerequisites on this machine, and whether each was found.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public virtual IEnumerable<HostNeed> Needs => [];
-
-    /// <summary>The error message that names an alternative if the platform cannot run Prometheus, or null if it can.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual string? InsteadOfPrometheus =>
-        "the managed service has its own metrics, and `monitoring.enabled` turns on its alerts; remove this setting or set it to false";
-
-    /// <summary>Like <see cref="CheckHost"/>, but for a Prometheus server.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual IEnumerable<SettingError> CheckPrometheus(string name, int port) => [];
-
-    /// <summary>Returns what a deployment needs exclusively, so that conflicts within a stack can be detected.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual IEnumerable<Claim> Claims(RedisPlan plan) => [];
 
     /// <summary>Returns a copy of this platform for one stack, with paths resolved against the project's directory and kept separate from other stacks.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -146,32 +186,38 @@ public abstract record RedisPlatform
     /// <summary>The engine that runs the program.</summary>
     internal DeploymentEngine Engine { get; init; }
 
-    /// <summary>Whether a deployment's data is still stored after the deployment was removed.</summary>
-    internal virtual bool RetainsData => false;
+    /// <summary>The part of <see cref="CheckHost"/> that a user's program gets before an update. Its own resources may still prepare the host, but cannot free a port.</summary>
+    internal virtual IEnumerable<SettingError> CheckPorts(RedisPlan plan) => [];
 
-    /// <summary>Whether the platform has a <c>protect</c> setting that is on by default, so that a production deployment needs no further protection.</summary>
-    internal virtual bool HasProtectSetting => false;
+    /// <summary>The part of <see cref="CheckHost"/> that a user's program gets after an update: why this machine cannot reach the nodes, or null.</summary>
+    internal virtual SettingError? CheckReachable(RedisPlan plan) => null;
+
+    /// <summary>The daemon that runs the nodes, if the settings name one.</summary>
+    internal virtual string? Daemon => null;
+
+    // The bundled Prometheus.
+
+    /// <summary>The error message that names an alternative if the platform cannot run Prometheus, or null if it can.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public virtual string? InsteadOfPrometheus =>
+        "the managed service has its own metrics, and `monitoring.enabled` turns on its alerts; remove this setting or set it to false";
+
+    /// <summary>Like <see cref="CheckHost"/>, but for a Prometheus server.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public virtual IEnumerable<SettingError> CheckPrometheus(string name, int port) => [];
+
+    /// <summary>Registers a Prometheus server. The result resolves once the server responds.</summary>
+    internal virtual Output<string> RunPrometheus(PrometheusRequest request) => throw new InvalidOperationException(InsteadOfPrometheus);
+
+    // The children's options and arguments.
 
     /// <summary>Returns whether ordinary updates replace a child, so that it must not inherit the component's protection.</summary>
     internal virtual bool IsReplacedByUpdates(Resource child) => false;
 
     /// <summary>Returns a child's arguments with the user's patches, or null if none applies.</summary>
-    internal virtual ResourceArgs? Patch(string deployment, Resource child, ResourceArgs args) => null;
+    internal virtual ResourceArgs? Patch(RedisArgs deployment, Resource child, ResourceArgs args) => null;
 
-    /// <summary>What a new stack file needs for this platform.</summary>
-    internal virtual StarterSettings Starter => new();
-
-    /// <summary>Whether the password is one of two <see cref="ServiceEndpoint.Keys"/>.</summary>
-    internal virtual bool HasAccessKeys => false;
-
-    /// <summary>Whether the nodes listen on one host, so that each needs its own port.</summary>
-    internal virtual bool SharesHostPorts => false;
-
-    /// <summary>Whether the platform runs the checks and drills itself, beside the nodes.</summary>
-    internal virtual bool VerifiesInside => false;
-
-    /// <summary>Whether the embedded engine can only render the platform's resources, so that a deployment needs Pulumi.</summary>
-    internal virtual bool NeedsPulumi => false;
+    // Finding, guarding and verifying a deployment in an update.
 
     /// <summary>The namespace in which commands find a deployment without an engine's state. Null if the platform cannot describe its deployments.</summary>
     internal virtual string? LookupNamespace => null;
@@ -203,38 +249,6 @@ public abstract record RedisPlatform
     /// <summary>Lists the stack's deployments in the place that these settings name, if the platform can.</summary>
     internal virtual IEnumerable<(string Name, PlatformAccess Access)> ListDeployments() => [];
 
-    /// <summary>The part of <see cref="CheckHost"/> that a user's program gets before an update. Its own resources may still prepare the host, but cannot free a port.</summary>
-    internal virtual IEnumerable<SettingError> CheckPorts(RedisPlan plan) => [];
-
-    /// <summary>The part of <see cref="CheckHost"/> that a user's program gets after an update: why this machine cannot reach the nodes, or null.</summary>
-    internal virtual SettingError? CheckReachable(RedisPlan plan) => null;
-
     /// <summary>Returns the deployment as this machine can verify it, for example with a tunnel to its nodes.</summary>
     internal virtual Task<AppliedDeployment> PrepareVerificationAsync(Redis redis, AppliedDeployment applied) => Task.FromResult(applied);
-
-    /// <summary>Returns the errors in the settings that this platform forbids in production.</summary>
-    /// <param name="consent">The deployment's confirmation, if it has one.</param>
-    internal virtual IEnumerable<SettingError> ValidateProduction(string? consent) => [];
-
-    /// <summary>Whether these settings rule persistence out, so that production cannot require it.</summary>
-    internal virtual bool ForbidsPersistence => false;
-
-    /// <summary>Whether these settings ask for a drill after each change, in addition to the configured ones.</summary>
-    internal virtual bool AddsDrill => false;
-
-    /// <summary>The daemon that runs the nodes, if the settings name one.</summary>
-    internal virtual string? Daemon => null;
-
-    /// <summary>Validates a component's resource options, for example that they include a provider that the platform needs.</summary>
-    internal virtual IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options) => [];
-
-    /// <summary>Plans a deployment with this platform's addresses.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public abstract RedisPlan Plan(string name, RedisArgs args);
-
-    /// <summary>Registers the deployment's resources under its component.</summary>
-    internal abstract PlatformDeployment Deploy(PlatformRequest request);
-
-    /// <summary>Registers a Prometheus server. The result resolves once the server responds.</summary>
-    internal virtual Output<string> RunPrometheus(PrometheusRequest request) => throw new InvalidOperationException(InsteadOfPrometheus);
 }

@@ -35,22 +35,21 @@ public abstract record ServicePlatform : RedisPlatform
     internal sealed override PlatformDeployment Deploy(PlatformRequest request)
     {
         var plan = request.Args.Plan!;
-        var isUnderPulumi = HostInspection.IsEnabled;
-        var timeout = isUnderPulumi && request.Args.Verify ? EndpointWait.ReadTimeout() : TimeSpan.Zero;
-        var record = isUnderPulumi ? new ServiceRecord(request.Parent) : null;
+        var memory = ((Redis)request.Parent).Memory;
+        var timeout = memory is not null && request.Args.Verify ? EndpointWait.ReadTimeout() : TimeSpan.Zero;
         var endpoint = Order(request);
 
         // Applications get the address only after the wait, so that they are not created before the name resolves.
-        var address = record is null || Deployment.Instance.IsDryRun
+        var address = memory is null || Deployment.Instance.IsDryRun
             ? endpoint.Address
             : Output.Tuple(endpoint.Address, endpoint.Service).Apply(t => WaitForNewEndpointAsync(t.Item1, t.Item2));
         var target = address.Apply(known => ClientTarget.Of(known, plan.Shape.Slots > 0 ? EndpointPurpose.Seed : EndpointPurpose.Primary, endpoint.Tls));
         var running = Output.Tuple(address, endpoint.Password, endpoint.Service).Apply(t => RunningAt(t.Item1, t.Item3) with { Password = t.Item2 });
-        return new(plan, [], target.Apply(t => t.Entry.Host), target, running) { Keys = endpoint.Keys, Record = record, Outputs = endpoint.Outputs };
+        return new(plan, [], target.Apply(t => t.Entry.Host), target, running) { Keys = endpoint.Keys, Outputs = endpoint.Outputs };
 
         async Task<NodeAddress> WaitForNewEndpointAsync(NodeAddress known, RunningService service)
         {
-            if (await record!.ChangeRouteAsync(Digest.Of($"{known} {endpoint.Route}")))
+            if (await memory!.ChangeRouteAsync(Digest.Of($"{known} {endpoint.Route}")))
                 await EndpointWait.UntilReachableAsync(RunningAt(known, service), timeout);
             return known;
         }

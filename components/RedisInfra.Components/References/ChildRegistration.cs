@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using Pulumi.Random;
 
 namespace RedisInfra.Components;
 
@@ -41,8 +42,8 @@ internal sealed class ChildRegistration
         var result = Output.Create(OutputGuard.RunAsync(() => Task.Run(steps)));
 
         // `DependsOn = component` waits only for the custom resources that exist by then, so this one exists at once and depends on the others.
-        // It is a provider of the engine's built-in package, which needs no plugin and does nothing.
-        _ = new ProviderResource("pulumi", $"{component.GetResourceName()}-ready", ResourceArgs.Empty, new()
+        // Its value is not used. A provider would need no plugin, but `--target` cannot leave a provider out.
+        _ = new RandomId($"{component.GetResourceName()}-ready", new() { ByteLength = 1 }, new()
         {
             Parent = component,
             Protect = false,

@@ -11,6 +11,8 @@ internal sealed class ReferenceSet
 {
     private readonly ImmutableArray<Reference> _all;
     private readonly Task<ReferenceValue[]> _values;
+    private StoredOutputs? _memory;
+    private ResolvedReferences _resolved = ResolvedReferences.None;
 
     /// <param name="sections">The settings records, each with its path.</param>
     public ReferenceSet(params IEnumerable<(string Path, object Section)> sections)
@@ -33,14 +35,20 @@ internal sealed class ReferenceSet
     /// <summary>
     /// Waits for the outputs. A preview takes the last update's value for one that is unknown, because Pulumi would otherwise plan to replace whatever uses it.
     /// </summary>
-    /// <param name="memory">Null under mocks.</param>
+    /// <param name="parent">The parent of the resource that remembers the values.</param>
+    /// <param name="path">The component's path in messages, if that is not its name.</param>
     /// <exception cref="RunException">An output has no value, or is unknown in an update.</exception>
-    public async Task<ResolvedReferences> ResolveAsync(string component, ReferenceMemory? memory)
+    public async Task<ResolvedReferences> ResolveAsync(string name, Resource? parent, string? path = null)
     {
+        if (await HostInspection.HasEngine)
+            _memory = new("References", name, parent, ["values", "secrets"], "a preview may show replacements that the update does not make");
+        var component = path ?? name;
         var values = await _values;
         DeploymentRules.ThrowIfErrors(component, values.Select(ErrorOf).OfType<SettingError>());
         var unknown = values.Where(value => value.IsPlaceholder).Select(value => value.Reference.Path).ToList();
-        var previous = unknown.Count > 0 && memory is not null ? await memory.ReadAsync() : [];
+        var previous = unknown.Count > 0 && _memory is not null && await _memory.Last is [var plain, var secret]
+            ? Parse(plain, isSecret: false).Concat(Parse(secret, isSecret: true)).ToDictionary(entry => entry.Path, StringComparer.Ordinal)
+            : [];
         var resolved = new ResolvedReferences(
         [
             .. values.Select(value => value.IsPlaceholder && previous.TryGetValue(value.Reference.Path, out var last)
@@ -53,19 +61,24 @@ internal sealed class ReferenceSet
             Log.Warn($"{component}: this preview does not know {string.Join(", ", assumed)} yet, and assumes no change. The update checks and applies the real value [reference-assumed]");
         if (unknown.Except(previous.Keys, StringComparer.Ordinal).ToList() is [_, ..] postponed)
             Log.Info($"{component}: this preview does not know {string.Join(", ", postponed)} yet. The update runs the remaining checks before it changes the deployment [reference-unknown]");
-        return resolved;
+        return _resolved = resolved;
     }
 
     /// <summary>Stores the values for the next preview. Call it once the guards have passed.</summary>
-    public void Remember(ResolvedReferences resolved, ReferenceMemory? memory)
+    public void Remember()
     {
         // The plain values are stored too, for the preview that turns one into an output.
         var plain = from reference in _all
                     where reference is { Input: null, Plain: string }
                     select new ReferenceValue(reference, JsonSerializer.Serialize(reference.Plain));
-        if (!Deployment.Instance.IsDryRun)
-            memory?.Save([.. plain, .. resolved.Values]);
+        string Write(bool secrets) => JsonSerializer.Serialize(plain.Concat(_resolved.Values)
+            .Where(value => (value.IsSecret || value.Reference.Setting.IsSecret) == secrets)
+            .ToImmutableSortedDictionary(value => value.Reference.Path, value => JsonElement.Parse(value.Json), StringComparer.Ordinal));
+        _memory?.Save(Write(secrets: false), Output.CreateSecret(Write(secrets: true)));
     }
+
+    private static IEnumerable<(string Path, string Json, bool IsSecret)> Parse(string? stored, bool isSecret) =>
+        JsonElement.Parse(stored ?? "{}").EnumerateObject().Select(entry => (entry.Name, entry.Value.GetRawText(), isSecret));
 
     private static async Task<ReferenceValue> ReadAsync(Reference reference)
     {

@@ -16,6 +16,11 @@ internal sealed record ResolvedReferences(ImmutableArray<ReferenceValue> Values)
     /// <summary>Whether an input that uses a value may have to be unknown or secret.</summary>
     public bool HasMarks => Values.Any(value => value.IsPlaceholder || value.IsSecret);
 
+    public IEnumerable<string> SecretPaths => Values.Where(value => value.IsSecret).Select(value => value.Reference.Path);
+
+    /// <summary>Keeps plain hashes of secret references out of the deployment's record.</summary>
+    public PlannedDeployment Protect(PlannedDeployment planned) => SecretPaths.Any() ? planned with { PlatformMayHoldSecret = true } : planned;
+
     public bool Has(string path) => Values.Any(value => value.Reference.Path == path);
 
     /// <summary>Returns a settings record in which the values are plain, as if the user had written them.</summary>

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Pulumi;
+using Pulumi.Utilities;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
@@ -8,37 +10,39 @@ internal static class ComponentUpdate
 {
     /// <summary>Runs the guards and begins the update. The component is registered, and none of its platform's resources may exist yet.</summary>
     /// <param name="args">The validated arguments, with the plan, with plain references and with the located platform.</param>
-    /// <param name="identity">The component's child that has its previous name.</param>
-    /// <returns>The arguments with the guards' result.</returns>
+    /// <returns>The update, and the arguments with the guards' result.</returns>
     /// <exception cref="RunException">A guard refuses the update.</exception>
-    public static async Task<RedisArgs> BeginAsync(RedisArgs args, ComponentIdentity identity, ComponentMemory memory)
+    public static async Task<(PulumiUpdate Update, RedisArgs Args)> BeginAsync(Redis redis, RedisArgs args, Resource? parent)
     {
-        var plan = args.Plan!;
-        DeploymentRules.ThrowIfErrors(plan.Deployment, OwnershipRules.Validate(args.Platform, plan));
-        _ = PulumiCli.ProjectDirectory(); // refuses an old CLI in the preview too, which takes no lock
+        var (platform, plan, name) = (args.Platform, args.Plan!, redis.GetResourceName());
+        DeploymentRules.ThrowIfErrors(name, OwnershipRules.Validate(platform, plan));
         UpdateLock.Hold();
-        var platform = args.Platform;
-        var arguments = ArgumentSettings.Of(args.Topology, args.Platform.Kind, args.Platform, args.Settings);
-        var planned = platform.Describe(args.Topology, args.Settings, plan) with { Arguments = ArgumentSettings.ToRecord(arguments) };
+        var arguments = ArgumentSettings.Hide(ArgumentsOf(args), args.References!.SecretPaths);
+        var planned = args.References.Protect(platform.Describe(args.Topology, args.Settings, plan)) with { Arguments = ArgumentSettings.ToRecord(arguments) };
+        var consent = args.Confirm == Confirmation.Unprotect && DeletionGuard.Applies(args) ? null : args.Confirm;
         var request = PulumiUpdate.Request([planned]) with
         {
-            Confirmed = args.Confirm is null ? [] : new Dictionary<string, string>(StringComparer.Ordinal) { [plan.Deployment] = args.Confirm },
-            Memory = await memory.ReadAsync(plan.Deployment),
+            Confirmed = consent is null ? [] : new Dictionary<string, string>(StringComparer.Ordinal) { [name] = consent },
+            Memory = await redis.Memory!.ReadAsync(),
+            Parents = string.Join('$', (await OutputUtilities.GetValueAsync(redis.Urn)).Split("::")[2].Split('$')[..^1]),
             AccessOf = platform.AccessOf,
             OtherLocations = new KnownPlatforms(Directory.GetCurrentDirectory(), platform.Stack ?? "").LocationsOf,
         };
-        var sequence = new PulumiUpdate(request, Instructions);
-        var update = (await sequence.GuardAsync(_ => PortErrors(platform, plan, "port-of-other-node").Select(error => error.Under(plan.Deployment)))).Single();
-        string? impact = null;
-        if (update.Previous is { } previous)
-        {
-            var changes = SettingChange.Between(ArgumentSettings.FromRecord(previous.Applied.Arguments), arguments);
-            impact = await new ChangeImpactLog(request).PrepareUpdateAsync(update, changes);
-        }
 
-        await identity.GuardAsync(planned, update.Previous, PortErrors(platform, plan, "port-of-other-deployment"));
+        // A Kubernetes cluster is known only once the guards have read it. A rename or a copy would explain why another deployment has the ports.
+        IEnumerable<SettingError> Conflicts(bool hasPassed) => DeploymentSet.OfProgram.AddComponent(name, parent, () => planned.DataPlace)
+            .Concat(platform.CheckPorts(plan).Where(error => error.Code == "port-of-other-node" || (hasPassed && error.Code == "port-of-other-deployment")))
+            .Select(error => error.Under(name));
+
+        var sequence = new PulumiUpdate(request, Instructions);
+        var update = (await sequence.GuardAsync(Conflicts)).Single();
+        var impact = update.Previous is { } previous
+            ? await new ChangeImpactLog(request).PrepareUpdateAsync(update, SettingChange.Between(ArgumentSettings.FromRecord(previous.Applied.Arguments), arguments))
+            : null;
+        if (request.Memory is not null)
+            redis.Memory.Begin(planned);
         await sequence.BeginAsync();
-        return args.With(platform, plan, new(update) { Impact = impact, Own = sequence, Memory = memory });
+        return (sequence, args.With(platform, plan, new(update) { Impact = impact }));
     }
 
     /// <summary>Verifies the components once they run. The SDK waits for every output, so a failure fails the update.</summary>
@@ -46,36 +50,24 @@ internal static class ComponentUpdate
     {
         if (Deployment.Instance.IsDryRun)
             return;
-        _ = Output.All(components.Select(redis => Resolve(redis, verification))).Apply(deployed => OutputGuard.RunAsync(async () =>
-        {
-            foreach (var redis in deployed.Select(each => each.Redis))
-                redis.Args.Platform.RememberLocation(redis.Args.Plan!);
-            var report = await sequence.FinishAsync(deployed, new(verification.Drills) { Budgets = verification.Budgets });
-            foreach (var each in deployed)
-                each.Redis.Args.Checked!.Memory?.Save(each.Applied.Running);
-            return report.Passed;
-        }));
+        var afterChange = new VerificationRequest(verification.Drills) { Budgets = verification.Budgets };
+        _ = Output.All(components.Select(redis => Resolve(redis, afterChange))).Apply(deployed => OutputGuard.RunAsync(() => sequence.FinishAsync(deployed, afterChange)));
     }
 
-    // The record holds the revision that last passed its drills. A managed service has no revision of its own, so its arguments stand in.
-    private static Output<DeployedComponent> Resolve(Redis redis, VerificationSettings verification) =>
-        Output.Tuple(redis.Running, redis.Revision, redis.PartialError).Apply(async values =>
-        {
-            var (running, ofResources, partialError) = values;
-            var revision = Digest.Of(string.Join('\n', [ofResources.Length > 0 ? ofResources : ArgumentsOf(redis), running.ToJson(), .. verification.Drills.Select(WireName.Of)]));
-            var drilled = redis.Deployed.Record is { } record ? await record.ReadDrilledRevisionAsync() : redis.Args.Checked!.Update.Previous?.Record.DrilledRevision;
-            var applied = new AppliedDeployment(running, HasChanged: revision != drilled)
-            {
-                IsVerified = redis.Args.Verify && IsReachable(redis.Args.Platform, redis.Args.Plan!),
-                Revision = PulumiUpdate.SkipsDrills && drilled is null ? null : revision,
-            };
-            return new DeployedComponent(redis, applied, partialError);
-        });
+    private static Output<(Redis, AppliedDeployment)> Resolve(Redis redis, VerificationRequest afterChange) => Output.Tuple(redis.Running, redis.Revision).Apply(async values =>
+    {
+        var ((running, resources), args) = (values, redis.Args);
+        args.Platform.RememberLocation(args.Plan!);
 
-    private static string ArgumentsOf(Redis redis) => redis.Args.Checked!.Update.Next.Arguments is { } arguments ? string.Join('\n', arguments) : "";
+        // A managed service has no revision of its own, so its arguments stand in.
+        if (resources.Length == 0 && args.Checked!.Update.Next.Arguments is not null)
+            resources = string.Join('\n', ArgumentSettings.ToRecord(ArgumentsOf(args)));
+        var drilled = await redis.Memory!.ReadDrilledRevisionAsync();
+        var change = new ChangeDetector(running, resources, [], afterChange) { Last = (drilled, OwesDrills: drilled is null) };
+        return (redis, new AppliedDeployment(running, change.NeedsDrills) { Change = change, IsVerified = args.Verify && IsReachable(args.Platform, args.Plan!) });
+    });
 
-    private static IEnumerable<SettingError> PortErrors(RedisPlatform platform, RedisPlan plan, string code) =>
-        platform.CheckPorts(plan).Where(error => error.Code == code);
+    private static ImmutableSortedDictionary<string, SettingValue> ArgumentsOf(RedisArgs args) => ArgumentSettings.Of(args.Topology, args.Platform.Kind, args.Platform, args.Settings);
 
     private static string Instructions(IEnumerable<Confirmation> confirmations) =>
         $"add this line to the deployment's RedisArgs:\n  Confirm = \"{confirmations.Single().Token}\",";

@@ -11,14 +11,23 @@ namespace RedisInfra.Components;
 internal sealed class DeletionGuard : ComponentResource
 {
     /// <param name="bootstrapped">An output that depends on the deployment's nodes.</param>
-    /// <param name="options">The component's options. Its <c>Protect = false</c> lifts the protection of a production deployment.</param>
     public DeletionGuard(Redis redis, Output<string> bootstrapped, ComponentResourceOptions? options)
         : base("redisinfra:index:DeletionGuard", $"{redis.GetResourceName()}-deletion-guard", new ComponentResourceOptions
         {
             Parent = redis,
             DependsOn = Output.Create(DependenciesAsync(bootstrapped)),
-            Protect = options?.Protect ?? (redis.Args is { Production: true, Platform.HasProtectSetting: false } ? true : null),
-        }) => RegisterOutputs();
+            Protect = Applies(redis.Args) && redis.Args.Confirm != Confirmation.Unprotect ? true : null,
+        })
+    {
+        // Wrappers and the SDK's provider host pass `Protect = false` by default, so it does not show an intent.
+        if (Applies(redis.Args) && redis.Args.Confirm == Confirmation.Unprotect)
+            Log.Warn($"{redis.GetResourceName()}: after this update, `Production` no longer keeps Pulumi from deleting the deployment. If it stays, remove `Confirm` [unprotected]");
+        else if (Applies(redis.Args) && options?.Protect == false)
+            Log.Info($"{redis.GetResourceName()}: `Protect = false` does not unprotect a production deployment. To delete it, set `Confirm = \"{Confirmation.Unprotect}\"` [still-protected]");
+        RegisterOutputs();
+    }
+
+    public static bool Applies(RedisArgs args) => args is { Production: true, Platform.HasProtectSetting: false };
 
     private static async Task<ImmutableArray<Resource>> DependenciesAsync(Output<string> output) => [.. await OutputUtilities.GetDependenciesAsync(output)];
 }

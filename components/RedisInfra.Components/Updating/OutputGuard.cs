@@ -10,10 +10,11 @@ namespace RedisInfra.Components;
 /// </remarks>
 internal static class OutputGuard
 {
-    // The output fails in the end, because a program that blocks on it, or a component provider, would otherwise wait forever.
-    private static readonly TimeSpan s_holdTime = TimeSpan.FromSeconds(30);
-
     private static readonly ConditionalWeakTable<DeploymentInstance, TaskCompletionSource<RunException>> s_refusals = [];
+
+    // The output fails in the end, because a program that blocks on it, or a component provider, would otherwise wait forever.
+    // Mocks answer at once, so there a guard can refuse long before the program has constructed its other resources.
+    private static TimeSpan HoldTime => TimeSpan.FromSeconds(HostInspection.IsKnownToBeMocked ? 30 : 2);
 
     private static TaskCompletionSource<RunException> FirstRefusal =>
         s_refusals.GetValue(Deployment.Instance, _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
@@ -30,7 +31,7 @@ internal static class OutputGuard
             var refusal = SecretTexts.Hide(e as RunException ?? new RunException(e.Message, e));
             _ = Output.Create(Task.FromException<T>(refusal));
             FirstRefusal.TrySetResult(refusal);
-            await Task.Delay(s_holdTime, TimeProvider.System);
+            await Task.Delay(HoldTime, TimeProvider.System);
             throw refusal;
         }
     }

@@ -36,6 +36,11 @@ internal static class PartialUpdate
         return null;
     }
 
+    /// <summary>Makes the output of a resource unknown if its creation was left out. The SDK gives it no value, but calls it known.</summary>
+    public static Output<string> UnknownIfLeftOut(this Output<string> output) => HostInspection.IsKnownToBeMocked
+        ? output
+        : output.Apply(value => string.IsNullOrEmpty(value) ? OutputUtilities.CreateUnknown("") : Output.Create(value));
+
     private static string Describe(PlatformDeployment deployed, List<string> leftOut)
     {
         var tracked = deployed.TrackedInputs.Select(input => input.Resource.GetResourceName());

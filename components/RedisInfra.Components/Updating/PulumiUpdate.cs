@@ -1,46 +1,36 @@
 using System.Collections.Immutable;
 using Pulumi;
+using Pulumi.Utilities;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Components;
 
-/// <summary>
-/// Runs the <see cref="UpdateSequence"/> under the Pulumi engine, for a stack file or for one component. That engine applies each resource as the program
-/// registers it, so the sequence and the program take turns: the program calls <see cref="GuardAsync"/> and <see cref="BeginAsync"/>, registers the resources, and
-/// calls <see cref="FinishAsync"/> once their outputs are known.
-/// </summary>
+/// <summary>Runs the <see cref="UpdateSequence"/> for a stack file or one component, and reports through the Pulumi engine.</summary>
 /// <param name="instructions">Builds the text that tells the user how to confirm a change in this program.</param>
-internal sealed class PulumiUpdate(PreflightRequest request, Func<IEnumerable<Confirmation>, string> instructions) : IUpdateEngine
+internal sealed class PulumiUpdate(PreflightRequest request, Func<IEnumerable<Confirmation>, string> instructions)
 {
-    private readonly TaskCompletionSource<PreflightResult> _verdict = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly TaskCompletionSource _mayBegin = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly TaskCompletionSource<ImmutableArray<DeploymentUpdate>> _begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly TaskCompletionSource<AppliedUpdate?> _applied = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly UpdateSequence _sequence = new(request, CreateVerifier(request), CancellationToken.None);
 
     /// <summary>The project and stack of the running program.</summary>
     public static RecordOwner Owner => new(RecordOwner.Pulumi, Deployment.Instance.ProjectName, Deployment.Instance.StackName);
-
-    /// <summary>Whether the user waives the drills of this update's changes. Drills that an earlier update could not run are still owed.</summary>
-    public static bool SkipsDrills => Environment.GetEnvironmentVariable(DrillRules.SkipVariable) is "true";
-
-    private Task<VerificationReport?> Sequence => field ??= Task.Run(RunSequenceAsync);
 
     /// <summary>Creates the request of the running program. Under mocks it touches no host.</summary>
     public static PreflightRequest Request(ImmutableArray<PlannedDeployment> deployments) => new(Owner, deployments)
     {
         Count = HostInspection.IsEnabled ? running => new Verifier(TimeProvider.System).CountAsync(running, settles: false, CancellationToken.None) : null,
+        Folder = PulumiCli.ProjectDirectory(),
         RetainsData = KnownPlatforms.RetainsData,
         Warn = message => Log.Warn(message),
         IsPreview = Deployment.Instance.IsDryRun,
     };
 
-    /// <summary>Waits until the guards have passed, and prints their advice.</summary>
+    /// <summary>Runs the guards, and prints their advice.</summary>
     /// <param name="checkHosts">Returns the errors of the host checks. Its argument is true if the guards found no error.</param>
     /// <exception cref="RunException">There are errors, or a change lacks consent.</exception>
     public async Task<ImmutableArray<DeploymentUpdate>> GuardAsync(Func<bool, IEnumerable<SettingError>> checkHosts)
     {
-        var verdict = await WaitForAsync(_verdict.Task);
+        var verdict = await _sequence.GuardAsync();
         List<string> refusals =
         [
             .. verdict.Errors.Concat(checkHosts(verdict.Errors.IsEmpty)).Select(error => error.Describe()),
@@ -55,72 +45,36 @@ internal sealed class PulumiUpdate(PreflightRequest request, Func<IEnumerable<Co
         return verdict.Updates;
     }
 
-    /// <summary>Waits until the records say that the update has begun. No resource of a deployment may be registered before that.</summary>
-    /// <exception cref="RunException">The platform refuses a change.</exception>
-    public Task BeginAsync()
-    {
-        _mayBegin.TrySetResult();
-        return WaitForAsync(_begun.Task);
-    }
+    /// <inheritdoc cref="UpdateSequence.BeginAsync"/>
+    public Task BeginAsync() => _sequence.BeginAsync();
 
     /// <summary>Verifies the deployments and records the results. A preview must not call it.</summary>
     /// <param name="afterChange">What runs after the checks, on the deployments that have changed.</param>
     /// <exception cref="RunException">A change was applied only in part, or a check, drill or workload failed.</exception>
-    public async Task<VerificationReport> FinishAsync(IEnumerable<DeployedComponent> components, VerificationRequest afterChange)
+    public async Task<VerificationReport> FinishAsync(ImmutableArray<(Redis Redis, AppliedDeployment Applied)> deployed, VerificationRequest afterChange)
     {
-        var deployed = components.ToList();
-
         // Failing keeps the stack's previous outputs, and leaves the update pending in the records.
-        if (deployed.Select(component => component.PartialError).OfType<string>().ToList() is [_, ..] partial)
+        var errors = await Task.WhenAll(deployed.Select(each => OutputUtilities.GetValueAsync(each.Redis.PartialError)));
+        if (errors.OfType<string>().ToList() is [_, ..] partial)
             throw new RunException(string.Join('\n', partial));
 
         var applied = await Task.WhenAll(deployed.Select(each => each.Redis.Args.Platform.PrepareVerificationAsync(each.Redis, each.Applied)));
-        _applied.SetResult(new([.. applied.Select(each => SkipsDrills ? each with { Drills = [] } : each)], SkipsDrills ? new([]) : afterChange, UpdateCompletion.IfVerified));
-        var report = (await Sequence)!;
+        var report = await _sequence.FinishAsync(ChangeDetector.SkipsDrills
+            ? new([.. applied.Select(each => each with { Drills = [] })], new([]), UpdateCompletion.IfVerified)
+            : new([.. applied], afterChange, UpdateCompletion.IfVerified));
         WriteNotes(report);
         if (!report.Passed)
-            throw new RunException(DescribeFailure(report, (await _begun.Task).KeyLossesIn(report)));
-        foreach (var (component, deployment) in deployed.Zip(applied))
-            component.Redis.Deployed.Record?.Save(deployment.DrilledRevisionAfter(report));
+            throw new RunException(DescribeFailure(report, _sequence.Updates.KeyLossesIn(report)));
+        foreach (var (redis, deployment) in deployed)
+            redis.Memory?.Finish(deployment.Running, deployment.Change?.DrilledRevisionAfter(report));
         return report;
     }
 
-    Task<bool> IUpdateEngine.PlanAsync() => Task.FromResult(true);
-
-    async Task<bool> IUpdateEngine.ApproveAsync(PreflightResult verdict)
-    {
-        _verdict.SetResult(verdict);
-        await _mayBegin.Task;
-        return true;
-    }
-
-    Task<AppliedUpdate?> IUpdateEngine.ApplyAsync(ImmutableArray<DeploymentUpdate> updates)
-    {
-        _begun.SetResult(updates);
-        return _applied.Task;
-    }
-
-    private Task<VerificationReport?> RunSequenceAsync()
-    {
-        var journal = new DrillJournal(new(UpdateLock.StateDirectory, Owner.Stack, request.Warn));
-        var reporter = new VerificationReporter(line => Log.Info(line, ephemeral: true), _ => { });
-        var verifier = new UpdateVerifier(VerificationRun.Create(TimeProvider.System), journal, reporter, line => Log.Info(line));
-        return new UpdateSequence(request, this, verifier).RunAsync(CancellationToken.None);
-    }
-
-    // The sequence ends before a step only by throwing.
-    private async Task<T> WaitForAsync<T>(Task<T> step)
-    {
-        try
-        {
-            await Task.WhenAny(step, Sequence).Unwrap();
-            return await step;
-        }
-        catch (CommandException e)
-        {
-            throw new RunException(e.Message, e);
-        }
-    }
+    private static UpdateVerifier CreateVerifier(PreflightRequest request) => new(
+        VerificationRun.Create(TimeProvider.System),
+        new(new(UpdateLock.StateDirectory, Owner.Stack, request.Warn)),
+        new(line => Log.Info(line, ephemeral: true), _ => { }),
+        line => Log.Info(line));
 
     private static void WriteNotes(VerificationReport report)
     {

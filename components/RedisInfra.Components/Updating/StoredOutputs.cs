@@ -8,28 +8,48 @@ namespace RedisInfra.Components;
 /// A child of a deployment that carries values from one update to the next, as its outputs in Pulumi's state. An alias or a stack rename carries it along.
 /// It has no inputs, because the engine keeps the previous outputs only of a component that is unchanged.
 /// </summary>
-internal abstract class StoredOutputs(string type, string name, Resource? parent) : ComponentResource(type, name, new ComponentResourceOptions { Parent = parent })
+internal sealed class StoredOutputs : ComponentResource
 {
-    protected StoredOutputs(string type, Resource parent, string suffix)
-        : this(type, $"{parent.GetResourceName()}-{suffix}", parent)
+    private readonly string[] _keys;
+
+    /// <param name="kind">The last part of the resource's type and name.</param>
+    /// <param name="consequence">What the warning says if the values cannot be read.</param>
+    public StoredOutputs(string kind, string component, Resource? parent, string[] keys, string consequence)
+        : base($"redisinfra:index:{kind}", $"{component}-{kind.ToLowerInvariant()}", new ComponentResourceOptions { Parent = parent, Protect = false })
     {
+        _keys = keys;
+        Last = ReadAsync(consequence);
+
+        // A saved plan must allow whatever the update stores. The engine's error would print the values, even secret ones.
+        if (Deployment.Instance.IsDryRun)
+            Register([.. keys.Select(_ => OutputUtilities.CreateUnknown(""))]);
     }
 
-    /// <summary>Returns the outputs of the last update, which are empty for a new resource. Null if the engine does not answer.</summary>
-    /// <param name="consequence">What the warning says in that case.</param>
-    protected async Task<ImmutableDictionary<string, object>?> ReadStoredAsync(string consequence)
+    /// <summary>The values of the last update, in the order of the keys. All are null for a new resource. Empty if the engine does not answer.</summary>
+    public Task<string?[]> Last { get; }
+
+    /// <summary>Stores a value for each key, except in a preview. The engine accepts this once, and keeps the previous values if it is not called.</summary>
+    public void Save(params object?[] values)
+    {
+        if (!Deployment.Instance.IsDryRun)
+            Register(values);
+    }
+
+    private void Register(object?[] values) =>
+        RegisterOutputs(Output.Create(Last).Apply(_ => (IDictionary<string, object?>)_keys.Zip(values).ToDictionary(StringComparer.Ordinal)));
+
+    private async Task<string?[]> ReadAsync(string consequence)
     {
         try
         {
-            var urn = await OutputUtilities.GetValueAsync(Urn);
-            var resource = await Deployment.Instance.InvokeAsync<ImmutableDictionary<string, object>>(
-                "pulumi:pulumi:getResource", new DictionaryInvokeArgs(ImmutableDictionary<string, object?>.Empty.Add("urn", urn)));
-            return resource.GetValueOrDefault("state") as ImmutableDictionary<string, object> ?? [];
+            var resource = await HostInspection.ReadResourceAsync(await OutputUtilities.GetValueAsync(Urn));
+            var state = resource.GetValueOrDefault("state") as ImmutableDictionary<string, object>;
+            return [.. _keys.Select(key => state?.GetValueOrDefault(key) as string)];
         }
         catch (Exception e)
         {
-            Log.Warn($"{GetResourceName()}: {consequence}: {e.Message}");
-            return null;
+            Log.Warn($"{GetResourceName()}: cannot read what the last update stored, so {consequence}: {e.Message}");
+            return [];
         }
     }
 }

@@ -1,43 +1,66 @@
 using Pulumi;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Components;
 
 /// <summary>Makes <c>pulumi up</c> and the day-two commands exclude each other. Pulumi's own lock covers only other Pulumi commands.</summary>
 internal static class UpdateLock
 {
-    private static readonly HashSet<(string Directory, string Stack)> s_held = [];
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
+
+    // A component provider runs a program for each component, and they share the lock.
+    private static readonly Dictionary<(string Directory, string Stack), (StackLock? Lock, HashSet<DeploymentInstance> Programs)> s_held = [];
+
+    static UpdateLock()
+    {
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => Release(_ => true);
+        StackLock.IsHeldByUpdate = (directory, stack) =>
+        {
+            lock (s_held)
+                return s_held.Keys.Any(key => key.Stack == stack && RealPath.AreSame(key.Directory, directory));
+        };
+    }
 
     /// <summary>The project's directory for locks and drill journals.</summary>
     public static string StateDirectory => Path.GetFullPath(Path.Combine(PulumiCli.ProjectDirectory(), StateFolder.Name));
 
-    /// <summary>Holds the stack's lock until the program exits, unless this process or the command that started Pulumi holds it already.</summary>
-    /// <exception cref="RunException">Another run holds the lock.</exception>
+    /// <summary>Holds the stack's lock until the update ends, unless the command that started Pulumi holds it already.</summary>
+    /// <exception cref="CommandException">Another run holds the lock.</exception>
     public static void Hold()
     {
         if (!HostInspection.IsEnabled || Deployment.Instance.IsDryRun)
             return;
         var (directory, stack) = (StateDirectory, Deployment.Instance.StackName);
+        if (Environment.GetEnvironmentVariable(StackLock.HolderVariable) is { } caller && caller == StackLock.HolderOf(directory, stack))
+            return;
         lock (s_held)
         {
-            if (s_held.Contains((directory, stack)))
-                return;
-            Take(directory, stack);
-            s_held.Add((directory, stack));
+            if (!s_held.TryGetValue((directory, stack), out var held))
+                s_held[(directory, stack)] = held = (StackLock.TakeTemporary(directory, stack, message => Log.Debug(message)), []);
+            if (held.Programs.Add(Deployment.Instance) && !PulumiCli.StartedThisProcess)
+                _ = Task.Run(ReleaseAfterUpdateAsync);
         }
     }
 
-    private static void Take(string directory, string stack)
+    // Under the Automation API the process outlives the update, and the SDK does not announce its end. However it ends, the engine stops answering.
+    private static async Task ReleaseAfterUpdateAsync()
     {
-        if (Environment.GetEnvironmentVariable(StackLock.HolderVariable) is { } caller && caller == StackLock.HolderOf(directory, stack))
-            return;
-        try
+        var program = Deployment.Instance;
+        while (await HostInspection.IsEngineRunningAsync())
+            await Task.Delay(s_pollInterval, TimeProvider.System);
+        Release(other => other == program);
+    }
+
+    private static void Release(Predicate<DeploymentInstance> hasEnded)
+    {
+        lock (s_held)
         {
-            var held = StackLock.TakeTemporary(directory, stack, message => Log.Debug(message));
-            AppDomain.CurrentDomain.ProcessExit += (_, _) => held?.Dispose();
-        }
-        catch (CommandException e)
-        {
-            throw new RunException(e.Message, e);
+            foreach (var (key, held) in s_held)
+            {
+                held.Programs.RemoveWhere(hasEnded);
+                if (held.Programs.Count == 0 && s_held.Remove(key))
+                    held.Lock?.Dispose();
+            }
         }
     }
 }

@@ -9,6 +9,9 @@ internal abstract class PlatformAccess
     /// <summary>Where the deployment is. Two objects with the same location reach the same deployment.</summary>
     public abstract string Location { get; }
 
+    /// <summary>Like <see cref="Location"/>, but unique among all clusters. Null if the cluster is not known.</summary>
+    public virtual string? GlobalLocation => Location;
+
     /// <summary>The stack after which the deployment's directory or volumes are named. Null if the platform's names do not include it.</summary>
     public virtual string? Stack => null;
 

@@ -22,6 +22,10 @@ internal static class ArgumentSettings
             .Append(Plain("platform.kind", platformKind))
             .ToImmutableSortedDictionary(StringComparer.Ordinal);
 
+    /// <summary>Returns the arguments without the hashes of those that came from secret outputs.</summary>
+    public static ImmutableSortedDictionary<string, SettingValue> Hide(ImmutableSortedDictionary<string, SettingValue> arguments, IEnumerable<string> secretPaths) =>
+        arguments.SetItems(secretPaths.Where(arguments.ContainsKey).Select(path => Secret(path)));
+
     /// <summary>Returns the arguments in the form that a deployment record stores: only the values for comparing, without the text for printing.</summary>
     public static ImmutableSortedDictionary<string, string> ToRecord(ImmutableSortedDictionary<string, SettingValue> arguments) =>
         arguments.ToImmutableSortedDictionary(argument => argument.Key, argument => argument.Value.Value, StringComparer.Ordinal);

@@ -15,6 +15,8 @@ internal sealed class StackLock : IDisposable
     /// <summary>The errors if another process holds the lock: EAGAIN on Linux and on macOS, and a sharing violation on Windows.</summary>
     private static readonly int[] s_held = [11, 35, unchecked((int)0x80070020)];
 
+    private static readonly TimeSpan s_releaseTime = TimeSpan.FromSeconds(5);
+
     private readonly FileStream _file;
     private readonly string _directory;
     private readonly string _stack;
@@ -22,12 +24,16 @@ internal sealed class StackLock : IDisposable
 
     private StackLock(FileStream file, string directory, string stack) => (_file, _directory, _stack) = (file, directory, stack);
 
+    /// <summary>Returns whether a Pulumi update in this process holds a lock. It notices its own end a moment late, so <see cref="Take"/> waits for it briefly.</summary>
+    public static Func<string, string, bool> IsHeldByUpdate { get; set; } = (_, _) => false;
+
     /// <summary>This process's id, as the lock records it.</summary>
     public static string ThisProcess => Environment.ProcessId.ToString(CultureInfo.InvariantCulture);
 
     /// <exception cref="CommandException">Another run holds the lock, or the directory is not writable.</exception>
     public static StackLock Take(string directory, string stack)
     {
+        SpinWait.SpinUntil(() => !IsHeldByUpdate(directory, stack), s_releaseTime);
         FileStream? file = null;
         try
         {

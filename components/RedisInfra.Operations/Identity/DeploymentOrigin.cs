@@ -7,6 +7,12 @@ namespace RedisInfra.Operations;
 /// <param name="DataName">See <see cref="PlannedDeployment.DataName"/>.</param>
 internal sealed record DeploymentOrigin(string Name, string? Stack, string Platform, string? DataName)
 {
+    /// <summary>The nodes' directory, if it is inside <see cref="Folder"/>.</summary>
+    public string? Directory { get; init; }
+
+    /// <summary>The project's folder.</summary>
+    public string? Folder { get; init; }
+
     /// <summary>Reads the origin from the stack output <c>targets</c>.</summary>
     public static DeploymentOrigin Of(RunningDeployment running)
     {

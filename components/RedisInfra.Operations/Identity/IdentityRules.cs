@@ -2,19 +2,21 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Operations;
 
-/// <summary>Checks that the deployments in a stack's outputs still have their stack's name and their folder. Paths begin with the deployment's name.</summary>
+/// <summary>Checks that the deployments that an engine remembers still have their name, their stack's name and their folder. Paths begin with the deployment's name.</summary>
 /// <param name="folder">The project's folder.</param>
 internal sealed class IdentityRules(EngineMemory memory, RecordOwner owner, string folder)
 {
     /// <param name="planned">Returns the planned deployment of that name, or null. It is called only after a rename or a move.</param>
     public IEnumerable<SettingError> ValidateUpdate(Func<string, PlannedDeployment?> planned)
     {
-        foreach (var running in memory.Deployments)
+        var ofComponents = from entry in memory.Origins
+                           let moved = entry.Value.Directory is { } directory ? FolderChange.Find(directory, entry.Value.Folder, folder) : null
+                           select (entry.Key, entry.Value, moved);
+        foreach (var (name, origin, moved) in memory.IsOfStack ? memory.Deployments.Select(d => (d.Name, DeploymentOrigin.Of(d), ChangeOf(d))) : ofComponents)
         {
-            var origin = DeploymentOrigin.Of(running);
-            var renamed = origin.Stack != owner.Stack && planned(running.Name) is { } next ? RenameRules.Validate(origin, next, owner).FirstOrDefault() : null;
-            if ((ChangeOf(running)?.RefuseUpdate(planned(running.Name), owner) ?? renamed) is { } error)
-                yield return error.Under(running.Name);
+            var renamed = (origin.Name, origin.Stack) != (name, owner.Stack) && planned(name) is { } next ? RenameRules.Validate(origin, next, owner).FirstOrDefault() : null;
+            if ((moved?.RefuseUpdate(planned(name), owner) ?? renamed) is { } error)
+                yield return error.Under(name);
         }
     }
 

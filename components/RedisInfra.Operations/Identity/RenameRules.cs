@@ -52,18 +52,25 @@ internal static class RenameRules
         $"takes the place of `{removed}`, which looks like a rename. The data is stored under the name `{removed}`, so this deployment would start empty. "
         + $"Restore that name. {MoveData}. If the two are unrelated, remove or destroy `{removed}` first, in a step of its own");
 
-    /// <summary>Refuses to take over another project's nodes, which would replace their passwords.</summary>
+    /// <summary>Refuses to take over the nodes of another project or another component, which would replace their passwords.</summary>
     /// <param name="previous">What the preflight found for a deployment that is not in the Pulumi stack's state.</param>
-    public static IEnumerable<SettingError> ValidateProject(PreviousDeployment? previous, RecordOwner owner)
+    /// <param name="parents">See <see cref="DeploymentRecord.Parents"/>.</param>
+    public static SettingError? RefuseTakeover(PreviousDeployment? previous, RecordOwner owner, string? parents) => previous switch
     {
-        // The Kubernetes provider itself refuses to create objects that exist.
-        if (previous is not { Remembered: null, Access.Stack: not null, Record.Owner.Project: var project } || project == owner.Project)
-            yield break;
-        yield return Error(
+        // The Kubernetes provider itself refuses to create another project's objects.
+        { Remembered: null, Access.Stack: not null, Record.Owner.Project: var project } when project != owner.Project => Error(
             "owned-by-other-project",
             $"these nodes belong to project `{project}`, and project `{owner.Project}` would replace their passwords. If you renamed the project, its state still has the old name: "
-            + "move the state as docs/how-to/renaming.md describes. Otherwise use another stack or deployment name");
-    }
+            + "move the state as docs/how-to/renaming.md describes. Otherwise use another stack or deployment name"),
+        { IsReadOnly: false, Record.Parents: { } before } when parents is not null && before != parents => Error(
+            "parent-changed",
+            $"was deployed {Under(before)}, and is now {Under(parents)}. Pulumi would create it again with new passwords, and then delete the previous one. "
+            + "Restore the parent and run `pulumi up`. Then move the component with an alias (docs/how-to/renaming.md). If this is a second deployment, give it another name"),
+        _ => null,
+    };
+
+    /// <summary>Describes a component's place in the program.</summary>
+    public static string Under(string? parent) => string.IsNullOrEmpty(parent) ? "without a parent" : $"under `{parent}`";
 
     private static SettingError SwapsWith(string other) => Error(
         DeploymentRenamed,

@@ -14,6 +14,9 @@ internal sealed record EngineMemory(
     /// <summary>False for the memory of one component in a user's program, which knows nothing else about its stack.</summary>
     public bool IsOfStack { get; init; } = true;
 
+    /// <summary>What a component was last deployed as, by its current name. It follows aliases, and is empty for a component that is new to the engine.</summary>
+    public ImmutableDictionary<string, DeploymentOrigin> Origins { get; init; } = [];
+
     /// <summary>The embedded engine's copy of the key counts, which outlives the nodes' directories.</summary>
     public ImmutableDictionary<string, KeyCensus> Keys { get; init; } = ImmutableDictionary<string, KeyCensus>.Empty;
 

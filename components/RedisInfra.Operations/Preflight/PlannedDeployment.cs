@@ -15,7 +15,10 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
     /// <summary>The name under which the platform stores the data. Under another name the deployment starts empty. Null if it is not known.</summary>
     public string? DataName { get; init; }
 
-    /// <summary>Whether <see cref="PlatformSettings"/> has free text, which may be a secret.</summary>
+    /// <summary>Two deployments with the same value would share their data. Null if it is not known.</summary>
+    public string? DataPlace => (Plan.Nodes.IsEmpty ? DataName : Access?.GlobalLocation) is { } place ? $"{Platform} {place}" : null;
+
+    /// <summary>Whether <see cref="PlatformSettings"/> has a secret reference, or free text that may be a secret.</summary>
     public bool PlatformMayHoldSecret { get; init; }
 
     /// <summary>The platform's own guards.</summary>

@@ -90,12 +90,11 @@ internal sealed class Preflight
     {
         if (previous is { IsElsewhere: true } && next.Rules.RefuseMove(previous.Access, next.Access) is { } move)
             return new() { Errors = [move] };
-        if (_request.KnowsIdentity && RenameRules.ValidateProject(previous, _request.Owner).FirstOrDefault() is { } otherProject)
-            return new() { Errors = [otherProject] };
-        var update = new DeploymentUpdate(_request.Owner, spec, _request.InspectsHosts ? next.Access : null, previous, _request.Warn)
+        if (_request.Memory is { Origins.IsEmpty: true } && RenameRules.RefuseTakeover(previous, _request.Owner, _request.Parents) is { } takeover)
+            return new() { Errors = [takeover] };
+        var update = new DeploymentUpdate(_request, spec, _request.InspectsHosts ? next.Access : null, previous)
         {
             Key = await RecordKey.FindAsync(previous),
-            StateDirectory = _request.StateDirectory,
             Rules = next.Rules,
         };
         if (previous is not null && update.StartsEmpty)

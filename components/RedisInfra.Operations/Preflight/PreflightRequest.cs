@@ -7,11 +7,14 @@ namespace RedisInfra.Operations;
 /// <summary>The input of the preflight: the planned deployments of an update or preview, and where to find their previous state.</summary>
 internal sealed record PreflightRequest(RecordOwner Owner, ImmutableArray<PlannedDeployment> Deployments)
 {
-    /// <summary>Null for a rendering, and for a component in a user's program that remembers nothing.</summary>
+    /// <summary>Null for a rendering, and for a component whose memory cannot be read.</summary>
     public EngineMemory? Memory { get; init; }
 
     /// <inheritdoc cref="DeploymentRecord.StateDirectory"/>
     public string? StateDirectory { get; init; }
+
+    /// <inheritdoc cref="DeploymentRecord.Parents"/>
+    public string? Parents { get; init; }
 
     /// <summary>Returns other places to look for a deployment. Used only if it is neither in Pulumi's outputs nor at the location in its settings.</summary>
     public Func<PlannedDeployment, IEnumerable<(string Platform, PlatformAccess Access)>> OtherLocations { get; init; } = _ => [];
@@ -44,9 +47,6 @@ internal sealed record PreflightRequest(RecordOwner Owner, ImmutableArray<Planne
     public bool IsPreview { get; init; }
 
     public bool InspectsHosts => Count is not null;
-
-    /// <summary>Whether the nodes are known to be this stack's before the guards run. A component in a user's program learns of a copy or a rename only when it is registered.</summary>
-    public bool KnowsIdentity => Memory is { IsOfStack: true };
 
     /// <summary>Whether <see cref="Memory"/> lists every deployment. Pulumi has no outputs from a failed update, or from a program that exports none.</summary>
     public bool HasCompleteMemory => Memory is not null && Owner.Engine == RecordOwner.Embedded;

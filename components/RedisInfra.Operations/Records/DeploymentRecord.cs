@@ -18,6 +18,9 @@ internal sealed record DeploymentRecord
     /// <summary>The directory of the embedded engine's state, so that a second checkout does not take the nodes over. Null under Pulumi.</summary>
     public string? StateDirectory { get; init; }
 
+    /// <summary>The types of a component's parents, as in its URN. Empty without a parent. Null for a stack file, and if an earlier release wrote the record.</summary>
+    public string? Parents { get; init; }
+
     /// <summary>The settings of the last update that finished.</summary>
     public required DeploymentSpec Applied { get; init; }
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Topology;
-using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -14,9 +13,6 @@ internal sealed record AppliedDeployment(RunningDeployment Running, bool HasChan
     /// <summary>The drills that run after a change. Null for the configured ones.</summary>
     public ImmutableArray<DrillKind>? Drills { get; init; }
 
-    /// <inheritdoc cref="DeploymentRecord.DrilledRevision"/>
-    public string? Revision { get; init; }
-
-    /// <summary>Returns the revision to record. Null if its drills failed or could not run, so that the next update runs them.</summary>
-    public string? DrilledRevisionAfter(VerificationReport report) => report.Passed && (!HasChanged || report.Reached(Running.Name)) ? Revision : null;
+    /// <summary>Null unless the deployment's record keeps the <see cref="DeploymentRecord.DrilledRevision"/>.</summary>
+    public ChangeDetector? Change { get; init; }
 }

@@ -6,9 +6,7 @@ namespace RedisInfra.Operations;
 /// <summary>One deployment's part of an update that passed the preflight. It keeps the record current while the update runs. A preview must not call its methods.</summary>
 /// <param name="access">Null if there is no record to write.</param>
 /// <param name="previous">Null for a new deployment.</param>
-/// <param name="warn">Reports a record that cannot be written. That does not stop the update, which may be the one that repairs a full disk.</param>
-internal sealed class DeploymentUpdate(
-    RecordOwner owner, DeploymentSpec next, PlatformAccess? access, PreviousDeployment? previous, Action<string> warn)
+internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec next, PlatformAccess? access, PreviousDeployment? previous)
 {
     private readonly string _newId = RandomNumberGenerator.GetHexString(16, lowercase: true);
 
@@ -27,14 +25,11 @@ internal sealed class DeploymentUpdate(
     /// <summary>The key of the previous record's hashes. Null if it is not known.</summary>
     public RecordKey? Key { get; init; }
 
-    /// <inheritdoc cref="DeploymentRecord.StateDirectory"/>
-    public string? StateDirectory { get; init; }
-
     /// <summary>Whether the planned settings are those of the last update that finished.</summary>
     public bool KeepsAppliedSettings => previous is not null && Align(previous.Applied) is var (applied, planned) && applied.Fingerprint == planned.Fingerprint;
 
     /// <summary>Whether the update keeps none of the existing data nodes.</summary>
-    public bool StartsEmpty { get; } = ReplacesAllDataNodes(owner, previous, next);
+    public bool StartsEmpty { get; } = ReplacesAllDataNodes(request.Owner, previous, next);
 
     /// <summary>Whether the deployment is new, or some of its nodes may have other settings than this update's.</summary>
     public bool ChangesSettings => previous is not { IsMissing: false, Record.Pending: null } || !KeepsAppliedSettings;
@@ -79,7 +74,7 @@ internal sealed class DeploymentUpdate(
             await SaveAsync(previous.Access, Unfinished(previous.Record) with { Keys = Expected ?? previous.Record.Keys });
         try
         {
-            await (OfPlatform?.PrepareAsync(message => warn($"{Name}: {message}")) ?? Task.CompletedTask);
+            await (OfPlatform?.PrepareAsync(message => request.Warn($"{Name}: {message}")) ?? Task.CompletedTask);
         }
         catch (CommandException e)
         {
@@ -142,8 +137,9 @@ internal sealed class DeploymentUpdate(
         return new()
         {
             Id = previous is null || StartsEmpty ? _newId : previous.Record.Id,
-            Owner = owner,
-            StateDirectory = StateDirectory,
+            Owner = request.Owner,
+            StateDirectory = request.StateDirectory,
+            Parents = request.Parents,
             Applied = Protect(next, key),
             Keys = Expected,
         };
@@ -161,7 +157,7 @@ internal sealed class DeploymentUpdate(
         }
         catch (CommandException e)
         {
-            warn($"{Name}: {e.Message}");
+            request.Warn($"{Name}: {e.Message}"); // this update may be the one that repairs a full disk
         }
     }
 }

@@ -3,45 +3,46 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
-/// <summary>The steps of every update: of a stack file or of one component, under Pulumi, the embedded engine or <c>render</c>.</summary>
-internal sealed class UpdateSequence(PreflightRequest request, IUpdateEngine engine, UpdateVerifier verifier)
+/// <summary>
+/// The steps of every update: of a stack file or of one component, under Pulumi, the embedded engine or <c>render</c>. The caller asks for consent before
+/// <see cref="BeginAsync"/>, and applies the resources before <see cref="FinishAsync"/>.
+/// </summary>
+internal sealed class UpdateSequence(PreflightRequest request, UpdateVerifier verifier, CancellationToken stop)
 {
-    /// <returns>Null for a preview, and for an update that was refused or failed before its verification.</returns>
-    public async Task<VerificationReport?> RunAsync(CancellationToken stop)
+    private bool _changesResources;
+
+    /// <summary>One for each planned deployment, once the guards have passed.</summary>
+    public ImmutableArray<DeploymentUpdate> Updates { get; private set; } = [];
+
+    /// <summary>Finds the previous deployments and runs the guards.</summary>
+    /// <param name="plan">Returns whether the update changes a resource. Null for an engine that cannot tell in advance.</param>
+    public async Task<PreflightResult> GuardAsync(Func<Task<bool>>? plan = null)
     {
-        // Read the records.
         var preflight = new Preflight(request);
-        if (!request.IsPreview && request.KnowsIdentity)
+        if (!request.IsPreview)
             await verifier.RecoverFromDrillsAsync(request, await preflight.ListDeployedAsync(), stop);
-
-        // Guard.
-        var changesResources = await engine.PlanAsync();
-        var verdict = await preflight.RunAsync(readsNodes: changesResources);
-        if (!await engine.ApproveAsync(verdict) || !verdict.Errors.IsEmpty)
-            return null;
-
-        // Begin, one deployment at a time, so that a platform's refusal leaves the later ones untouched.
-        if (!request.IsPreview && !request.KnowsIdentity)
-            await verifier.RecoverFromDrillsAsync(request, await preflight.ListDeployedAsync(), stop);
-        var updates = verdict.Updates;
-        foreach (var update in changesResources && !request.IsPreview ? updates : [])
-            await update.BeginAsync();
-
-        // Deploy.
-        if (await engine.ApplyAsync(updates) is not { } applied || request.IsPreview)
-            return null;
-        await Task.WhenAll(updates.Where(applied.IsRecordedBeforeVerification).Select(update => update.MarkAppliedAsync()));
-
-        // Verify, and record the result.
-        var report = await verifier.VerifyAsync(applied, updates, stop);
-        await RecordAsync(updates, applied, report);
-        return report;
+        _changesResources = plan is null || await plan();
+        var verdict = await preflight.RunAsync(readsNodes: _changesResources);
+        Updates = verdict.Errors.IsEmpty ? verdict.Updates : [];
+        return verdict;
     }
 
-    private static Task RecordAsync(ImmutableArray<DeploymentUpdate> updates, AppliedUpdate applied, VerificationReport report)
+    /// <summary>Begins one deployment at a time, so that a platform's refusal leaves the later ones untouched. A preview begins nothing.</summary>
+    /// <exception cref="CommandException">The platform refuses a change.</exception>
+    public async Task BeginAsync()
     {
+        foreach (var update in _changesResources && !request.IsPreview ? Updates : [])
+            await update.BeginAsync();
+    }
+
+    /// <summary>Verifies the deployments and records the results. A preview must not call it.</summary>
+    public async Task<VerificationReport> FinishAsync(AppliedUpdate applied)
+    {
+        await Task.WhenAll(Updates.Where(applied.IsRecordedBeforeVerification).Select(update => update.MarkAppliedAsync()));
+        var report = await verifier.VerifyAsync(applied, Updates, stop);
         var isApplied = applied.Completion == UpdateCompletion.Complete || (applied.Completion == UpdateCompletion.IfVerified && report.Passed);
-        return Task.WhenAll(updates.Select(update => Task.Run(() => update.FinishAsync(
-            report.Deployments.GetValueOrDefault(update.Name), isApplied, applied.Of(update)?.DrilledRevisionAfter(report)))));
+        await Task.WhenAll(Updates.Select(update => Task.Run(() => update.FinishAsync(
+            report.Deployments.GetValueOrDefault(update.Name), isApplied, applied.Of(update)?.Change?.DrilledRevisionAfter(report)))));
+        return report;
     }
 }

@@ -7,6 +7,7 @@ public class Resource
 {
     private readonly string _type;
     private readonly string _name;
+    private readonly bool? _protect; // has the official package's name, because the component reads it by reflection
     private readonly List<Resource> _children = [];
     private readonly ImmutableArray<ResourceTransformation> _transformations;
     private readonly ImmutableDictionary<string, ProviderResource> _providers;
@@ -40,7 +41,7 @@ public class Resource
         }
 
         options.Parent?.AddChild(this);
-        Protect = options.Protect ?? options.Parent?.Protect;
+        _protect = options.Protect ?? options.Parent?.Protect;
         TypePath = parent is null or Stack ? type : $"{parent.TypePath}${type}";
         _providers = ProviderInheritance.OfChildren(type, custom, options);
         var provider = custom ? options.Provider ?? options.Parent?.GetProvider(type) : null;
@@ -53,7 +54,7 @@ public class Resource
     internal bool Remote { get; }
 
     /// <summary>The resource's own option, or else its parent's.</summary>
-    internal bool? Protect { get; }
+    internal bool? Protect => _protect;
 
     /// <summary>The types from the outermost component to this resource. Together with the name, it must be unique.</summary>
     internal string TypePath { get; }

@@ -33,7 +33,7 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
     public string? PartedBy(RunningDeployment now) => FindSettingRequiringFullRestart(now);
 
     /// <summary>Describes this deployment for the preflight.</summary>
-    internal PlannedDeployment Describe() => Platform.Describe(Topology, Settings.ToRedisSettings(), Plan());
+    internal PlannedDeployment Describe() => References.Protect(Platform.Describe(Topology, Settings.ToRedisSettings(), Plan()));
 
     /// <summary>Returns the paths of the settings whose values must not be printed.</summary>
     internal ImmutableArray<string> SecretSettings()

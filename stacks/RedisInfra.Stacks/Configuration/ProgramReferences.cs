@@ -8,7 +8,7 @@ namespace RedisInfra.Stacks;
 /// <param name="parent">The parent of the resources that remember the values.</param>
 internal sealed class ProgramReferences(Func<StackDeployment, StackDeployment> supply, Resource? parent)
 {
-    private readonly List<(ReferenceSet Set, ResolvedReferences Values, ReferenceMemory? Memory)> _resolved = [];
+    private readonly List<ReferenceSet> _resolved = [];
 
     /// <summary>Calls the program, and blocks until its outputs have resolved, because the stack's rules and guards need all deployments at once.</summary>
     /// <exception cref="RunException">The program changed a plain setting, or an output has no value.</exception>
@@ -20,18 +20,13 @@ internal sealed class ProgramReferences(Func<StackDeployment, StackDeployment> s
         DeploymentRules.ThrowIfErrors(path, changed.Distinct(StringComparer.Ordinal).Select(ChangedPlainSetting));
 
         var set = new ReferenceSet(("platform", given.Platform), ("", given.Settings));
-        var memory = set.HasOutputs && HostInspection.IsEnabled ? new ReferenceMemory(written.Name, parent) : null;
-        var values = OutputGuard.Wait(Task.Run(() => set.ResolveAsync(path, memory)));
-        _resolved.Add((set, values, memory));
+        var values = set.HasOutputs ? OutputGuard.Wait(Task.Run(() => set.ResolveAsync(written.Name, parent, path))) : ResolvedReferences.None;
+        _resolved.Add(set);
         return (written with { Platform = values.ApplyTo("platform", given.Platform), Settings = values.ApplyTo("", given.Settings) }, values);
     }
 
     /// <inheritdoc cref="ReferenceSet.Remember"/>
-    public void Remember()
-    {
-        foreach (var (set, values, memory) in _resolved)
-            set.Remember(values, memory);
-    }
+    public void Remember() => _resolved.ForEach(set => set.Remember());
 
     private static IEnumerable<(string Path, object? Value)> ValuesOf(StackDeployment deployment) =>
         new SettingEntry("platform", deployment.Platform).Walk().Concat(new SettingEntry("", deployment.Settings).Walk())

@@ -44,7 +44,6 @@ internal sealed record StackUpdate(PulumiUpdate Sequence, PreviousUpdate Previou
         return PulumiUpdate.Request(StackPreflight.Describe(cluster.AddTo(config))) with
         {
             SettingsPath = StackPreflight.Path,
-            Folder = PulumiCli.ProjectDirectory(),
             Memory = new(previous.Deployments, previous.Settings),
             AccessOf = cluster.AccessOf,
             OtherLocations = platforms.LocationsOf,

@@ -226,7 +226,7 @@ public sealed class ReferenceTests
         });
         return
         [
-            .. azure.Resources.Concat(others.Resources).Where(resource => resource.Type != "pulumi:providers:pulumi")
+            .. azure.Resources.Concat(others.Resources).Where(resource => resource.Type != "random:index/randomId:RandomId")
                 .OrderBy(resource => $"{resource.Type} {resource.Name}", StringComparer.Ordinal),
         ];
     }

@@ -20,11 +20,11 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
               {{setting}}
         """;
 
-    public static async Task<DockerCache> Init(string file)
+    public static async Task<DockerCache> Init(string file, string? program = null)
     {
         Requires.That(DockerDaemon.Try("image", "inspect", TestImage.Name) is not null, $"Docker has no image {TestImage.Name}: run tests/images/build.sh");
         var name = $"p{RandomNumberGenerator.GetHexString(6, lowercase: true)}";
-        return new(await PulumiStack.Init(file, name), name);
+        return new(await PulumiStack.Init(file, name, program), name);
     }
 
     /// <summary>Deploys the stack file and writes the keys as an application would.</summary>

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using static RedisInfra.PulumiEngine.Tests.SampleProgram;
 
 namespace RedisInfra.PulumiEngine.Tests;
 
@@ -51,9 +52,9 @@ public sealed class BareComponentTests
     [PulumiFact]
     public async Task A_production_deployment_is_deleted_only_after_its_protection_is_lifted()
     {
-        string[] production = ["production: true", "topology: replication", "verify: false"];
+        string[] production = ["production: true", "topology: replication", "verify: false", "protect: false"];
         await using var stack = await Sample(Config(production));
-        await stack.Up();
+        MessageAssert.Contains("[still-protected]", (await stack.Up()).Output);
         await stack.Project.RedisCli(Node, "cache", "SET", "order", "paid");
 
         // Without a preview, the engine meets the protected resource only while it deletes.
@@ -61,7 +62,7 @@ public sealed class BareComponentTests
         Assert.Contains("cache-deletion-guard", (await stack.UpFails()).Output, StringComparison.Ordinal);
         Assert.Equal("paid", (await stack.Project.RedisCli(Node, "cache", "GET", "order")).Trim());
 
-        stack.WriteStack(Config([.. production, "protect: false"]));
+        stack.WriteStack(Config([.. production, "confirm: unprotect"]));
         await stack.Up();
         stack.WriteStack(Config("removed: true"));
         await stack.Up();
@@ -110,10 +111,6 @@ public sealed class BareComponentTests
         stack.WriteStack(Config("platform: kubernetes", "drill: true", "advise: true"));
         Assert.Contains(Advice, (await stack.Succeeds("preview")).Output, StringComparison.Ordinal);
     }
-
-    private static Task<PulumiStack> Sample(string config) => PulumiStack.Init(config, program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
-
-    private static string Config(params string[] settings) => string.Join("\n  redisinfra:", ["config:", "scenario: redis", .. settings]);
 
     private static async Task<string> AssertPreviewFails(PulumiStack stack, string code, params string[] settings)
     {

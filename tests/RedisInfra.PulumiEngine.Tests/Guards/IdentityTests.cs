@@ -1,24 +1,46 @@
+using static RedisInfra.PulumiEngine.Tests.SampleProgram;
+
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Under Pulumi, an alias, a stack rename and a second checkout never reach the wrong data.</summary>
 [Isolated]
 public sealed class IdentityTests
 {
-    private const string Component = "config:\n  redisinfra:scenario: redis";
-
     [PulumiFact]
-    public async Task A_component_may_not_be_renamed_or_destroyed_from_a_second_checkout()
+    public async Task A_refused_name_parent_or_checkout_leaves_a_component_that_the_old_program_updates()
     {
-        await using var stack = await PulumiStack.Init(Component, program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        const string Protected = "protect: true";
+        await using var stack = await Sample(Config(Protected));
         await stack.Up();
         var servers = stack.Project.ServerIds();
 
-        stack.WriteStack($"{Component}\n  redisinfra:name: store\n  redisinfra:alias: cache");
-        MessageAssert.Contains("store ... `cache` ... [deployment-renamed]", (await stack.Fails("preview")).Output);
-        stack.WriteStack(Component);
+        await AssertRefused(stack, "store ... `cache` ... [deployment-renamed]", Protected, "name: store", "alias: cache");
+        await AssertRefused(stack, "without a parent ... `sample:index:Team` ... [parent-changed]", Protected, "parent: Team");
+        await AssertRefused(stack, "`sample:index:Team::first` ... `sample:index:Twin::second` ... [name-conflict]", "parent: Team", "twin: true");
+        stack.WriteStack(Config(Protected));
+        await stack.PreviewAndUp();
+        Assert.True((bool?)(await stack.Resources()).Single(resource => resource["urn"]!.ToString().EndsWith("::cache-node-0", StringComparison.Ordinal))["protect"]);
 
+        stack.WriteStack(Config("parent: Team", "wasAtRoot: true"));
+        await stack.Up();
         await AssertSecondCheckoutIsRefused(stack);
         Assert.Equal(servers, stack.Project.ServerIds());
+    }
+
+    [PulumiFact(Effort.Thorough)]
+    public async Task A_refusal_reaches_a_blocked_program_and_can_be_reverted_under_a_protected_parent()
+    {
+        string[] inherited = ["parent: Team", "protectParent: true"];
+        await using var stack = await Sample(Config(inherited));
+        await stack.Up();
+
+        var refused = await AssertRefused(stack, "[deployment-renamed]", [.. inherited, "name: store", "alias: cache", "blocks: true"]);
+        Assert.DoesNotContain("still blocked", refused, StringComparison.Ordinal);
+
+        stack.WriteStack(Config(inherited));
+        await stack.Up();
+        await stack.Fails("destroy", "--yes", "--skip-preview");
+        Assert.Single(stack.Project.ServerIds());
     }
 
     [PulumiFact(Effort.Thorough)]
@@ -33,6 +55,14 @@ public sealed class IdentityTests
         await AssertSecondCheckoutIsRefused(cache.Stack);
         await cache.Stack.Up("--expect-no-changes");
         await cache.AssertHasAllKeys();
+    }
+
+    private static async Task<string> AssertRefused(PulumiStack stack, string refusal, params string[] settings)
+    {
+        stack.WriteStack(Config(settings));
+        var output = (await stack.UpFails()).Output;
+        MessageAssert.Contains(refusal, output);
+        return output;
     }
 
     private static async Task AssertSecondCheckoutIsRefused(PulumiStack stack)

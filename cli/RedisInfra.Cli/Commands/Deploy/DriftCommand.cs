@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Engine;
 using RedisInfra.Engine.Core;
 using Spectre.Console;
 

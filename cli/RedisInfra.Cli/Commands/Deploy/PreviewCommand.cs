@@ -2,6 +2,7 @@ using System.CommandLine;
 using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine;
+using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Commands;
 
@@ -48,9 +49,10 @@ internal static class PreviewCommand
         var state = session.ReadStateOfKnownStack().State;
         using var engine = session.CreateEngine();
         engine.DeletesData = deletesData;
-        var preflight = new Preflight(EmbeddedPreflight.Request(session, config, state, deletesData, stop) with { IsPreview = true });
-        var plan = await session.CreateView(json).WhileAsync("planning", () => engine.PlanAsync(session.Run, state));
-        var verdict = await preflight.RunAsync(readsNodes: plan.Changes.Any());
+        var request = EmbeddedPreflight.Request(session, config, state, deletesData, stop) with { IsPreview = true };
+        var (view, plan) = (session.CreateView(json), new Plan([], []));
+        var verdict = await EmbeddedPreflight.Sequence(session, request, view, stop).GuardAsync(
+            async () => (plan = await view.WhileAsync("planning", () => engine.PlanAsync(session.Run, state))).Changes.Any());
         EmbeddedPreflight.Enforce(session, verdict);
         foreach (var confirmation in verdict.Unconfirmed)
             session.Warn(confirmation.ToString());

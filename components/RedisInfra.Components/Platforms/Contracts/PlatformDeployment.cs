@@ -26,9 +26,6 @@ internal sealed record PlatformDeployment(
     /// <inheritdoc cref="DeployedNodes.LastResource"/>
     public Resource? LastResource { get; init; }
 
-    /// <summary>Null unless a managed service is deployed by the real Pulumi engine.</summary>
-    public ServiceRecord? Record { get; init; }
-
     /// <inheritdoc cref="ServiceEndpoint.Keys"/>
     public (Output<string> Primary, Output<string> Secondary)? Keys { get; init; }
 

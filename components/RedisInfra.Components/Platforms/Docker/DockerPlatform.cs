@@ -5,7 +5,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Pulumi;
-using Pulumi.Docker;
 using RedisInfra.Components.Docker;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -133,10 +132,10 @@ public sealed record DockerPlatform : NodePlatform
 
     internal override bool AsksMachine => true;
 
-    private bool HasGivenProvider { get; init; }
+    internal bool HasGivenProvider { get; init; }
 
     internal override RedisPlatform OnThisMachine(string deployment, ComponentResourceOptions? options) =>
-        this with { Site = Site ?? new DockerHost(Host).Inspect(NamesOf(deployment)), HasGivenProvider = HasDockerProvider(options) };
+        this with { Site = Site ?? new DockerHost(Host).Inspect(NamesOf(deployment)), HasGivenProvider = DockerProviderChoice.HasDockerProvider(options) };
 
     /// <summary>Returns the container that publishes the deployment's ports on 127.0.0.1, or null if it has none.</summary>
     internal DockerLoopback? LoopbackOf(RedisPlan plan) => UsesLoopback ? new(plan, this) : null;
@@ -147,43 +146,9 @@ public sealed record DockerPlatform : NodePlatform
     [EditorBrowsable(EditorBrowsableState.Never)]
     public override IEnumerable<SettingError> CheckHost(RedisPlan plan) => new DockerHost(Host).Check(this);
 
-    // Without a matching provider, Commands would use `platform.host` while the containers are created on another daemon.
     internal override bool IsReplacedByUpdates(Resource child) => child is CustomResource and not Pulumi.Docker.Volume;
 
-    internal override IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options)
-    {
-        if (Host is { } host && !MayHaveDockerProvider(options) && !IsDefaultDaemon(host))
-        {
-            yield return new(
-                "platform.host",
-                host,
-                $"needs a Docker provider for the same daemon; set `docker:host` in the stack configuration, or add to the component's options `Providers = {{ new Pulumi.Docker.Provider(\"engine\", new() {{ Host = \"{host}\" }}) }}`")
-            { Code = "missing-provider" };
-        }
-    }
-
-    // A parent may pass on a provider that cannot be read here.
-    private static bool MayHaveDockerProvider(ComponentResourceOptions? options) => options?.Parent is not null || HasDockerProvider(options);
-
-    private static bool HasDockerProvider(ComponentResourceOptions? options) =>
-        options is not null && (options.Provider is Provider || options.Providers.OfType<Provider>().Any());
-
-    // The default provider ignores `docker context use`. The embedded engine needs no provider, because it runs the docker command.
-    private Provider? RegisterContextProvider(ChildRequest request)
-    {
-        if (Engine != DeploymentEngine.Pulumi || Host is not null || HasGivenProvider || Site is not { FollowsContext: true, Endpoint: { } endpoint })
-            return null;
-        var configured = new Pulumi.Config("docker");
-        if ((configured.Get("host") ?? configured.Get("context") ?? configured.Get("registryAuth")) is not null)
-            return null;
-        var args = new ProviderArgs { Host = endpoint.Host };
-        if (endpoint.CertificatePath is { } path)
-            args.CertPath = path;
-        return new($"{request.Name}-docker", args, request.Child());
-    }
-
-    private static bool IsDefaultDaemon(string host) =>
-        host == new Pulumi.Config("docker").Get("host") || host == Environment.GetEnvironmentVariable("DOCKER_HOST");
+    internal override IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options) => DockerProviderChoice.Validate(this, options);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public override IEnumerable<HostNeed> Needs => new DockerHost(Host).Needs;
@@ -256,10 +221,10 @@ public sealed record DockerPlatform : NodePlatform
     private protected override ModuleBundle Bundle => ModuleBundle.OfImage(Image);
 
     private protected override DeployedNodes DeployNodes(PlatformRequest request, RedisPlan plan, Credentials credentials) =>
-        new DockerResources(request with { Provider = RegisterContextProvider(request) }, plan, credentials, this).Register();
+        new DockerResources(request with { Provider = DockerProviderChoice.RegisterForContext(this, request) }, plan, credentials, this).Register();
 
     internal override Output<string> RunPrometheus(PrometheusRequest request) =>
-        new DockerPrometheus(request with { Provider = RegisterContextProvider(request) }, this).Register().Stdout;
+        new DockerPrometheus(request with { Provider = DockerProviderChoice.RegisterForContext(this, request) }, this).Register().Stdout;
 
     internal override DeploymentEngine? OwnerOf(RedisPlan plan) => new DockerHost(Host).OwnerOf(NamesOf(plan.Deployment));
 
@@ -283,32 +248,7 @@ public sealed record DockerPlatform : NodePlatform
 
     internal DockerAccess AccessTo(RedisPlan plan) => new(Docker("").TrimEnd(), StackName, plan.Deployment);
 
-    private protected override NodeControl? ControlOf(RedisPlan plan, NodePlan node)
-    {
-        var names = NamesOf(plan.Deployment);
-        var name = names.Node(node.Name);
-        return new NodeControl
-        {
-            Crash = Command($"kill {name}"),
-            Freeze = Command($"pause {name}"),
-            Thaw = Command($"unpause {name}"),
-            Restart = $"{Savable(name)} && {Command(string.Create(CultureInfo.InvariantCulture, $"restart --time {GraceSeconds(plan, node)} {name}"))}",
-            Rebirth = $"{Command($"kill {name}")} && {Command(EraseDataArguments(name))} && {Command($"start {name}")}",
-            Log = Docker($"logs --tail \"${{LINES:-100}}\" ${{FOLLOW:+--follow}} {name}"),
-            Damage = Docker($"exec {name} sh {DockerNames.Script} damage"),
-            AcceptLoss = Docker($"exec {name} sh {DockerNames.Script} accept-loss"),
-            FreeSpace = Docker($"exec {name} df -Pk {DockerContainers.DataDirectory}"),
-            Partition = UsesLoopback ? null : new()
-            {
-                Means = "docker network disconnect",
-                Cut = Command($"network disconnect {names.Network} {name}"),
-                // `network connect` fails if the container is already connected, so that case counts as success.
-                Join = $"{Command($"network connect {EndpointOf(plan, node)} {names.Network} {name}")} 2>&1 || "
-                    + $"[ -n \"$({Docker($"inspect --format '{{{{range .NetworkSettings.Networks}}}}{{{{.IPAddress}}}}{{{{end}}}}' {name}")})\" ]",
-                Aside = Docker($"exec -i {name} sh {DockerNames.Script} client"),
-            },
-        };
-    }
+    private protected override NodeControl? ControlOf(RedisPlan plan, NodePlan node) => new DockerControls(this).Of(plan, node);
 
     private protected override ImmutableArray<string> HostsOf(RedisPlan plan, NodePlan node)
     {
@@ -334,17 +274,6 @@ public sealed record DockerPlatform : NodePlatform
     private protected override string RehearsalOf(RedisPlan plan, RedisSettings settings) => Docker(string.Create(CultureInfo.InvariantCulture,
         $"run --rm -i --network none --cap-drop ALL --user {DockerSandbox.NodeUser} --memory {settings.Memory.Limit.Bytes} --entrypoint sh {Image} ")
         + $"-c {ShellWord.Of(NodeScripts.All[NodeScripts.Rehearsal])} {NodeScripts.Rehearsal}{RehearsalOptions(settings)}");
-
-    // The data is erased by a container with the node's image and user, because the Docker host may be another machine.
-    private string EraseDataArguments(string container) =>
-        $"run --rm --network none --cap-drop ALL --user {DockerSandbox.NodeUser} --volumes-from {container} --entrypoint sh "
-        + $"\"$({Docker($"inspect --format '{{{{.Image}}}}' {container}")})\" "
-        + $"-c 'rm -rf {DockerContainers.DataDirectory}/* {DockerContainers.DataDirectory}/.[!.]*'";
-
-    /// <summary>Builds a shell command that fails if stopping a running container could lose data.</summary>
-    /// <param name="all">Whether the whole deployment stops, so that a primary needs no switchover.</param>
-    internal string Savable(string container, bool all = false) =>
-        $"{{ {Docker($"exec {container} sh {DockerNames.Script} savable{(all ? " all" : "")}")} || [ $? -ne 4 ]; }}";
 
     /// <summary>The settings that apply to all containers, as text for fingerprints. A change replaces the containers.</summary>
     internal string ContainerSettingsOf(RedisPlan plan) =>

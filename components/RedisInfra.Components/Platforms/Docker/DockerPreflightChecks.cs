@@ -14,10 +14,10 @@ internal sealed class DockerPreflightChecks(RedisPlan plan, DockerPlatform platf
     public string Reachable => ForEachRunning(InNode("certificate"));
 
     /// <summary>Checks that each running node can save any data that no other node has.</summary>
-    public string Savable => ForEachRunning(platform.Savable("$node"));
+    public string Savable => ForEachRunning(new DockerControls(platform).Savable("$node"));
 
     /// <summary>Like <see cref="Savable"/>, but for a destroy, which stops all nodes.</summary>
-    public string AllSavable => ForEachRunning(platform.Savable("$node", all: true));
+    public string AllSavable => ForEachRunning(new DockerControls(platform).Savable("$node", all: true));
 
     /// <summary>Checks that the running nodes' keys need no module or database that the update removes.</summary>
     public string Loadable => ForEachRunning($"! {InNode("narrows")} || {InNode("snapshot")} | {InPlannedImage("-i ", "loadable")}");

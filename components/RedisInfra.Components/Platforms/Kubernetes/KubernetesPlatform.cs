@@ -263,7 +263,7 @@ public sealed record KubernetesPlatform : NodePlatform
 
     internal override bool IsReplacedByUpdates(Resource child) => child is Pulumi.Kubernetes.Batch.V1.Job;
 
-    internal override ResourceArgs? Patch(string deployment, Resource child, ResourceArgs args) => PatchedArgs.Of(Patches, deployment, child, args);
+    internal override ResourceArgs? Patch(RedisArgs deployment, Resource child, ResourceArgs args) => PatchedArgs.Of(Patches, deployment, child, args);
 
     /// <summary>The cluster that the preflight reads. Null if it is not known, and always under mocks and the embedded engine.</summary>
     internal KubernetesCluster? Cluster { get; init; }
@@ -337,6 +337,7 @@ public sealed record KubernetesPlatform : NodePlatform
             ExistingClaim = Storage.ExistingClaim,
             DrainingShards = DrainingShards,
             IsProtected = Protect,
+            HistoryLimitOf = kind => PatchRules.HistoryLimitOf(this, kind),
             CustomKinds = [.. RequiredKinds.Of(this, settings, plan)],
         },
     };

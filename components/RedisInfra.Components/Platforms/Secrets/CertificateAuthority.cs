@@ -67,7 +67,7 @@ internal sealed class CertificateAuthority
             ValidityPeriodHours = CertificateValidityHours,
             EarlyRenewalHours = RenewalWindowHours,
         }, _request.Child());
-        return Output.CreateSecret(Output.Tuple(trusted, certificate.CertPem, key.PrivateKeyPem)
+        return Output.CreateSecret(Output.Tuple(trusted, certificate.CertPem.UnknownIfLeftOut(), key.PrivateKeyPem)
             .Apply(t => new CertifiedKey(t.Item1, t.Item2, t.Item3)));
     }
 

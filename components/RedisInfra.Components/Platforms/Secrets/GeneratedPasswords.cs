@@ -44,5 +44,5 @@ internal sealed class GeneratedPasswords(PlatformRequest request)
 
     // Only letters and digits, because a StackExchange.Redis connection string cannot contain a comma. 32 of them give 190 bits.
     private Output<string> Random(string suffix, int length) => new RandomPassword(
-        $"{request.Name}-{suffix}", new RandomPasswordArgs { Length = length, Special = false }, request.Child()).Result;
+        $"{request.Name}-{suffix}", new RandomPasswordArgs { Length = length, Special = false }, request.Child()).Result.UnknownIfLeftOut();
 }

@@ -38,6 +38,8 @@ internal sealed class KubernetesAccess : PlatformAccess
     // The cluster is not part of the location, because a run uses only one cluster for each deployment.
     public override string Location => $"kubernetes {Namespace}/{Name}";
 
+    public override string? GlobalLocation => Cluster.Server is { } server ? $"{server} {Location}" : null;
+
     public override bool HasManifests => true;
 
     /// <summary>Returns the access to a deployment from a stack's <c>targets</c> output.</summary>

@@ -29,8 +29,12 @@ internal sealed class KubernetesCluster
     }
 
     /// <summary>Names the context and its server, for messages. Both are known after the first request.</summary>
-    public string Description =>
-        _session is { IsValueCreated: true, Value.IsCompletedSuccessfully: true } ? _session.Value.Result.Description : "the Kubernetes cluster";
+    public string Description => Opened?.Description ?? "the Kubernetes cluster";
+
+    /// <summary>Null before the first request.</summary>
+    public Uri? Server => Opened?.Api.BaseUri;
+
+    private ApiSession? Opened => _session is { IsValueCreated: true, Value.IsCompletedSuccessfully: true } ? _session.Value.Result : null;
 
     /// <param name="context">Null for the kubeconfig's current context.</param>
     public static KubernetesCluster FromText(string kubeconfig, string? context) =>

@@ -117,5 +117,35 @@ internal sealed class ClusterObjects(KubernetesAccess access)
         return [.. list?.Resources.Select(resource => resource.Kind) ?? []];
     }
 
+    /// <summary>Returns whether Pulumi has created an object and never updated it, and the API server refuses a dry run of this manifest on top of it.</summary>
+    public async Task<bool> RefusesFirstApplyAsync(JsonNode manifest)
+    {
+        var (group, plural, name) = (manifest["apiVersion"]!.ToString().Split('/') is [var first, _] ? first : "", $"{manifest["kind"]}s".ToLowerInvariant(), NameOf(manifest));
+        manifest["spec"]!.AsObject().Remove("volumeClaimTemplates"); // the provider ignores their changes
+        var patch = new V1Patch(manifest.ToJsonString(), V1Patch.PatchType.ApplyPatch);
+        var isAsCreated = false;
+        try
+        {
+            var live = await Cluster.CallAsync(new("get", plural, Namespace) { Group = group }, async (api, stop) => group.Length == 0
+                ? await api.CoreV1.ReadNamespacedServiceAsync(name, Namespace, cancellationToken: stop)
+                : await api.CustomObjects.GetNamespacedCustomObjectAsync(group, Version, Namespace, plural, name, stop));
+            var managers = JsonNode.Parse(KubernetesJson.Serialize(live))!["metadata"]!["managedFields"] as JsonArray ?? [];
+            isAsCreated = managers.Any(entry => (string?)entry!["manager"] == "pulumi-kubernetes");
+            if (isAsCreated)
+            {
+                await Cluster.CallAsync(new("patch", plural, Namespace) { Group = group }, async (api, stop) => group.Length == 0
+                    ? await api.CoreV1.PatchNamespacedServiceAsync(patch, name, Namespace, DryRun, FieldManager, force: true, cancellationToken: stop)
+                    : await api.CustomObjects.PatchNamespacedCustomObjectAsync(patch, group, Version, Namespace, plural, name, DryRun, FieldManager, force: true, cancellationToken: stop));
+            }
+
+            return false;
+        }
+        catch (CommandException e)
+        {
+            // The provider's own dry run reports any other failure.
+            return isAsCreated && e.Code == ClusterErrors.Refused;
+        }
+    }
+
     private ApiRight OnStatefulSets(string verb) => new(verb, StatefulSets, Namespace) { Group = Apps };
 }

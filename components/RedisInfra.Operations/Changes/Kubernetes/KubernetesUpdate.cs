@@ -13,6 +13,9 @@ internal sealed class KubernetesUpdate(
     private readonly ClusterObjects _objects = new(access);
     private readonly StatefulSetRecreation _recreation = new(access);
 
+    /// <summary>Whether the guards could read the cluster.</summary>
+    public bool IsReadable { get; init; } = true;
+
     /// <summary>The number of shards beyond the planned ones that keep running while their slots move.</summary>
     public int DrainingShards { get; init; }
 

@@ -14,6 +14,10 @@ internal sealed class KubernetesGuards(ClusterFacts facts, DeploymentSpec next, 
     [
         .. mayStartEmpty ? [] : LayoutRules.Validate(facts.StatefulSets, next),
         .. Storage.Errors(),
+        .. from set in facts.StatefulSets.IntersectBy(StatefulSetFacts.Of(next).Select(planned => planned.Name), set => set.Name, StringComparer.Ordinal)
+           where needs.Earlier is null && set.HistoryLimit is { } limit && limit != needs.HistoryLimitOf(set.Kind)
+           let message = $"Pulumi would replace StatefulSet {set.Name} to change its `revisionHistoryLimit`, which stops all its pods at once; keep the value {set.HistoryLimit}"
+           select new SettingError("platform.patches", $"revisionHistoryLimit: {needs.HistoryLimitOf(set.Kind)}", message) { Code = "patch-refused" },
         .. from kind in facts.MissingKinds
            where !kind.MayBeInstalledFirst
            select new SettingError(kind.Setting, kind.Value, Lacks(kind)) { Code = "crd-missing" },

@@ -22,6 +22,8 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
 
     public bool IsProtected { get; init; } = true;
 
+    public Func<NodeKind, int> HistoryLimitOf { get; init; } = _ => StatefulSetFacts.DefaultHistoryLimit;
+
     public ImmutableArray<CustomKind> CustomKinds { get; init; } = [];
 
     /// <summary>Null unless the deployment is rendered.</summary>

@@ -38,6 +38,7 @@ internal sealed class KubernetesPreflight(PreflightRequest request, DeploymentUp
             // Pulumi's state may still have the claim templates from before a volume expansion.
             update.OfPlatform = new KubernetesUpdate(access, [], [], [])
             {
+                IsReadable = false,
                 DrainingShards = needs.DrainingShards,
                 ExistingStatefulSets = [.. StatefulSetFacts.Of(Next).Select(set => set.Name)],
             };

@@ -21,6 +21,10 @@ internal sealed record StatefulSetFacts(string Name, string Namespace, string Cl
     /// <summary>The size of the volumes, on a rendered StatefulSet whose claim template has to keep a smaller size.</summary>
     public const string SizeAnnotation = "redisinfra.io/storage-size";
 
+    public const int DefaultHistoryLimit = 5;
+
+    public int? HistoryLimit { get; init; }
+
     /// <summary>The size in the claim template. Null with an existing claim.</summary>
     public MemorySize? TemplateSize { get; init; }
 
@@ -67,6 +71,7 @@ internal sealed record StatefulSetFacts(string Name, string Namespace, string Cl
             Number(selector?[KubernetesLabels.Shard]),
             Number(spec["replicas"]) ?? 1)
         {
+            HistoryLimit = Number(spec["revisionHistoryLimit"]),
             TemplateSize = templateSize,
             Size = StorageQuantity.Parse(annotations?[SizeAnnotation]) ?? templateSize,
             StorageClass = template?["storageClassName"]?.ToString(),

@@ -74,4 +74,18 @@ public sealed class LayoutRulesTests
         "cluster" => new ClusterTopology(),
         _ => new ClusterTopology { ReplicasPerShard = 0 },
     };
+
+    [Theory]
+    [InlineData(5, "3", true)]
+    [InlineData(5, "null", true)]
+    [InlineData(3, null, true)]
+    [InlineData(3, "3", false)]
+    public void A_patch_may_not_change_the_history_limit_of_an_existing_StatefulSet(int live, string? patched, bool isRefused)
+    {
+        KubernetesPatch patch = new() { Kind = PatchKind.StatefulSet, Patch = $"spec: {{ revisionHistoryLimit: {patched} }}" };
+        var next = Plan(new StandaloneTopology(), new() { Patches = patched is null ? [] : [patch] });
+        var facts = Running(next) with { StatefulSets = [Running(next).StatefulSets[0] with { HistoryLimit = live }] };
+
+        Assert.Equal(isRefused ? ["platform.patches patch-refused"] : [], facts.To(next).Refusals());
+    }
 }

@@ -16,12 +16,12 @@ public sealed class UnreadableClusterTests
         var planned = Plan(new SentinelTopology());
         var (owner, spec) = (new RecordOwner(RecordOwner.Pulumi, "shop", "prod"), planned.ToSpec());
         var access = new KubernetesAccess(KubernetesCluster.FromText("{ apiVersion: v1, kind: Config }", "prod"), "redis", planned.Name);
-        var update = new DeploymentUpdate(owner, spec, access, new(new() { Id = "1", Owner = owner, Applied = spec }, access), _ => { });
         var request = new PreflightRequest(owner, [planned])
         {
             IsPreview = isPreview,
             Confirmed = new Dictionary<string, string>(StringComparer.Ordinal) { [planned.Name] = consent },
         };
+        var update = new DeploymentUpdate(request, spec, access, new(new() { Id = "1", Owner = owner, Applied = spec }, access));
 
         var result = await new KubernetesPreflight(request, update, planned.Needs()).RunAsync(access, counted: null);
 

@@ -9,7 +9,7 @@ public enum PatchKind
     [JsonStringEnumMemberName("Pod")]
     Pod,
 
-    /// <summary>Accepts <c>minReadySeconds</c> and <c>revisionHistoryLimit</c>.</summary>
+    /// <summary>Accepts <c>minReadySeconds</c>, and for a new deployment <c>revisionHistoryLimit</c>.</summary>
     [JsonStringEnumMemberName("StatefulSet")]
     StatefulSet,
 

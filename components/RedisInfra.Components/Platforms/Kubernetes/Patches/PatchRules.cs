@@ -34,6 +34,13 @@ internal static class PatchRules
         }
     }
 
+    /// <summary>Returns a StatefulSet's <c>revisionHistoryLimit</c> after the patches. Kubernetes uses 10 if a patch removes it.</summary>
+    public static int HistoryLimitOf(KubernetesPlatform platform, NodeKind kind) => platform.Patches
+        .Where(patch => patch.Kind == PatchKind.StatefulSet && PatchTarget.Includes(patch.Role, kind == NodeKind.Data ? PatchRole.Data : PatchRole.Sentinel))
+        .Select(patch => PatchField.Parse("", patch.Patch).Changing("spec.revisionHistoryLimit")).OfType<PatchField>()
+        .Select(limit => limit.Removes ? 10 : limit.Value.GetInt32())
+        .LastOrDefault(StatefulSetFacts.DefaultHistoryLimit);
+
     private static string PathOf(int index) => $"platform.patches[{index}]";
 
     /// <summary>Returns the roles that have objects of a kind, and the fields of its <c>spec</c> that a patch may change.</summary>

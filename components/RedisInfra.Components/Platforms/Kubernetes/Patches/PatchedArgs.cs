@@ -25,10 +25,13 @@ internal sealed class PatchedArgs : ResourceArgs
     [Input("spec")]
     public Input<object?> Spec { get; }
 
-    /// <summary>Returns null if no patch selects the resource.</summary>
-    public static PatchedArgs? Of(IEnumerable<KubernetesPatch> patches, string deployment, Resource resource, ResourceArgs args)
+    /// <summary>Returns null if the resource keeps its arguments.</summary>
+    public static PatchedArgs? Of(IEnumerable<KubernetesPatch> patches, RedisArgs deployment, Resource resource, ResourceArgs args)
     {
-        if (PatchTarget.Of(deployment, resource) is not { } target || patches.Where(target.IsSelectedBy).ToList() is not [_, ..] selected)
+        if (PatchTarget.Of(deployment.Plan!.Deployment, resource) is not { } target)
+            return null;
+        var (selected, preview) = (patches.Where(target.IsSelectedBy).ToList(), FirstChangePreview.Of(deployment, target.Kind));
+        if (selected.Count == 0 && preview is null)
             return null;
         var members = InputReader.MembersOf(args);
         foreach (var patch in selected)
@@ -44,6 +47,7 @@ internal sealed class PatchedArgs : ResourceArgs
                 members[member.Name] = StrategicMerge.Apply(members[member.Name], member);
         }
 
+        preview?.ApplyTo(members);
         return new(members);
     }
 }

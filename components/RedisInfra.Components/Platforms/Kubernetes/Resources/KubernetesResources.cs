@@ -133,7 +133,7 @@ internal sealed class KubernetesResources
                 Replicas = group.Nodes.Length,
                 PodManagementPolicy = "Parallel",
                 MinReadySeconds = 5,
-                RevisionHistoryLimit = 5,
+                RevisionHistoryLimit = StatefulSetFacts.DefaultHistoryLimit,
                 UpdateStrategy = Strategy(),
                 Selector = _metadata.SelectorArgs(group.Component, group.Shard),
                 Template = template,

@@ -1,14 +1,13 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Engine;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 
-namespace RedisInfra.Cli.Commands;
+namespace RedisInfra.Engine;
 
 /// <summary>Finds the resources of a stack that have changed since its last update, whichever engine deployed it.</summary>
-internal sealed class DriftDetector(Session session, DeployedStack stack, IRunView view)
+internal sealed class DriftDetector(EngineSession session, DeployedStack stack, IRunView view)
 {
     private const string ComponentType = "redisinfra:index:Redis";
 

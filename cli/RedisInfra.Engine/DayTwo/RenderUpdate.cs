@@ -1,37 +1,46 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Engine;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.Manifests;
 using RedisInfra.Stacks;
 
-namespace RedisInfra.Cli.Commands;
+namespace RedisInfra.Engine;
 
 /// <summary>The part of <c>render</c> in the <see cref="UpdateSequence"/>. It applies resources by writing them to files.</summary>
-/// <param name="secrets">Null without <c>--with-secrets</c>.</param>
-internal sealed class RenderUpdate(Session session, StackEngine engine, string directory, RenderedSecrets? secrets) : IUpdateEngine
+internal sealed class RenderUpdate(EngineSession session, IRunView view, string directory)
 {
     private static ImmutableArray<PackageWriter> Writers => ManifestWriters.All;
 
-    public Task<bool> PlanAsync() => Task.FromResult(true);
-
-    public Task<bool> ApproveAsync(PreflightResult verdict)
+    /// <returns>The lines to print.</returns>
+    public async Task<string[]> RunAsync(bool withSecrets, ClusterSelector cluster, CancellationToken stop)
     {
+        var (file, config) = session.Configure();
+        using var store = withSecrets ? session.OpenStore(file.EncryptionSalt) : null;
+        var secrets = store is null ? null : new RenderedSecrets(session, store, await new ExistingSecrets(session, config, store.State, new(directory), cluster).FindAsync(stop));
+        var request = EmbeddedPreflight.Request(session, config, RecordOwner.Render, stop);
+        var rendered = RenderedChanges.Describe(request.Deployments, directory, cluster.SelectIfNamed(config.Cluster));
+        request = request with
+        {
+            Deployments = rendered,
+            Confirmed = config.Confirm.RemoveRange(config.Confirm.Keys.Except(rendered.Select(next => next.Name), StringComparer.Ordinal)),
+            IsPreview = true,
+        };
+        var verdict = await EmbeddedPreflight.Sequence(session, request, view, stop).GuardAsync();
         EmbeddedPreflight.Enforce(session, verdict);
         if (verdict.Unconfirmed.IsEmpty)
-            return Task.FromResult(true);
+            return await WriteAsync(verdict.Updates, secrets);
         var instructions = $"Nothing was written. To confirm, {StackPreflight.Instructions(session.Stack, verdict.Unconfirmed)}";
         throw CommandException.Usage(string.Join('\n', [.. verdict.Unconfirmed.Select(confirmation => confirmation.ToString()), instructions]));
     }
 
-    public async Task<AppliedUpdate?> ApplyAsync(ImmutableArray<DeploymentUpdate> updates)
+    private async Task<string[]> WriteAsync(ImmutableArray<DeploymentUpdate> updates, RenderedSecrets? secrets)
     {
         // Export the configuration again, so that the program still renders the shards that must be drained.
         var draining = RenderedChanges.Draining(updates);
         if (draining.Count > 0)
-            session.With(draining.Select(DrainingOverride)).Configure();
+            StackFile.Read(session.Project, session.Stack, [.. session.Overrides, .. draining.Select(DrainingOverride)], session.Passphrases.Decrypt).Export();
 
-        var resources = RenderedChanges.WithGrownVolumes(await RecordAsync(), updates);
+        var resources = RenderedChanges.WithGrownVolumes(await RecordAsync(secrets), updates);
         resources = [.. RenderedJobNames.Assign(resources, directory, RenderedChanges.LiveJobs(updates))];
         var rendered = Writers.Select(writer => writer.Write([.. resources.Where(r => PackageOf(r) == writer.Package)], secrets is not null)).ToList();
         var files = rendered.SelectMany(result => result.Files).ToList();
@@ -45,7 +54,7 @@ internal sealed class RenderUpdate(Session session, StackEngine engine, string d
         new RenderDirectory(directory).Write(files);
         secrets?.Remember(resources);
 
-        string[] lines =
+        return
         [
             $"{files.Count} files written to {directory}",
             .. rendered.SelectMany(result => result.Notes),
@@ -53,13 +62,11 @@ internal sealed class RenderUpdate(Session session, StackEngine engine, string d
             .. draining.Select(DrainingNote),
             .. updates.Where(update => update.StartsEmpty).Select(ReplacementNote),
         ];
-        foreach (var line in lines)
-            session.Services.Terminal.Out.WriteLine(line);
-        return null;
     }
 
-    private async Task<ImmutableArray<RecordedResource>> RecordAsync()
+    private async Task<ImmutableArray<RecordedResource>> RecordAsync(RenderedSecrets? secrets)
     {
+        using var engine = session.CreateEngine();
         var resources = secrets is null ? await engine.RecordAsync(session.Run, store: null, Writers) : await secrets.RecordAsync(engine);
         foreach (var resource in resources.Where(r => r.Key.Type == "kubernetes:core/v1:ConfigMap"))
             DeploymentOwner.Mark(resource.Inputs, session.Project.Name, session.Stack);

@@ -1,0 +1,44 @@
+using System.Collections;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Utilities;
+
+namespace RedisInfra.Components.Kubernetes;
+
+/// <summary>Keeps the preview of an object's first change from failing where the update succeeds.</summary>
+/// <remarks>
+/// The provider takes over the fields of its own create only in a real update. Until then its dry run keeps removed fields, and the API server may refuse
+/// the mixture, such as two ports with one name. The provider skips the dry run of an object that has an unknown value.
+/// </remarks>
+internal sealed class FirstChangePreview(KubernetesAccess access)
+{
+    /// <summary>Returns null unless this is the preview of an existing deployment, and the kind has fields that exclude each other.</summary>
+    public static FirstChangePreview? Of(RedisArgs deployment, PatchKind kind) =>
+        Deployment.Instance.IsDryRun && kind is PatchKind.StatefulSet or PatchKind.Deployment or PatchKind.CronJob or PatchKind.Service
+        && deployment.Checked?.Update is { Access: KubernetesAccess found, OfPlatform: KubernetesUpdate { IsReadable: true, ExistingStatefulSets.IsEmpty: false } }
+            ? new(found)
+            : null;
+
+    /// <summary>Makes one label unknown if the provider's dry run would fail.</summary>
+    public void ApplyTo(Dictionary<string, object?> members)
+    {
+        var fails = Output.Create(FailsAsync(InputReader.MembersOf(members)));
+        members["metadata"] = StrategicMerge.Replace(
+            members["metadata"], ["labels", KubernetesLabels.PartOf], label => fails.Apply(skips => skips ? OutputUtilities.CreateUnknown<object?>("") : InputReader.Resolve(label)));
+    }
+
+    // An unknown value is left out. The provider skips its dry run then, whatever the answer is.
+    private static async Task<JsonNode?> ToJsonAsync(object? input)
+    {
+        var value = await OutputUtilities.GetValueAsync(InputReader.Resolve(input));
+        if (value is IList)
+            return new JsonArray(await Task.WhenAll(InputReader.ItemsOf(value).Select(ToJsonAsync)));
+        if (value is not (IDictionary or InputArgs))
+            return JsonSerializer.SerializeToNode(value is Union<int, string> either ? either.Value : value);
+        var members = await Task.WhenAll(InputReader.MembersOf(value).Select(async member => KeyValuePair.Create(member.Key, await ToJsonAsync(member.Value))));
+        return new JsonObject(members.Where(member => member.Value is not null));
+    }
+
+    private async Task<bool> FailsAsync(Dictionary<string, object?> members) => await new ClusterObjects(access).RefusesFirstApplyAsync((await ToJsonAsync(members))!);
+}

@@ -1,0 +1,29 @@
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Decides whether a deployment has changed and owes its drills. Pulumi does not tell a program what it has changed.</summary>
+/// <param name="resources">Changes with every change or repair of the deployment's resources.</param>
+/// <param name="settings">Further texts whose change makes the drills run again.</param>
+internal sealed class ChangeDetector(RunningDeployment running, string resources, IEnumerable<string> settings, VerificationRequest afterChange)
+{
+    /// <summary>Whether the user waives the drills of this update's changes. Drills that an earlier update could not run are still owed.</summary>
+    public static bool SkipsDrills => Environment.GetEnvironmentVariable(DrillRules.SkipVariable) is "true";
+
+    public RunningDeployment Running => running;
+
+    /// <summary>The revision of the last successful update, and whether its drills have yet to run.</summary>
+    public required (string? Revision, bool OwesDrills) Last { get; init; }
+
+    public string Revision { get; } = Digest.Of(string.Join(
+        '\n', [resources, running.ToJson(), .. settings, .. afterChange.Drills.Select(WireName.Of), .. afterChange.Workloads.Keys.Select(WireName.Of)]));
+
+    public bool HasChanged => Revision != Last.Revision;
+
+    public bool NeedsDrills => HasChanged || Last.OwesDrills;
+
+    /// <summary>Returns the revision to record. Null if its drills failed or could not run, so that the next update runs them.</summary>
+    public string? DrilledRevisionAfter(VerificationReport report) =>
+        report.Passed && (!NeedsDrills || report.Reached(running.Name)) && !(SkipsDrills && Last.OwesDrills) ? Revision : null;
+}
