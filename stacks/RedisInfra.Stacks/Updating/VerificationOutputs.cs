@@ -43,15 +43,23 @@ internal sealed class VerificationOutputs(StackConfig config, StackUpdate update
 
     // A preview without changes must not show a change in the outputs. After a change they are unknown, so that a saved plan allows any result.
     private Output<Result> Predict(ImmutableArray<Target> targets) =>
-        !targets.Any(target => target.Change.HasChanged) && targets.Length == Previous.Records.Count && Previous.Verification is { } last
+        SummaryIfUnchanged(targets) is { } last
             ? Output.Create(new Result(last, RecordsOf(targets, report: null)))
             : OutputUtilities.CreateUnknown(new Result("", RecordsOf([], report: null)));
 
     private async Task<Result> FinishAsync(ImmutableArray<Target> targets)
     {
         var report = await update.Sequence.FinishAsync([.. targets.Select(target => (target.Redis, new AppliedDeployment(target.Change.Running, target.Change.NeedsDrills)))], AfterChange);
-        return new(VerificationSummary.Of(config.Deployments, report), RecordsOf(targets, report));
+        var summary = VerificationSummary.Of(config.Deployments, report);
+
+        // The number of checks varies, because a first update compares no keys. That alone must not contradict the preview.
+        if (SummaryIfUnchanged(targets) is { } last && last.SkipWhile(char.IsAsciiDigit).SequenceEqual(summary.SkipWhile(char.IsAsciiDigit)))
+            summary = last;
+        return new(summary, RecordsOf(targets, report));
     }
+
+    private string? SummaryIfUnchanged(ImmutableArray<Target> targets) =>
+        targets.Length == Previous.Records.Count && !targets.Any(target => target.Change.HasChanged) ? Previous.Verification : null;
 
     /// <param name="report">Null in a preview.</param>
     private ImmutableSortedDictionary<string, UpdateRecord> RecordsOf(ImmutableArray<Target> targets, VerificationReport? report) =>
