@@ -38,6 +38,7 @@ public sealed class PreviewTests
                 data: { topology: { kind: standalone }, platform: { kind: kubernetes, namespace: $NAMESPACE } }
             """);
 
-        MessageAssert.Contains("`sample:index:Twin::second` ... [name-conflict]", (await data.Pulumi.Fails("preview")).Output);
+        // A preview does not know the cluster of a provider that is still to be created.
+        MessageAssert.Contains("`sample:index:Twin::second` ... [name-conflict]", (await data.Pulumi.UpFails()).Output);
     }
 }
