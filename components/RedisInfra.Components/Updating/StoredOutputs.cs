@@ -42,7 +42,7 @@ internal sealed class StoredOutputs : ComponentResource
     {
         try
         {
-            var resource = await HostInspection.ReadResourceAsync(await OutputUtilities.GetValueAsync(Urn));
+            var resource = await HostInspection.ReadResourceAsync(Deployment.Instance, await OutputUtilities.GetValueAsync(Urn));
             var state = resource.GetValueOrDefault("state") as ImmutableDictionary<string, object>;
             return [.. _keys.Select(key => state?.GetValueOrDefault(key) as string)];
         }

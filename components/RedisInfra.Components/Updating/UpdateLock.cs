@@ -6,8 +6,6 @@ namespace RedisInfra.Components;
 /// <summary>Makes <c>pulumi up</c> and the day-two commands exclude each other. Pulumi's own lock covers only other Pulumi commands.</summary>
 internal static class UpdateLock
 {
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
-
     // A component provider runs a program for each component, and they share the lock.
     private static readonly Dictionary<(string Directory, string Stack), (StackLock? Lock, HashSet<DeploymentInstance> Programs)> s_held = [];
 
@@ -42,12 +40,11 @@ internal static class UpdateLock
         }
     }
 
-    // Under the Automation API the process outlives the update, and the SDK does not announce its end. However it ends, the engine stops answering.
+    // Under the Automation API the process outlives the update.
     private static async Task ReleaseAfterUpdateAsync()
     {
         var program = Deployment.Instance;
-        while (await HostInspection.IsEngineRunningAsync())
-            await Task.Delay(s_pollInterval, TimeProvider.System);
+        await EngineWatch.UntilEndAsync(program);
         Release(other => other == program);
     }
 

@@ -19,7 +19,7 @@ internal static class HostInspection
     public static bool IsKnownToBeMocked => HasEngine is { IsCompleted: true, Result: false };
 
     /// <inheritdoc cref="IsEnabled"/>
-    public static Task<bool> HasEngine => s_hasEngine.GetValue(Deployment.Instance, _ => AskEngineAsync());
+    public static Task<bool> HasEngine => s_hasEngine.GetValue(Deployment.Instance, AskEngineAsync);
 
     /// <summary>Runs a shell command. Returns its trimmed standard output if it succeeds, and its error output if it fails.</summary>
     public static Task<(bool Succeeded, string Text)> RunAsync(string command) => RunAsync(ProcessRequest.Of(command));
@@ -32,22 +32,23 @@ internal static class HostInspection
     }
 
     /// <summary>Asks the engine for a resource that this update has registered.</summary>
-    public static Task<ImmutableDictionary<string, object>> ReadResourceAsync(string urn) => Deployment.Instance.InvokeAsync<ImmutableDictionary<string, object>>(
+    public static Task<ImmutableDictionary<string, object>> ReadResourceAsync(DeploymentInstance program, string urn) => program.InvokeAsync<ImmutableDictionary<string, object>>(
         "pulumi:pulumi:getResource", new DictionaryInvokeArgs(ImmutableDictionary<string, object?>.Empty.Add("urn", urn)));
 
     /// <summary>Returns false once the update has ended.</summary>
-    public static async Task<bool> IsEngineRunningAsync() => (await AskForMissingResourceAsync())?.Message.Contains(MissingResource, StringComparison.Ordinal) != false;
+    public static async Task<bool> IsEngineRunningAsync(DeploymentInstance program) =>
+        (await AskForMissingResourceAsync(program))?.Message.Contains(MissingResource, StringComparison.Ordinal) != false;
 
     // The SDK does not say whether it is mocked, and the environment says nothing in an inline program or a component provider. But the SDK's mock
     // monitor answers this function itself, with an error that no engine gives. Any other answer turns the guards on.
-    private static async Task<bool> AskEngineAsync() =>
-        !(await AskForMissingResourceAsync() is InvalidOperationException e && e.Message.StartsWith("Unknown resource", StringComparison.Ordinal));
+    private static async Task<bool> AskEngineAsync(DeploymentInstance program) =>
+        !(await AskForMissingResourceAsync(program) is InvalidOperationException e && e.Message.StartsWith("Unknown resource", StringComparison.Ordinal));
 
-    private static async Task<Exception?> AskForMissingResourceAsync()
+    private static async Task<Exception?> AskForMissingResourceAsync(DeploymentInstance program)
     {
         try
         {
-            await ReadResourceAsync($"urn:pulumi:{Deployment.Instance.StackName}::{Deployment.Instance.ProjectName}::redisinfra:index:Probe::{MissingResource}");
+            await ReadResourceAsync(program, $"urn:pulumi:{program.StackName}::{program.ProjectName}::redisinfra:index:Probe::{MissingResource}");
             return null;
         }
         catch (Exception e)
