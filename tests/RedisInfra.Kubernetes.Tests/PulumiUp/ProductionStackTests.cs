@@ -42,7 +42,7 @@ public sealed class ProductionStackTests
 
                 await AskPrimaryAsync("EVAL", Fill, "1", "{b}");
                 // The update has run `graceful`.
-                foreach (var drill in new[] { "crash", "freeze", "restart" })
+                foreach (var drill in new[] { "crash", "freeze", "restart", "restore" })
                 {
                     var report = JsonNode.Parse(await RunAsync("verify", "--deployment", name, "--drill", drill, "--disturb-production", "--json", "-"))!;
                     Assert.Equal("passed", (string?)report["deployments"]![name]!["drills"]![0]!["status"]);

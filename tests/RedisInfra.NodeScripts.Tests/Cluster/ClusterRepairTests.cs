@@ -27,6 +27,22 @@ public sealed class ClusterRepairTests
     }
 
     [RedisFact(Effort.Ci)]
+    public async Task A_primary_that_returns_empty_after_its_replacement_rejoins_its_shard_by_itself()
+    {
+        using var lab = await Lab.Cluster().Up();
+        lab.Write(Keys);
+        var (old, successor) = (lab.Nodes[0], lab.Nodes[1]);
+        await Eventually.Equal(3, () => successor.Ask("CLUSTER", "NODES")!.Split("slave ").Length - 1);
+        old.Kill();
+        await Eventually.Equal("master", () => successor.Role, story: lab.Logs);
+
+        Lab.Crash([old], filesStay: false);
+
+        await Eventually.Equal((successor.Address, "up"), () => (old.PrimaryAddress, old.Info("master_link_status")), story: lab.Logs);
+        Assert.Equal(Keys, lab.Count());
+    }
+
+    [RedisFact(Effort.Ci)]
     public async Task A_removed_node_that_is_down_and_owns_slots_is_reported()
     {
         using var lab = await Lab.Cluster(shards: 4).Up();

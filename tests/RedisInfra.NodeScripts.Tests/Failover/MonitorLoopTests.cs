@@ -36,6 +36,23 @@ public sealed class MonitorLoopTests
 
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
+    public async Task A_replica_of_a_demoted_primary_moves_to_the_new_one_and_does_not_take_over(string shell) => Assert.Equal(
+        "asks 127.0.0.1:6379 CLUSTER REPLICATE bbbb000000000000000000000000000000000000",
+        await Functions.Run(shell, Cluster + """
+            FAILOVER=cluster LOOPBACK=127.0.0.1 TICKS=0
+            ticks() { TICKS=$((TICKS + 100)); }
+            is_best_replica() { :; }
+            most_primaries_lost() { :; }
+            begin_watching_link
+            nodes=$first$NL$second$NL$me
+            for _ in 1 2; do watch_link slave up 0 100 before; done
+            nodes="${first%% master*} slave ${second%% *} 0 1 1 connected$NL$second$NL$me"
+            for _ in 1 2; do watch_link slave up 0 100 after; done
+            take_over_in_cluster 10.0.0.1:6379
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Shells))]
     public async Task A_failed_peer_gets_a_CLUSTER_MEET_at_its_new_address(string shell)
     {
         const string met = "log failsafe-shard-1-0:6379\nasks 10.0.0.9:6379 CLUSTER MEET 10.0.0.33 6379 16379";

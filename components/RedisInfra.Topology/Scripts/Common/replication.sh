@@ -20,6 +20,15 @@ change_role() {
   printf '%s\n' MULTI "REPLICAOF $2" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' 'CONFIG REWRITE' EXEC | call "$1" | sed -n 6p | grep -q '^OK'
 }
 
+# follow_shard_primary HOST:PORT: if that cluster replica replicates from another replica, moves it to the shard's primary. After a switchover, Redis 8.8 can
+# leave the other replicas with the demoted primary, because replica migration is off.
+follow_shard_primary() {
+  local table primary
+  table=$(call "$1" CLUSTER NODES) || return 0
+  primary=$(echo "$table" | sed -n "s/^$(primary_id_of "$table") [^ ]* slave[^ ]* \([0-9a-f]*\) .*/\1/p")
+  [ -z "$primary" ] || call "$1" CLUSTER REPLICATE "$primary" >/dev/null || :
+}
+
 # begin_switchover PRIMARY REPLICA: sends FAILOVER, and does not wait for it. Redis pauses writes until the replica has caught up.
 begin_switchover() { call "$1" FAILOVER TO "${2%:*}" "${2##*:}" TIMEOUT "$((HANDOVER_SECONDS * 1000))" >/dev/null; }
 

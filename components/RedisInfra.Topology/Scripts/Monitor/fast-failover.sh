@@ -130,6 +130,8 @@ take_over_in_cluster() {
   table=$(call "$LOOPBACK:$PORT" CLUSTER NODES) || return 1
   case $table in *myself,slave,nofailover*) return 0 ;; esac
   primary=$(primary_id_of "$table")
+  # A primary that was demoted has nothing to take over.
+  [ -n "$(echo "$table" | grep "^$primary " | slots)" ] || return 0
   replicas=$(echo "$table" | sed -n "s/^[^ ]* \([^@]*\)@[^ ]* [^ ]* $primary .*/\1/p" | sort)
   is_best_replica "$(echo "$table" | sed -n 's/^[^ ]* \([^@]*\)@[^ ]* myself,.*/\1/p')" $replicas && most_primaries_lost "$primary" "$table" || return 1
   # The primaries vote on one node's replacement only once in two node timeouts, and a replica that lost an election waits twice as long.

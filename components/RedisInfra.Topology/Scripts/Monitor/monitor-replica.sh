@@ -31,6 +31,8 @@ watch_link() {
   publish_sample "$LINK_REVISION" "$1" "$STALE"
   expire_preference "$4"
   [ "$1" = slave ] && [ -n "$REVIEW_AT" ] && [ "$TICKS" -ge "$REVIEW_AT" ] || return 0
+  # The news of a demotion can arrive a few seconds after the link has changed.
+  if [ "$FAILOVER" = cluster ] && [ "$TICKS" -lt $((REVIEW_AT + 300)) ]; then read_operator && follow_shard_primary "$LOOPBACK:$PORT"; fi
   # Only in a pod can a name lead to the wrong node.
   if [ -n "${IN_POD-}" ] || [ "$2" = down ]; then review_link; fi
 }

@@ -64,7 +64,7 @@ restore_identity() {
     mv "$IDENTITY.new" "$IDENTITY"
     restore_shard_id
     log "restored this node's cluster identity from $peer"
-    quarantine_if_replaced
+    rejoin_if_replaced "$my_id"
     return 0
   done
   return 1
@@ -102,10 +102,25 @@ shard_peers() {
   done
 }
 
-# quarantine_if_replaced: quarantines the data of a former primary that no longer owns slots. Redis would take its keys for slots that are being imported.
-quarantine_if_replaced() {
-  if ! has_no_data_files && grep -q '^[0-9a-f]* [^ ]* myself,master - [0-9]* [0-9]* [0-9]* [a-z]*$' "$IDENTITY"; then
+# rejoin_if_replaced ID: makes a former primary that no longer owns slots a replica of its successor. Redis does that only for a node that sees its own slots go.
+# Its data is quarantined, because Redis would take its keys for slots that are being imported.
+rejoin_if_replaced() {
+  local successor
+  grep -q "^$1 [^ ]* myself,master - [0-9]* [0-9]* [0-9]* [a-z]*\$" "$IDENTITY" || return 0
+  if ! has_no_data_files; then
     log "another node has replaced this one as primary and has the shard's data"
     quarantine dump.rdb appendonly.aof appendonlydir
   fi
+  successor=$(owner_that_lacks_a_replica)
+  # A primary that has replicas and no slots is that of a new shard.
+  [ -n "$successor" ] && ! grep -q " $1 " "$IDENTITY" || return 0
+  sed "s/ myself,master - / myself,slave $successor /" "$IDENTITY" >"$IDENTITY.new" && mv "$IDENTITY.new" "$IDENTITY"
+}
+
+# owner_that_lacks_a_replica: prints the ID of the slot owner in nodes.conf that has fewer replicas than every other, if there is one.
+owner_that_lacks_a_replica() {
+  local id
+  # shellcheck disable=SC2046
+  set -- $(slots "$IDENTITY" | while read -r id _; do echo "$(grep -c " $id " "$IDENTITY") $id"; done | sort -n)
+  if [ $# -ge 4 ] && [ "$1" -lt "$3" ]; then echo "$2"; fi
 }

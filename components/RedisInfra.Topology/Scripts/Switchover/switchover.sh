@@ -203,14 +203,17 @@ attach_replicas_to() {
 # switch_over_in_cluster: switches over with CLUSTER FAILOVER, which loses no writes. If a replica does not catch up within a second, the next is tried. Fails
 # at the deadline.
 switch_over_in_cluster() {
-  local candidates candidate
+  local candidates candidate replica
   candidates=$(ordered_candidates)
   while in_time; do
     for candidate in ${candidates:-$REPLICAS}; do
       log "switching over to $candidate [switchover]"
       call "$candidate" CLUSTER FAILOVER >/dev/null || :
       for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
-        [ "$(role_of "$ME")" != slave ] || return 0
+        if [ "$(role_of "$ME")" = slave ]; then
+          for replica in $(without "$candidate" "$REPLICAS"); do follow_shard_primary "$replica"; done
+          return 0
+        fi
         sleep 0.05
       done
     done
