@@ -71,7 +71,7 @@ public sealed class RedisDeployments
             config.CheckCluster();
         }
 
-        var update = isProgram || (isUnderPulumi && HostInspection.IsEnabled) ? StackUpdate.Guard(config, checksHosts: isProgram) : null;
+        var update = isProgram || (isUnderPulumi && HostInspection.IsEnabled) ? StackUpdate.Guard(config, isProgram) : null;
         references?.Remember();
         foreach (var advice in config.Advice)
         {

@@ -235,6 +235,9 @@ public abstract record RedisPlatform
     /// <summary>Returns a copy that knows the place to which a component's provider deploys, so that the guards can read it.</summary>
     internal virtual Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options) => Task.FromResult(this);
 
+    /// <summary>Returns a copy whose guards read through the default provider, for a program that cannot choose another.</summary>
+    internal virtual RedisPlatform WithDefaultProvider() => this;
+
     /// <summary>Returns the access to a deployment of an earlier update, which may be in another place or on another platform.</summary>
     internal virtual PlatformAccess? AccessOf(RunningDeployment running) => PlatformAccess.Of(running);
 

@@ -8,10 +8,10 @@ namespace RedisInfra.Stacks;
 internal sealed record StackUpdate(PulumiUpdate Sequence, PreviousUpdate Previous, ImmutableDictionary<string, CheckedUpdate> Checked)
 {
     /// <summary>Checks all deployments, reports all errors together, describes the impact of the update, and begins it. Blocks until then.</summary>
-    /// <param name="checksHosts">Whether to check the hosts too. That runs only if the guards find no error, because it would report a moved deployment's own ports as in use.</param>
+    /// <param name="isProgram">Whether the stack file is the whole program. The hosts are then checked too, but only if the guards find no error, because that would report a moved deployment's own ports as in use.</param>
     /// <exception cref="Pulumi.RunException">A guard refuses the update.</exception>
     /// <exception cref="Topology.SettingsException">A host is not ready.</exception>
-    public static StackUpdate Guard(StackConfig config, bool checksHosts)
+    public static StackUpdate Guard(StackConfig config, bool isProgram)
     {
         UpdateLock.Hold();
         var previous = Task.Run(PreviousUpdate.ReadAsync).GetAwaiter().GetResult();
@@ -20,13 +20,15 @@ internal sealed record StackUpdate(PulumiUpdate Sequence, PreviousUpdate Previou
         var postponed = config.Deployments.Where(d => d.References.PostponesGuards).Select(d => d.Name).ToHashSet(StringComparer.Ordinal);
         config = config with { Deployments = config.Deployments.RemoveAll(d => postponed.Contains(d.Name)), Confirm = config.Confirm.RemoveRange(postponed) };
         previous = previous with { Deployments = previous.Deployments.RemoveAll(running => postponed.Contains(running.Name)) };
+        if (isProgram && HostInspection.IsEnabled)
+            config = config with { Deployments = [.. config.Deployments.Select(d => d with { Platform = d.Platform.WithDefaultProvider() })] };
         var request = Task.Run(() => RequestAsync(config, previous)).GetAwaiter().GetResult();
         var deletion = new ClusterDeletion(config.Cluster, config.ClusterConsent);
         request = deletion.AddTo(request, previous.OwnedCluster);
         var sequence = new PulumiUpdate(request, confirmations => StackPreflight.Instructions(request.Owner.Stack, confirmations));
         var updates = Task.Run(() => sequence.GuardAsync(hasPassed =>
         {
-            if (hasPassed && checksHosts)
+            if (hasPassed && isProgram)
                 config.CheckHosts();
             var ownership = request.InspectsHosts ? StackRules.OwnedByOtherEngine(config.Deployments, DeploymentEngine.Pulumi) : [];
             return deletion.ValidateUpdate(previous.OwnedCluster).Concat(ownership);

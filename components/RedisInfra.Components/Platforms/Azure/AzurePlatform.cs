@@ -89,6 +89,9 @@ public abstract record AzurePlatform : ServicePlatform
     /// <summary>The clock for the retirement rules, and for waiting on the service.</summary>
     internal TimeProvider Clock { get; init; } = DefaultClock;
 
+    /// <summary>Selects the provider through which the update sequence reads Azure. Null until that is known.</summary>
+    private InvokeOptions? Queries { get; init; }
+
     [EditorBrowsable(EditorBrowsableState.Never)]
     public override IEnumerable<HostNeed> Needs =>
     [
@@ -155,8 +158,22 @@ public abstract record AzurePlatform : ServicePlatform
     public override RedisPlan Plan(string name, RedisArgs args) =>
         PlanOf(name, args.Topology, args.Settings).Complete(base.Plan(name, args));
 
-    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        base.Describe(topology, settings, plan) with { DataName = PlanOf(plan.Deployment, topology, settings).ServiceName };
+    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan)
+    {
+        var service = PlanOf(plan.Deployment, topology, settings);
+        return base.Describe(topology, settings, plan) with
+        {
+            DataName = service.ServiceName,
+            Rules = Queries is null ? new PlatformChangeRules() : new AzureChangeRules(service, Queries),
+        };
+    }
+
+    internal override Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options) =>
+        Task.FromResult<RedisPlatform>(this with { Queries = new() { Parent = request.Parent } });
+
+    internal override RedisPlatform WithDefaultProvider() => this with { Queries = new() };
+
+    internal abstract IServiceReader ReaderOf(AzurePlan plan, InvokeOptions queries);
 
     /// <summary>Creates the deployment's plan without validating it. The service's rules do that.</summary>
     internal abstract AzurePlan PlanOf(string deployment, RedisTopology topology, RedisSettings settings);

@@ -51,4 +51,6 @@ public sealed record CachePlatform : AzurePlatform
 
     protected override ServiceEndpoint Order(PlatformRequest request) =>
         new CacheResources(request, PlanOf(request.Name, request.Args.Topology, request.Args.Settings)).Register();
+
+    internal override IServiceReader ReaderOf(AzurePlan plan, Pulumi.InvokeOptions queries) => new CacheReader((CachePlan)plan, queries);
 }

@@ -6,10 +6,8 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Azure;
 
 /// <summary>Reads one cache from Azure's management API.</summary>
-internal sealed class CacheReader(CachePlan plan, Resource parent) : IServiceReader
+internal sealed class CacheReader(CachePlan plan, InvokeOptions options) : IServiceReader
 {
-    private readonly InvokeOptions _options = new() { Parent = parent };
-
     private readonly bool _preview = Deployment.Instance.IsDryRun;
 
     public async Task<string?> CheckChangeAndFindIdAsync()
@@ -58,7 +56,7 @@ internal sealed class CacheReader(CachePlan plan, Resource parent) : IServiceRea
     }
 
     private Task<GetRedisResult?> FindCacheAsync(ServiceLocator service) => AzureChanges.FindAsync(service.Name, () => GetRedis.InvokeAsync(
-        new GetRedisArgs { Name = service.Name, ResourceGroupName = service.Group }, _options));
+        new GetRedisArgs { Name = service.Name, ResourceGroupName = service.Group }, options));
 
     private async Task<CacheState?> FindAsync()
     {

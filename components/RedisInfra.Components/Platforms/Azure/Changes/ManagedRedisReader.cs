@@ -5,10 +5,8 @@ using Pulumi.AzureNative.RedisEnterprise;
 namespace RedisInfra.Components.Azure;
 
 /// <summary>Reads one Managed Redis service from Azure's management API.</summary>
-internal sealed class ManagedRedisReader(ManagedRedisPlan plan, Resource parent) : IServiceReader
+internal sealed class ManagedRedisReader(ManagedRedisPlan plan, InvokeOptions options) : IServiceReader
 {
-    private readonly InvokeOptions _options = new() { Parent = parent };
-
     private readonly bool _preview = Deployment.Instance.IsDryRun;
 
     public async Task<string?> CheckChangeAndFindIdAsync()
@@ -54,7 +52,7 @@ internal sealed class ManagedRedisReader(ManagedRedisPlan plan, Resource parent)
     }
 
     private Task<GetRedisEnterpriseResult?> FindServiceAsync(ServiceLocator service) => AzureChanges.FindAsync(service.Name, () => GetRedisEnterprise.InvokeAsync(
-        new GetRedisEnterpriseArgs { ClusterName = service.Name, ResourceGroupName = service.Group }, _options));
+        new GetRedisEnterpriseArgs { ClusterName = service.Name, ResourceGroupName = service.Group }, options));
 
     private async Task<ManagedRedisState?> FindAsync()
     {
@@ -68,7 +66,7 @@ internal sealed class ManagedRedisReader(ManagedRedisPlan plan, Resource parent)
         var query = new GetDatabaseArgs { ClusterName = plan.ServiceName, DatabaseName = plan.DatabaseName, ResourceGroupName = plan.GroupName };
         var database = service.ResourceState == ManagedRedisChanges.CreateFailed
             ? null
-            : await AzureChanges.FindAsync(plan.ServiceName, () => GetDatabase.InvokeAsync(query, _options));
+            : await AzureChanges.FindAsync(plan.ServiceName, () => GetDatabase.InvokeAsync(query, options));
         return new ManagedRedisState
         {
             Id = service.Id,
@@ -92,7 +90,7 @@ internal sealed class ManagedRedisReader(ManagedRedisPlan plan, Resource parent)
     private async Task<ImmutableArray<string>> TargetsAsync()
     {
         var targets = await AzureChanges.QueryAsync(plan.ServiceName, () => ListRedisEnterpriseSkusForScaling.InvokeAsync(
-            new ListRedisEnterpriseSkusForScalingArgs { ClusterName = plan.ServiceName, ResourceGroupName = plan.GroupName }, _options));
+            new ListRedisEnterpriseSkusForScalingArgs { ClusterName = plan.ServiceName, ResourceGroupName = plan.GroupName }, options));
         return targets.Skus.IsDefault ? [] : [.. targets.Skus.Select(s => s.Name)];
     }
 }

@@ -1,7 +1,6 @@
 using Pulumi;
 using Pulumi.AzureNative.Resources;
 using RedisInfra.Topology;
-using Resource = Pulumi.Resource;
 
 namespace RedisInfra.Components.Azure;
 
@@ -33,14 +32,14 @@ internal static class ServiceMoveGuard
 
     /// <summary>Refuses to name the group that the deployment created as an existing one. Pulumi would delete that group, and Azure deletes the service with it.</summary>
     /// <exception cref="RunException">The group has this deployment's tag.</exception>
-    public static async Task CheckOwnGroupAsync(AzurePlan plan, Resource parent)
+    public static async Task CheckOwnGroupAsync(AzurePlan plan, InvokeOptions queries)
     {
         if (plan.Platform.ResourceGroup is not { } name || !name.Equals(AzurePlan.DefaultGroupOf(plan.ServiceName), StringComparison.OrdinalIgnoreCase))
         {
             return;
         }
 
-        var group = await AzureChanges.FindAsync(name, () => GetResourceGroup.InvokeAsync(new() { ResourceGroupName = name }, new InvokeOptions { Parent = parent }));
+        var group = await AzureChanges.FindAsync(name, () => GetResourceGroup.InvokeAsync(new() { ResourceGroupName = name }, queries));
         if (group?.Tags?.GetValueOrDefault(AzureTags.DeploymentTag) == plan.Deployment)
         {
             var message = "this deployment created that group. As an existing group it would leave the stack, so Pulumi would delete it with the service; remove this setting. "

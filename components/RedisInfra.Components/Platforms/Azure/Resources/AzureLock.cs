@@ -8,7 +8,7 @@ namespace RedisInfra.Components.Azure;
 /// The management lock of a service. Azure applies it to the service's parts too, so none of them can be deleted while it exists. Its notes list
 /// those parts, because a program cannot see which resources an update removes.
 /// </summary>
-internal sealed class AzureLock(PlatformRequest request, AzurePlan plan)
+internal sealed class AzureLock(AzurePlan plan)
 {
     private const string Preface = "Holds data. To delete it or one of its parts, set `platform.lock: false`. Parts:";
     private const int LongestNotes = 512;
@@ -24,7 +24,7 @@ internal sealed class AzureLock(PlatformRequest request, AzurePlan plan)
     }
 
     /// <summary>Registers the lock after the parts, so that Pulumi deletes it before any of them.</summary>
-    public void Register(CustomResource service, IEnumerable<Resource> parts)
+    public void Register(PlatformRequest request, CustomResource service, IEnumerable<Resource> parts)
     {
         if (plan.Platform.Lock)
         {
@@ -39,9 +39,9 @@ internal sealed class AzureLock(PlatformRequest request, AzurePlan plan)
     }
 
     /// <summary>Refuses an update that keeps the lock and removes a part, because Azure would keep that part and an identity would keep its access.</summary>
-    public async Task GuardAsync(string serviceId)
+    public async Task GuardAsync(string serviceId, InvokeOptions queries)
     {
-        if (!plan.Platform.Lock || await ReadNotesAsync(serviceId) is not { } notes || !notes.StartsWith(Preface, StringComparison.Ordinal))
+        if (!plan.Platform.Lock || await ReadNotesAsync(serviceId, queries) is not { } notes || !notes.StartsWith(Preface, StringComparison.Ordinal))
         {
             return;
         }
@@ -59,12 +59,12 @@ internal sealed class AzureLock(PlatformRequest request, AzurePlan plan)
     private static string HashOf(string part) => Digest.Of(part)[..5];
 
     // No data is at stake, so a lock that cannot be read does not stop the update.
-    private async Task<string?> ReadNotesAsync(string serviceId)
+    private async Task<string?> ReadNotesAsync(string serviceId, InvokeOptions queries)
     {
         try
         {
             var found = await AzureChanges.FindAsync(LockName, () => GetManagementLockByScope.InvokeAsync(
-                new GetManagementLockByScopeArgs { LockName = LockName, Scope = serviceId }, new InvokeOptions { Parent = request.Parent }));
+                new GetManagementLockByScopeArgs { LockName = LockName, Scope = serviceId }, queries));
             return found?.Notes;
         }
         catch (RunException e)

@@ -9,8 +9,6 @@ internal abstract class AzureResources(PlatformRequest request, AzurePlan plan)
 {
     protected PlatformRequest Request => request;
 
-    protected abstract IServiceReader Reader { get; }
-
     /// <summary>The service's name. It resolves after the change guards have passed, so every resource that uses it waits for them.</summary>
     protected Output<string> GuardedName { get; private set; } = null!;
 
@@ -22,7 +20,7 @@ internal abstract class AzureResources(PlatformRequest request, AzurePlan plan)
 
     protected AzureMonitoring Monitoring => new(request, plan, Group);
 
-    protected AzureLock Lock => new(request, plan);
+    protected AzureLock Lock => new(plan);
 
     protected AzureKeys Keys => new(request, plan);
 
@@ -58,18 +56,11 @@ internal abstract class AzureResources(PlatformRequest request, AzurePlan plan)
 
     private async Task<string> GuardAsync()
     {
-        if (request.Args.References!.PostponesGuards)
+        // Mocks run no update sequence, and that of `OfStack` runs before the component's provider is known.
+        var update = request.Args.Checked?.Update;
+        if (update?.Rules is not AzureChangeRules && !request.Args.References!.PostponesGuards)
         {
-            return plan.ServiceName;
-        }
-
-        // Skip the move guard for an update that starts empty, such as a change of platform, because the user has already confirmed it.
-        var previous = request.Args.Checked?.Update is { StartsEmpty: false } update ? update.Previous?.Remembered : null;
-        await ServiceMoveGuard.CheckAsync(plan, previous, Reader);
-        if (await Reader.CheckChangeAndFindIdAsync() is { } id)
-        {
-            await ServiceMoveGuard.CheckOwnGroupAsync(plan, request.Parent);
-            await Lock.GuardAsync(id);
+            await new AzureChangeRules(plan, new() { Parent = request.Parent }).GuardAsync(update);
         }
 
         return plan.ServiceName;

@@ -13,9 +13,7 @@ internal sealed class CacheResources(PlatformRequest request, CachePlan plan) : 
     private const string ApiVersion = "2024-11-01";
     private const int DefaultDatabases = 16;
 
-    private readonly CacheReader _reader = new(plan, request.Parent);
-
-    protected override IServiceReader Reader => _reader;
+    private readonly CacheReader _reader = new(plan, new() { Parent = request.Parent });
 
     /// <summary>Registers all resources. The returned endpoint resolves once the cache is running.</summary>
     public ServiceEndpoint Register()
@@ -23,7 +21,7 @@ internal sealed class CacheResources(PlatformRequest request, CachePlan plan) : 
         StartGuardsAndGroup();
         var cache = Service();
         var parts = new CacheParts(Request, plan, Group).Register(cache).ToList();
-        Lock.Register(
+        Lock.Register(Request, 
             cache,
             [
                 .. parts,

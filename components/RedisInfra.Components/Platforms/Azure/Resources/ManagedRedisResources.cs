@@ -12,9 +12,7 @@ internal sealed class ManagedRedisResources(PlatformRequest request, ManagedRedi
     // The smallest SKU has the lowest connection limit, 15,000. Azure has no metric for the remaining connections.
     private const double ClientAlertThreshold = 12_000;
 
-    private readonly ManagedRedisReader _reader = new(plan, request.Parent);
-
-    protected override IServiceReader Reader => _reader;
+    private readonly ManagedRedisReader _reader = new(plan, new() { Parent = request.Parent });
 
     /// <summary>Registers all resources. The returned endpoint resolves once the database is running.</summary>
     public ServiceEndpoint Register()
@@ -23,7 +21,7 @@ internal sealed class ManagedRedisResources(PlatformRequest request, ManagedRedi
         var service = Service();
         var database = Database(service);
         var assignments = RegisterAccessAssignments(service, database).ToList();
-        Lock.Register(service,
+        Lock.Register(Request, service,
         [
             database,
             .. assignments,
