@@ -101,10 +101,8 @@ internal sealed class PulumiStack : IAsyncDisposable
         return run;
     }
 
-    /// <summary>An update that must succeed. Only the thorough run includes its preview, which runs the program and every plugin a second time.</summary>
-    public Task<ProcessResult> Up(params string[] options) => Efforts.Thorough ? PreviewAndUp(options) : PreviewAndUp(["--skip-preview", .. options]);
-
-    public Task<ProcessResult> PreviewAndUp(params string[] options) => Succeeds(["up", "--yes", .. options]);
+    /// <summary>An update that must succeed, with its preview.</summary>
+    public Task<ProcessResult> Up(params string[] options) => Succeeds(["up", "--yes", .. options]);
 
     /// <summary>Saves the plan of a preview, and applies it. Returns what both commands printed.</summary>
     public async Task<string> UpWithPlan()

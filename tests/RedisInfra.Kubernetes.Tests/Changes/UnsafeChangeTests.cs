@@ -33,7 +33,7 @@ public sealed class UnsafeChangeTests
     [ClusterFact]
     public Task A_stack_file_under_Pulumi() => UnderPulumiAsync(Entry.StackFile, program: null, "");
 
-    [ClusterFact]
+    [ClusterFact(Effort.Thorough)]
     public Task A_component_in_a_users_program() =>
         UnderPulumiAsync(Entry.Component, PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"), "\n  redisinfra:scenario: settings");
 

@@ -22,7 +22,7 @@ public sealed class PreviewTests
         }
 
         data.WriteStack(Stacks.Of(Stacks.Standalone, $"{Port}, {Stacks.Tls}"));
-        await data.Pulumi.PreviewAndUp();
+        await data.Pulumi.Up();
         await data.Pulumi.Succeeds("preview", "--expect-no-changes");
     }
 

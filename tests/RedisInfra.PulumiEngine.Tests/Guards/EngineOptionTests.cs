@@ -65,7 +65,7 @@ public sealed class EngineOptionTests
     {
         await using var stack = await Sample($"{config}\n  redisinfra:unrelated: touch created");
 
-        await stack.PreviewAndUp("--target", "**::unrelated");
+        await stack.Up("--target", "**::unrelated");
 
         Assert.True(File.Exists(Path.Combine(stack.Project.Root, "created")));
         Assert.DoesNotContain(await stack.Resources(), resource => resource["urn"]!.ToString().Contains("::cache", StringComparison.Ordinal));

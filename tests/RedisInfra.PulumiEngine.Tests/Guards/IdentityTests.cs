@@ -18,7 +18,7 @@ public sealed class IdentityTests
         await AssertRefused(stack, "without a parent ... `sample:index:Team` ... [parent-changed]", Protected, "parent: Team");
         await AssertRefused(stack, "`sample:index:Team::first` ... `sample:index:Twin::second` ... [name-conflict]", "parent: Team", "twin: true");
         stack.WriteStack(Config(Protected));
-        await stack.PreviewAndUp();
+        await stack.Up();
         Assert.True((bool?)(await stack.Resources()).Single(resource => resource["urn"]!.ToString().EndsWith("::cache-node-0", StringComparison.Ordinal))["protect"]);
 
         stack.WriteStack(Config("parent: Team", "wasAtRoot: true"));
