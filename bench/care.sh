@@ -33,5 +33,5 @@ share "readiness, asked every 5 s" "$((rounds * 5))"
 timeout "$rounds" sh "$script" monitor-pod || :
 share "tending, for $rounds s" "$rounds"
 # A container has no pid file, because its server is process 1.
-timeout "$rounds" sh "$script" monitor-server "$(cat "$NODE_HOME/run/pid" 2>/dev/null || echo 1)" || :
+SUPERVISOR=$$ timeout "$rounds" sh "$script" monitor-server "$(cat "$NODE_HOME/run/pid" 2>/dev/null || echo 1)" || :
 share "guarding, for $rounds s" "$rounds"

@@ -27,6 +27,9 @@ public static class NodeScripts
     /// <summary>Extra seconds allowed for a switchover on hosts where processes start slowly.</summary>
     public const int HandoverSlackSeconds = 20;
 
+    /// <summary>The revision that a monitor loop reports. Raise it when a release changes what the loop protects against.</summary>
+    internal const int MonitorRevision = 1;
+
     /// <summary>The assumed speed of a slow save, per second: half the throughput of common cloud network disks.</summary>
     private static readonly MemorySize s_savedPerSecond = MemorySize.Mebibytes(50);
 
@@ -36,6 +39,7 @@ public static class NodeScripts
     /// <summary>The script with the values that both C# and the scripts need.</summary>
     private static string Constants => string.Create(CultureInfo.InvariantCulture, $"""
         # shellcheck shell=sh
+        MONITOR_REVISION={MonitorRevision}
         DEFAULT_STOP_SECONDS={StopSeconds}
         MAX_SWITCHOVER_SLACK_SECONDS={HandoverSlackSeconds}
         RESTART_DIRECTIVES='{string.Join(' ', DirectiveCatalog.All.Keys.Where(LiveSettings.AppliesAtStart))}'

@@ -117,7 +117,7 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
             yield return new(OutputBuffers.Name, buffers.ToString());
         }
 
-        // This is only the initial value. The node scripts adjust it to the node's role at run time: see monitor.sh.
+        // This is only the initial value. The node scripts adjust it to the node's role at run time: see write-gate.sh.
         yield return new("min-replicas-to-write", Text(shape.LeastReplicas), Verifiable: false);
         yield return new("min-replicas-max-lag", "10");
     }

@@ -11,7 +11,7 @@
 . "$SCRIPTS/fields.sh"
 . "$SCRIPTS/replies.sh"
 . "$SCRIPTS/server-condition.sh"
-. "$SCRIPTS/replication.sh"
+. "$SCRIPTS/addresses.sh"
 . "$SCRIPTS/replica-link.sh"
 . "$SCRIPTS/sample.sh"
 . "$SCRIPTS/info-sample.sh"
@@ -39,11 +39,25 @@
 . "$SCRIPTS/rdb-version.sh"
 . "$SCRIPTS/modules-and-databases.sh"
 
+# Failover
+. "$SCRIPTS/observe.sh"
+. "$SCRIPTS/choose.sh"
+. "$SCRIPTS/write-gate.sh"
+. "$SCRIPTS/fence.sh"
+. "$SCRIPTS/fast-failover.sh"
+. "$SCRIPTS/switchover.sh"
+. "$SCRIPTS/promote.sh"
+. "$SCRIPTS/sentinel-repair.sh"
+
+# Handover
+. "$SCRIPTS/handover.sh"
+. "$SCRIPTS/handover-sentinel.sh"
+. "$SCRIPTS/handover-cluster.sh"
+
 # Monitor
+. "$SCRIPTS/supervisor.sh"
 . "$SCRIPTS/monitor.sh"
 . "$SCRIPTS/monitor-replica.sh"
-. "$SCRIPTS/fast-failover.sh"
-. "$SCRIPTS/fence.sh"
 . "$SCRIPTS/sync-backoff.sh"
 . "$SCRIPTS/monitor-sentinel.sh"
 . "$SCRIPTS/monitor-pod.sh"
@@ -59,19 +73,12 @@
 . "$SCRIPTS/unresponsive.sh"
 . "$SCRIPTS/leave.sh"
 
-# Switchover
-. "$SCRIPTS/switchover.sh"
-. "$SCRIPTS/switchover-sentinel.sh"
-. "$SCRIPTS/promote.sh"
-. "$SCRIPTS/sentinel-repair.sh"
-
 # Reconcile
 . "$SCRIPTS/form.sh"
 . "$SCRIPTS/form-replication.sh"
 . "$SCRIPTS/form-settings.sh"
 . "$SCRIPTS/form-removed-primary.sh"
 . "$SCRIPTS/form-split-brain.sh"
-. "$SCRIPTS/lost-keys.sh"
 
 # Cluster
 . "$SCRIPTS/form-cluster.sh"

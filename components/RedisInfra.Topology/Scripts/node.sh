@@ -15,7 +15,9 @@
 #   node.sh loadable CONF   exit 0 if a server with the modules and databases of CONF can load the snapshot on standard input
 #   node.sh damage          print what is wrong with the node's data files, if anything
 #   node.sh accept-loss     quarantine damaged data files and let the waiting node start with the data that is still readable
-#   node.sh monitor-server PID  background loop: apply the persistence mode, then watch the role and the replication link, or a sentinel's elections
+#   node.sh protect         start the supervisor of a running server that has none
+#   node.sh supervise PID   finish the server's start, and keep the two loops below running until PID exits
+#   node.sh monitor-server PID  background loop: watch the role and the replication link, or a sentinel's elections
 #   node.sh monitor-pod [PID]   background loop for a server whose address can change: keep it connected to its peers until PID exits
 #   node.sh ready           exit 0 if the node can serve clients and, in a pod, could take over from its primary
 #   node.sh apply OLD_CONF  apply the configuration changes since OLD_CONF; exit 3 if a restart is needed
@@ -31,7 +33,7 @@
 set -eu
 case $0 in */*) SCRIPTS=${0%/*} ;; *) SCRIPTS=. ;; esac
 # Pod templates, and the running scripts of earlier releases, pass these variables under their released names.
-IN_POD=${TEND-} SAVES_ON_STOP=${SAVES_ON_STOP:-${KEEPS_DATA-}} STARTS_INELIGIBLE=${STARTS_INELIGIBLE:-${STANDS_BACK-}}
+IN_POD=${TEND-} SAVES_ON_STOP=${SAVES_ON_STOP:-${KEEPS_DATA-}}
 # A pod's probe runs every few seconds. It usually ends here, before the other functions are parsed.
 . "$SCRIPTS/lib.sh"
 . "$SCRIPTS/sample.sh"
@@ -70,17 +72,15 @@ case ${1-} in
     listens && log "the server is running, so its files were left alone [server-running]" && exit 0
     if [ "$1" = damage ]; then damage; else accept_loss; fi
     ;;
+  supervise | protect)
+    load node
+    "$@" || :
+    ;;
   monitor-server | attend)
     load node
-    if [ "$NODE_KIND" = sentinel ]; then
-      watch_sentinel "${2:?monitor-server needs the process ID of the server}"
-      exit
-    fi
-    [ -z "${HOLDS_WRITES-}" ] || enable_writes_when_confirmed "$2"
-    if [ -n "${STARTS_INELIGIBLE-}" ]; then restore_priority_when_eligible "$2" & fi
-    # These run one after the other, because on a slow host the starting server needs the CPU.
-    finish_startup "${2:?monitor-server needs the process ID of the server}"
-    # A standalone node is monitored too, because it can get replicas without a restart.
+    # The start of an earlier release runs this verb without a supervisor.
+    [ -n "${SUPERVISOR-}" ] || { protect "${2:?monitor-server needs the process ID of the server}"; exit; }
+    connect_as_started || :
     monitor_server "$2"
     ;;
   handover)

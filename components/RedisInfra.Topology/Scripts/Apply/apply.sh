@@ -96,7 +96,7 @@ set_directive() {
   local value
   value=${2#\"}
   set -- "$1" "${value%\"}"
-  call "$ME" CONFIG SET "$@" >/dev/null || { require_server && call "$ME" CONFIG SET "$@" >/dev/null; } || needs_restart "$1"
+  configure "$ME" "$@" || { require_server && configure "$ME" "$@"; } || needs_restart "$1"
 }
 
 # apply_to_sentinel: applies REMOVED, ADDED, the quorum and the secrets to a sentinel. Only the options of its monitored primary can change at runtime. Any

@@ -13,9 +13,9 @@ replace_vanished_nodes() {
     [ -n "$(echo "$lines" | slots)" ] || continue
     candidates=$(replicas_of "$id")
     if [ -n "$candidates" ]; then
-      candidate=$(highest_offset_node $candidates)
+      candidate=$(best_of $candidates)
       log "promoting $candidate to replace node $id, which no longer exists"
-      call "$candidate" CLUSTER FAILOVER TAKEOVER >/dev/null || :
+      hand_over forced "$candidate" || :
     else
       forget "$id"
     fi
@@ -33,9 +33,9 @@ promote_replicas_of_dropped() {
     [ -n "$(echo "$lines" | slots)" ] || continue
     candidates=$(replicas_of "$id")
     [ -n "$candidates" ] || continue
-    candidate=$(highest_offset_node $candidates)
+    candidate=$(best_of $candidates)
     log "promoting $candidate to replace node $id, which is being removed [switchover]"
-    call "$candidate" CLUSTER FAILOVER >/dev/null || :
+    hand_over planned "$candidate" || :
   done
   [ -n "$candidate" ]
 }

@@ -123,7 +123,7 @@ with_moves_allowed() {
   for node in ${limit:+$NODES}; do call "$node" CONFIG SET maxmemory-clients 0 >/dev/null || :; done
   "$@"
   for node in ${limit:+$NODES}; do call "$node" CONFIG SET maxmemory-clients "$limit" >/dev/null || :; done
-  for node in $relaxed; do call "$node" CONFIG SET min-replicas-to-write 1 >/dev/null || :; done # it may be planned again
+  for node in $relaxed; do set_write_gate "$node" durability 1 || :; done # it may be planned again
 }
 
 # make_dropped_owners_writable: lets each reachable unplanned slot owner write without a replica. Prints the nodes that it changed.

@@ -162,5 +162,5 @@ failed_primaries() {
 # did so.
 allow_writes_without_replica() {
   has_field "$(call "$1" INFO replication)" min_slaves_good_slaves:0 || return 0
-  ! call "$1" CONFIG SET min-replicas-to-write 0 >/dev/null || echo "$1"
+  if set_write_gate "$1" resharding; then echo "$1"; fi
 }

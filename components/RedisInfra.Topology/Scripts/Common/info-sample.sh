@@ -10,13 +10,13 @@ watched_fields() {
 
 # begin_sample: resets the INFO_* variables. These are not plain copies of a field:
 #   INFO_ASKS          "yes" if min-replicas-to-write is on
-#   INFO_ONLINE        "yes" if a replica streams from this node. INFO_ACKNOWLEDGED is "yes" if one has also just acknowledged
+#   INFO_ONLINE        "yes" if a replica streams from this node. INFO_ACKNOWLEDGED is the number that have also just acknowledged
 #   INFO_UNREAD        the number of connected replicas without a readable entry
 #   INFO_SILENT        "yes" if this replica's primary has missed a ping
 #   INFO_STEADY        "no" while the AOF's size does not match the replication offset
 begin_sample() {
-  INFO_ROLE='' INFO_REPLID='' INFO_OFFSET='' INFO_CONNECTIONS=0 INFO_MAXCLIENTS=''
-  INFO_ASKS=no INFO_ONLINE=no INFO_ACKNOWLEDGED=no INFO_UNREAD=0
+  INFO_ROLE='' INFO_REPLID='' INFO_OFFSET='' INFO_CONNECTIONS=0 INFO_MAXCLIENTS=1
+  INFO_ASKS=no INFO_ONLINE=no INFO_ACKNOWLEDGED=0 INFO_UNREAD=0
   INFO_HOST='' INFO_PORT='' INFO_LINK='' INFO_SILENT=no INFO_REPLICA_OFFSET=0 INFO_PRIORITY=''
   INFO_STEADY=yes INFO_AOF_SIZE='' INFO_AOF_UNWRITTEN=0
 }
@@ -50,7 +50,7 @@ add_to_sample() {
 add_replica_to_sample() {
   case ,$1 in *,state=*,lag=[-0-9]* | *,lag=[-0-9]*,state=*) ;; *) INFO_UNREAD=$((INFO_UNREAD + 1)) ;; esac
   if has_attribute "$1" state=online; then INFO_ONLINE=yes; fi
-  if is_acknowledging "$1"; then INFO_ACKNOWLEDGED=yes; fi
+  if is_acknowledging "$1"; then INFO_ACKNOWLEDGED=$((INFO_ACKNOWLEDGED + 1)); fi
 }
 
 # check_sample: fails if the sample lacks a field that the protections need. Logs that once (UNREADABLE_REPORTED).

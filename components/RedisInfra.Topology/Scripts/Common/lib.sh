@@ -45,6 +45,9 @@ measure_request_timeout() {
   [ "$REQUEST_TIMEOUT" -le "$MAX_REQUEST_TIMEOUT" ] || REQUEST_TIMEOUT=$MAX_REQUEST_TIMEOUT
 }
 
+# slack_seconds: prints how much longer to wait for a peer on a slow host. The platforms allow a stopping node that much.
+slack_seconds() { echo $((REQUEST_TIMEOUT * 5 > MAX_SWITCHOVER_SLACK_SECONDS ? MAX_SWITCHOVER_SLACK_SECONDS : REQUEST_TIMEOUT * 5 - 5)); }
+
 # installed NAME: prints the path of a program such as server, cli or check-rdb, or fails. It prefers the one beside SERVER_PROGRAM.
 installed() {
   local beside

@@ -4,15 +4,14 @@
 SAMPLE_SECONDS=1
 
 # sample_server PID COMMAND...: prints the command's reply every second until that process has ended. It uses one connection, so no process is started per
-# sample. The lines "sampler_pid:PID" and "sampler_ended:" enclose each connection's replies.
+# sample. The lines "sampler_started:" and "sampler_ended:" enclose each connection's replies.
 sample_server() {
   local server="$1"
   shift
   while kill -0 "$server"; do
     read_operator || :
-    client exec -h "$LOOPBACK" -p "$PORT" -r -1 -i "$SAMPLE_SECONDS" "$@" &
-    echo "sampler_pid:$!"
-    wait
+    echo sampler_started:
+    client '' -h "$LOOPBACK" -p "$PORT" -r -1 -i "$SAMPLE_SECONDS" "$@" || :
     echo sampler_ended:
     sleep "$SAMPLE_SECONDS"
   done 2>/dev/null

@@ -56,3 +56,7 @@ report_condition() {
   log "the server does not accept commands and may hold data that no other node has, so it was left running." \
     "Its answer: ${quote:-none within $REQUEST_TIMEOUT s}. $remedy"
 }
+
+# accepts_current_login HOST:PORT: whether the node accepts the current password, or needs none if auth is off. Other nodes could not replicate from it
+# otherwise.
+accepts_current_login() { case $AUTH/$(call "$1" ACL WHOAMI) in yes/operator | no/default) ;; *) return 1 ;; esac }

@@ -16,7 +16,7 @@ monitor_pod() {
   case $FAILOVER in
     cluster) task=watch_cluster ;;
     manual) task=fail_back ;;
-    *) [ "${TLS-}" = yes ] || return 0 && task=: ;;
+    *) task=: ;;
   esac
   ROUND=0 HEALTHY_ROUNDS=0 BALANCED=no step=1
   while sleep "${POD_ROUND_SECONDS:-$((2 * step))}" && kill -0 "$1" 2>/dev/null; do
@@ -112,7 +112,7 @@ follow_moved_primary() {
   moved=$(moved_primary_of "$table" "$(info "$ME")")
   [ -n "$moved" ] || return 0
   log "reconnecting to the primary at its new address ${moved#* }"
-  call "$ME" CLUSTER REPLICATE "${moved% *}" >/dev/null || :
+  replicate_in_cluster "$ME" "${moved% *}"
 }
 
 # join_shard TABLE: makes a primary without slots a replica of its shard's primary, which it finds in TABLE by name. A node is in that state if it lost its
@@ -124,7 +124,7 @@ join_shard() {
   primary=$(echo "$table" | grep "@[0-9]*,${NODE_NAME%-*}-" | grep -v ',fail[?, ]' | slots)
   [ -n "$primary" ] || return 0
   log "becoming a replica of this shard's primary"
-  call "$ME" CLUSTER REPLICATE "${primary%% *}" >/dev/null || :
+  replicate_in_cluster "$ME" "${primary%% *}"
 }
 
 # spread_primaries TABLE: promotes this replica if its primary's Kubernetes node hosts half or more of the primaries, and its own hosts at least two fewer. If
@@ -151,7 +151,7 @@ spread_primaries() {
   # The primaries on that Kubernetes node take turns by the time of day, which all nodes share.
   [ $(($(date +%s) / (SPREAD_ROUNDS * ${POD_ROUND_SECONDS:-2}) % on_there)) -eq "$rank" ] || return 0
   log "taking over as primary to spread the primaries: Kubernetes node $there hosts $on_there of $all primaries"
-  call "$ME" CLUSTER FAILOVER >/dev/null || :
+  hand_over planned "$ME" || :
 }
 
 # hosts_of_primaries TABLE: prints ID=KUBERNETES_NODE for each slot owner in TABLE, in an order that all nodes share. Fails if one does not answer.
@@ -170,29 +170,14 @@ hosts_of_primaries() {
 has_primary_service() (unset PRIMARY_SERVICE && . "$CONF_DIR/node.env" && [ -n "${PRIMARY_SERVICE-}" ])
 
 # fail_back: switches over to this node if it is the planned primary and has synchronized. Without sentinels or a primary Service, clients write only to the
-# planned primary. FAILBACK_PENDING is the previous primary while the switchover is pending.
+# planned primary.
 fail_back() {
-  local reply primary peer
+  local reply primary
   [ "$FIRST" = "$ME" ] || return 0
-  ! read_sample || [ "$SAMPLE_ROLE/${FAILBACK_PENDING-}" != master/ ] || return 0
-  [ -n "${FAILBACK_PENDING-}" ] || ! has_primary_service || return 0
-  reply=$(info "$ME") || return 0
-  if link_is_up "$reply"; then
-    primary=$(primary_of "$reply")
-    within "$primary" "$PEERS" || return 0
-    log "taking the primary role back from $primary [failback]"
-    begin_switchover "$primary" "$ME" || return 0
-    FAILBACK_PENDING=$primary
-    for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
-      sleep 0.2
-      reply=$(info "$ME" || :)
-      ! is_primary "$reply" || break
-    done
-  fi
-  # The switchover may finish only in a later round.
-  [ -n "${FAILBACK_PENDING-}" ] && is_primary "$reply" || return 0
-  primary=$FAILBACK_PENDING FAILBACK_PENDING=''
-  call "$ME" CONFIG REWRITE >/dev/null || :
-  demote "$primary" "$ME" || :
-  for peer in $(without "$primary" "$PEERS"); do make_replica "$peer" "$ME" || :; done
+  if { read_sample && [ "$SAMPLE_ROLE" = master ]; } || has_primary_service; then return 0; fi
+  reply=$(info "$ME") && link_is_up "$reply" || return 0
+  primary=$(primary_of "$reply")
+  within "$primary" "$PEERS" || return 0
+  log "taking the primary role back from $primary [failback]"
+  (PROMOTABLE=$ME && switch_over_from "$primary" "$ORDER")
 }

@@ -1,19 +1,20 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2086
 # Part of the loop beside a data node. It keeps a replica attached to the current primary, and out of elections while it lacks writes.
 # Redis compares only the replicas that it can reach at that moment, so it would promote a stale one while a fresher node restarts.
 
-# How long a stale replica waits for a node with newer data, after its primary is lost.
+# How long a stale replica waits for a node with newer data, after its primary is lost. One that has only restarted waits for the others' restart.
 STALE_SECONDS=120
+COMEBACK_SECONDS=20
 
 # begin_watching_link: resets the state that the functions below keep between samples:
 #   LINK_SEEN, LINK_REVISION                the last sample, and a counter of its changes
 #   LINK_REVIEWS, REVIEW_AT                 the number of reviews since the last change, and the time of the next
-#   DETACHED_AT, ORPHANED_AT, PREFERRED_AT  when the replica became detached, lost its primary, or got the priority 1
-#   STALE, STALE_OFFSET, EXCLUSION          see mark_stale
+#   DETACHED_AT, ORPHANED_AT                when the replica became detached, or lost its primary
+#   STALE, STALE_OFFSET                     "yes" if it lacks the writes after that offset, "restarted" if it was excluded before this loop, or "no"
 #   SYNCS_BEFORE, SYNC_PAUSE, SYNCS_FROM    see limit_full_syncs, and the link that they refer to
 begin_watching_link() {
-  LINK_SEEN='' LINK_REVISION=0 LINK_REVIEWS=0 REVIEW_AT='' DETACHED_AT='' ORPHANED_AT='' PREFERRED_AT=''
-  STALE=no STALE_OFFSET=0 EXCLUSION='' SYNCS_BEFORE='' SYNC_PAUSE='' SYNCS_FROM=''
+  LINK_SEEN='' LINK_REVISION=0 LINK_REVIEWS=0 REVIEW_AT='' DETACHED_AT='' ORPHANED_AT=''
+  STALE=no STALE_OFFSET=0 SYNCS_BEFORE='' SYNC_PAUSE='' SYNCS_FROM=''
 }
 
 # watch_link ROLE STATUS OFFSET PRIORITY UPSTREAM: takes one sample. UPSTREAM is any text that changes with the link. Starts no process while nothing changes.
@@ -23,16 +24,16 @@ watch_link() {
   if [ "$1/$2/$4/$5" != "$LINK_SEEN" ]; then
     LINK_SEEN=$1/$2/$4/$5 LINK_REVISION=$((LINK_REVISION + 1)) LINK_REVIEWS=0 REVIEW_AT=$((TICKS + 50)) DETACHED_AT=''
   fi
-  if [ "$STALE" = yes ] && { [ "$1" = master ] || [ "$2" = up ] || [ "$3" -gt "$STALE_OFFSET" ]; }; then clear_stale; fi
+  if [ "$STALE" != no ] && [ "$2" != down ]; then clear_stale; fi
+  if [ "$STALE" = yes ] && [ "$3" -gt "$STALE_OFFSET" ]; then clear_stale; fi
   if [ "$2/$5" != "down/$SYNCS_FROM" ]; then
     end_sync_pauses
     [ -n "$SYNC_PAUSE" ] || SYNCS_FROM=$5
   fi
   publish_sample "$LINK_REVISION" "$1" "$STALE"
-  expire_preference "$4"
   [ "$1" = slave ] && [ -n "$REVIEW_AT" ] && [ "$TICKS" -ge "$REVIEW_AT" ] || return 0
   # The news of a demotion can arrive a few seconds after the link has changed.
-  if [ "$FAILOVER" = cluster ] && [ "$TICKS" -lt $((REVIEW_AT + 300)) ]; then read_operator && follow_shard_primary "$LOOPBACK:$PORT"; fi
+  if [ "$FAILOVER" = cluster ] && [ "$TICKS" -lt $((REVIEW_AT + 300)) ]; then follow_shard_primary "$LOOPBACK:$PORT"; fi
   # Only in a pod can a name lead to the wrong node.
   if [ -n "${IN_POD-}" ] || [ "$2" = down ]; then review_link; fi
 }
@@ -41,7 +42,6 @@ watch_link() {
 # ORPHANED_AT, may mark or clear the stale state, and limits failing syncs.
 review_link() {
   local own verdict=''
-  read_operator
   own=$(info "$LOOPBACK:$PORT") || own=''
   # A subshell reads the current plan, whose port and passwords may not be this server's yet.
   if is_replica "$own"; then verdict=$(load node && judge_link "$own") || verdict=''; fi
@@ -89,16 +89,21 @@ lacks_writes() {
   [ "$2" -ge 400 ]
 }
 
-# is_last_resort INFO: whether this stale replica has waited long enough, and no peer that answers has more data.
-is_last_resort() {
-  local limit="$STALE_SECONDS" peers="$PEERS"
-  [ "$STALE" = yes ] && [ -n "$ORPHANED_AT" ] || return 1
-  if [ "$PERSISTENCE_MODE" = none ]; then limit=$(comeback_seconds); else holds_data "$1" || return 1; fi
-  [ $((TICKS - ORPHANED_AT)) -ge $((limit * 100)) ] || return 1
-  [ "$FAILOVER" != cluster ] || peers=$(shard_peers)
-  # shellcheck disable=SC2086
-  [ "$(highest_offset_node "$ME" $peers)" = "$ME" ]
-}
+# is_last_resort INFO: whether this excluded replica has waited long enough, and no peer that answers has more data. An empty replica is eligible only without
+# persistence, and only if no peer may have data.
+is_last_resort() (
+  local limit="$STALE_SECONDS" peer
+  [ "$STALE" != no ] && [ -n "$ORPHANED_AT" ] || exit 1
+  # In a pod, a restart includes the time for which DNS has the old address.
+  if [ "$PERSISTENCE_MODE" = none ] || { [ "$STALE" = restarted ] && never_linked "$1"; }; then limit=$((COMEBACK_SECONDS + ${DNS_SECONDS:-0} + $(slack_seconds))); fi
+  [ $((TICKS - ORPHANED_AT)) -ge $((limit * 100)) ] || exit 1
+  [ "$FAILOVER" != cluster ] || PEERS=$(shard_peers)
+  observe_nodes "$ME" $PEERS
+  [ -z "$LOADING" ] && [ "$(choose_candidate $REACHABLE)" = "$ME" ] || exit 1
+  if holds_data "$1"; then exit 0; fi
+  for peer in $MISSING; do ! is_overloaded "$peer" && ! is_paused "$peer" || exit 1; done
+  [ "$PERSISTENCE_MODE" = none ]
+)
 
 # reattach INFO: connects this detached replica to CURRENT again. In a cluster monitor-pod.sh does that.
 reattach() {
@@ -106,50 +111,28 @@ reattach() {
   if [ "$(primary_of "$1")" = "$CURRENT" ]; then
     # Redis resolves the name only when it connects, and waits a minute for an address that is gone. A synchronization in progress is left alone.
     link_is_up "$1" || call "$ME" ROLE | grep -qx connecting || return 0
-    call "$ME" REPLICAOF 127.0.0.1 0 >/dev/null || :
+    drop_link "$ME" || :
   fi
   log "reconnecting to the primary $CURRENT [replica-reattached]"
   make_replica "$ME" "$CURRENT" || :
 }
 
-# mark_stale OFFSET: excludes this replica from automatic failover. Sets STALE and STALE_OFFSET. Sets EXCLUSION to the directive that undoes the exclusion,
-# unless the replica was excluded already.
+# mark_stale OFFSET: excludes this replica from automatic failover. Sets STALE and STALE_OFFSET.
 mark_stale() {
-  local before
+  if [ "$STALE" = no ] && [ "$FAILOVER" != manual ]; then
+    log "this replica lacks writes that the primary has accepted, so it cannot be promoted until it has synchronized [replica-stale]"
+  fi
   STALE=yes STALE_OFFSET=$1
   case $FAILOVER in
-    sentinel) set -- replica-priority 0 ;;
-    cluster) set -- cluster-replica-no-failover yes ;;
-    *) return 0 ;;
+    sentinel) tell_server CONFIG SET replica-priority 0 ;;
+    cluster) tell_server CONFIG SET cluster-replica-no-failover yes ;;
   esac
-  before=$(setting "$LOOPBACK:$PORT" "$1")
-  [ -n "$before" ] && [ "$before" != "$2" ] || return 0
-  [ -n "$EXCLUSION" ] || log "this replica lacks writes that the primary has accepted, so it cannot be promoted until it has synchronized [replica-stale]"
-  EXCLUSION="$1 $before"
-  call "$LOOPBACK:$PORT" CONFIG SET "$1" "$2" >/dev/null || :
 }
 
-# clear_stale: undoes mark_stale, and resets STALE, EXCLUSION and ORPHANED_AT. If the server does not answer, the next sample tries again.
+# clear_stale: makes this node eligible as planned, and resets STALE and ORPHANED_AT. If the server does not answer, the next sample tries again.
 clear_stale() {
-  read_operator
-  # shellcheck disable=SC2086
-  [ -z "$EXCLUSION" ] || call "$LOOPBACK:$PORT" CONFIG SET $EXCLUSION >/dev/null || return 0
-  STALE=no EXCLUSION='' ORPHANED_AT=''
-}
-
-# expire_preference PRIORITY: resets the priority 1 that a killed switchover leaves behind. Sentinel ranks the priority above the replication offset. Keeps
-# its timer in PREFERRED_AT.
-expire_preference() {
-  [ "$1" = 1 ] || { PREFERRED_AT='' && return; }
-  PREFERRED_AT=${PREFERRED_AT:-$TICKS}
-  [ $((TICKS - PREFERRED_AT)) -ge $(((HANDOVER_SECONDS + 60) * 100)) ] || return 0
-  PREFERRED_AT=''
-  restore_priority || :
-}
-
-# restore_priority: gives this server its planned replica-priority.
-restore_priority() {
   local planned
   planned=$(sed -n 's/^replica-priority //p' "$CONF_DIR/redis.conf")
-  read_operator && call "$LOOPBACK:$PORT" CONFIG SET replica-priority "${planned:-100}" >/dev/null
+  call "$LOOPBACK:$PORT" CONFIG SET replica-priority "${planned:-100}" cluster-replica-no-failover no >/dev/null || return 0
+  STALE=no ORPHANED_AT=''
 }

@@ -1,51 +1,34 @@
-# shellcheck shell=sh
-# The loop beside a sentinel. It repeats an election that ended in a tie, and in a pod it ends connections that a stale name led to the wrong node.
+# shellcheck shell=sh disable=SC2086
+# Part of the loop beside a sentinel. It repeats an election that ended in a tie, and in a pod it ends connections that a stale name led to the wrong node.
 
 ADDRESS_CHECK_SAMPLES=15
 
-# watch_sentinel PID: samples the sentinel and runs the repairs below, until that process exits.
-watch_sentinel() {
-  local samples down ties name value
-  sample_server "$1" INFO sentinel | {
-    samples=0 down=0 ties=0
-    while IFS=: read -r name value; do
-      [ "$name" = master0 ] || continue
-      samples=$((samples + 1))
-      publish_sample 0 sentinel no || :
-      if has_attribute "$value" status=odown; then down=$((down + 1)); else down=0; fi
-      [ "$down" -ne 2 ] || measure_request_timeout
-      if [ "$down" -ge 2 ] && (load node && must_break_tie); then ties=$((ties + 1)); else ties=0; fi
-      # Long enough for a winner to have gone ahead, and for the shortened delay to have passed.
-      if [ "$ties" -gt $((2 * REQUEST_TIMEOUT)) ]; then
-        ties=0
-        (read_operator && repeat_election) || :
-      fi
-      [ -z "${IN_POD-}" ] || [ $((samples % ADDRESS_CHECK_SAMPLES)) -ne 0 ] || check_addresses || :
-    done
-  }
+# on_sentinel_sample ENTRY: takes the primary's entry in the sentinel's INFO, and runs the repairs below. Counts SENTINEL_SAMPLES, DOWN_SAMPLES and TIED_SAMPLES.
+on_sentinel_sample() {
+  SENTINEL_SAMPLES=$((SENTINEL_SAMPLES + 1))
+  publish_sample 0 sentinel no
+  if has_attribute "$1" status=odown; then DOWN_SAMPLES=$((DOWN_SAMPLES + 1)); else DOWN_SAMPLES=0; fi
+  [ "$DOWN_SAMPLES" -ne 2 ] || measure_request_timeout
+  if [ "$DOWN_SAMPLES" -ge 2 ] && (load node && must_repeat_election); then TIED_SAMPLES=$((TIED_SAMPLES + 1)); else TIED_SAMPLES=0; fi
+  # Long enough for a winner to have gone ahead, and for the shortened delay to have passed.
+  if [ "$TIED_SAMPLES" -gt $((2 * REQUEST_TIMEOUT)) ]; then
+    TIED_SAMPLES=0
+    read_operator && repeat_election
+  fi
+  [ -z "${IN_POD-}" ] || [ $((SENTINEL_SAMPLES % ADDRESS_CHECK_SAMPLES)) -ne 0 ] || check_addresses
 }
 
-# candidate_id HOST:PORT: prints that sentinel's ID if it is waiting for votes.
-candidate_id() {
-  local answer
-  answer=$(printf '%s\n' 'SENTINEL MYID' "SENTINEL MASTER $MASTER_NAME" | call "$1") || return 0
-  [ "$(pair "$answer" failover-state)" != wait_start ] || echo "${answer%%"$NL"*}"
-}
-
-# must_break_tie: whether a majority has voted, every vote went to a candidate that still waits, and this sentinel has the lowest ID of the candidates.
-must_break_tie() {
-  local own candidates sentinel vote voters=1
-  own=$(candidate_id "$ME")
-  [ -n "$own" ] || return 1
-  candidates=$(for sentinel in $SENTINELS; do candidate_id "$sentinel"; done | tr '\n' ' ')
-  [ -n "$candidates" ] || return 1
-  for vote in $(call "$ME" SENTINEL SENTINELS "$MASTER_NAME" | sed -n '/^voted-leader$/{n;/^[0-9a-f]/p;}'); do
-    within "$vote" "$own $candidates" || return 1
-    voters=$((voters + 1))
+# must_repeat_election: whether the last election has ended without a leader, and this is the first sentinel that answers. Each vote must have gone to a replica,
+# which has given up by now, or to a sentinel that answers and has no majority. A silent sentinel may be the leader.
+must_repeat_election() (
+  local vote
+  SENTINELS="$ME $SENTINELS"
+  observe_sentinels "$(named_by "$(call "$ME" SENTINEL MASTER "$MASTER_NAME")")"
+  [ "$AGREED" = "$NAMED" ] && [ "$VOTE_EPOCH" -gt "$EPOCH" ] && [ "$(printf '%s\n' $ANSWERING | sort | head -n 1)" = "$ME" ] || exit 1
+  for vote in $VOTES; do
+    case $vote in *:*) ;; */"$VOTE_EPOCH") within "${vote%/*}" "$(values "$SENTINEL_IDS")" && ! has_majority "$vote" "$VOTES" || exit 1 ;; esac
   done
-  # shellcheck disable=SC2086
-  [ $((voters * 2)) -gt "$(count "$ME" $SENTINELS)" ] && [ "$(printf '%s\n' "$own" $candidates | sort | head -n 1)" = "$own" ]
-}
+)
 
 # repeat_election: starts another election now. Sentinel waits for twice the failover-timeout between elections, so this lowers that timeout for a few of its
 # timer's ticks.
@@ -53,7 +36,7 @@ repeat_election() {
   local planned
   planned=$(pair "$(call "$LOOPBACK:$PORT" SENTINEL MASTER "$MASTER_NAME")" failover-timeout)
   [ -n "$planned" ] || return 0
-  log "the sentinels split their vote; starting another election [split-vote]"
+  log "the last election had no winner; starting another [split-vote]"
   call "$LOOPBACK:$PORT" SENTINEL SET "$MASTER_NAME" failover-timeout "$((REQUEST_TIMEOUT * 1000))" >/dev/null || :
   sleep 0.4
   for _ in 1 2 3 4 5 6 7 8 9 10; do

@@ -101,7 +101,8 @@ finish_startup() {
   accept_emptied_increment
   # Remove references to dropped databases from the AOF before the next start. See write_conf.
   ! drops_databases || call "$ME" BGREWRITEAOF >/dev/null || :
-  if ! apply_persistence_mode; then retry_persistence_mode "$1" & fi
+  [ -z "${DAMAGE-}" ] || correct_aof_size
+  { apply_persistence_mode || retry_persistence_mode "$1"; } &
 }
 
 # accept_emptied_increment: touches the manifest if the server emptied the last increment by dropping an incomplete write. The next start would otherwise

@@ -29,7 +29,7 @@ choose_primary_without_sentinels() {
   elif [ -n "$removed" ] && { has_server "$removed" || is_paused "$removed"; }; then
     replace_unreachable_primary
   else
-    make_primary "$(best_candidate_among $NODES)" || :
+    hand_over forced "$(best_of $NODES)" || :
   fi
 }
 
@@ -49,7 +49,7 @@ replace_unreachable_primary() {
     return 0
   fi
   for node in $NODES; do ! link_is_up "$(last_reply "$node")" || return 0; done
-  candidate=$(best_candidate_among $NODES)
+  candidate=$(best_of $NODES)
   log "promoting $candidate: the primary $removed is being removed, has no connected replica and cannot be asked to switch over"
-  make_primary "$candidate" || :
+  hand_over forced "$candidate" || :
 }

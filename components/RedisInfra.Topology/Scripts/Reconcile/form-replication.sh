@@ -132,13 +132,18 @@ SETTLE_SECONDS=5
 repair_sentinel_disagreement() {
   [ $(($(now) - ${CORRECTED_AT:-$WAIT_START})) -ge "$SETTLE_SECONDS" ] || return 0
   CORRECTED_AT=$(now)
+  observe_sentinels
   reconnect_sentinels
+  if may_overrule_sentinels; then correct_dissenting_sentinels "$PRIMARIES"; fi
+}
+
+# may_overrule_sentinels: whether the only primary is certainly the right one: a majority names it, or every node answers and the named one replicates from it.
+may_overrule_sentinels() {
+  [ "$FAILING_OVER" = no ] || return 1
+  if [ "$AGREED" = "$PRIMARIES" ]; then return 0; fi
   case $UNMET in
-    *'[no-answer]'*) correct_dissenting_sentinels "$PRIMARIES" ;;
-    *'[wrong-upstream]'* | *'[link-down]'*)
-      if named_primary_is_demoted && ! failover_under_way; then correct_dissenting_sentinels "$PRIMARIES" followed; else correct_dissenting_sentinels "$PRIMARIES"; fi
-      ;;
-    *) failover_under_way || correct_dissenting_sentinels "$PRIMARIES" followed ;;
+    *'[no-answer]'*) return 1 ;;
+    *'[wrong-upstream]'* | *'[link-down]'*) within "$AGREED" "$NODES" && [ "$(primary_of "$(last_reply "$AGREED")")" = "$PRIMARIES" ] ;;
   esac
 }
 
@@ -165,13 +170,6 @@ reconnect_sentinels() {
     ALREADY_RESET="${ALREADY_RESET-} $sentinel"
     monitor_again "$sentinel" "$PRIMARIES"
   done
-}
-
-# named_primary_is_demoted: whether the node that most sentinels name is a replica of the actual primary.
-named_primary_is_demoted() {
-  local named
-  named=$(named_by_majority $NODES)
-  [ -n "$named" ] && [ "$(primary_of "$(last_reply "$named")")" = "$PRIMARIES" ]
 }
 
 # repair_sentinels: restores each sentinel's quorum, and resets those that still list a removed node, because a sentinel never forgets one by itself. One is

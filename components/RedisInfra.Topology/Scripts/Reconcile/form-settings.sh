@@ -60,7 +60,7 @@ differing_settings() {
   reply=$NL$(last_reply "$1")$NL
   case $reply in *"${NL}PONG$NL"*) ;; *) return 0 ;; esac
   while read -r name value; do
-    # Replicas run with 0 on purpose. See monitor.sh.
+    # Replicas run with 0 on purpose. See fence.sh.
     if [ "$name" = min-replicas-to-write ] && is_replica "$reply"; then continue; fi
     case $reply in *"$NL$name$NL$value$NL"*) ;; *) echo "$name $value" ;; esac
   done <"$WORK/$2.planned"
@@ -121,8 +121,12 @@ restore_settings() {
   while read -r name value; do
     [ "$name" != user ] || { users="$users $value" && continue; }
     log "restoring $name ${value:-\"\"} on $1"
-    if [ "$kind" = data ]; then set -- "$1" CONFIG SET; else set -- "$1" SENTINEL SET "$MASTER_NAME"; fi
-    call "$@" "$name" "$value" >/dev/null || log "$1 will apply $name at its next start"
+    case $kind/$name in
+      sentinel/*) call "$1" SENTINEL SET "$MASTER_NAME" "$name" "$value" >/dev/null ;;
+      # Every node and voter has just agreed on this primary.
+      data/min-replicas-to-write) set_write_gate "$1" confirmed "$value" ;;
+      *) configure "$1" "$name" "$value" ;;
+    esac || log "$1 will apply $name at its next start"
     [ "$name" != save ] || [ -z "$value" ] || save_now "$1" || :
   done <"$WORK/$1.astray"
   [ "$kind" != data ] || call "$1" CONFIG REWRITE >/dev/null || :

@@ -51,7 +51,7 @@ formed() {
   prepare_queries
   inspect_deployment
   settings=$(unmet_settings)
-  # monitor.sh sets min-replicas-to-write up to a second after a role change, so check it again.
+  # fence.sh sets min-replicas-to-write up to a second after a role change, so check it again.
   # shellcheck disable=SC2086
   case $UNMET/$settings in /*min-replicas-to-write*) sleep 2 && query_nodes $NODES $SENTINELS && settings=$(unmet_settings) ;; esac
   UNMET=$(printf '%s\n' "$UNMET" "$settings" | grep . || :)

@@ -1,8 +1,8 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2086
 # Delays the start of a cluster primary that lacks data or is being replaced. In all other cases nodes.conf decides a cluster node's role.
 
 # promote_better_replica_first: if this primary may have lost data, waits until a replica with more data is promoted, or none has more. An empty primary would
-# wipe its replicas, and one with an old snapshot would roll them back. Sets FORMER_ID and WAIT_START, and the variables of observe_peers.
+# wipe its replicas, and one with an old snapshot would roll them back. Sets FORMER_ID and WAIT_START, and the variables of observe_nodes.
 promote_better_replica_first() {
   local PEERS="$PEERS"
   [ "$EMPTY/$DATA_END" != no/ ] || return 0
@@ -54,25 +54,19 @@ peers_with_known_role() {
 }
 
 # settle_shard_primary: succeeds if the shard has a new primary, or no shard peer has more data. Otherwise it promotes the peer with the highest offset,
-# and fails. Overwrites PEERS with the shard's nodes, restarts WAIT_START, and sets PROMOTION_REQUESTED and the variables of observe_peers.
+# and fails. Overwrites PEERS with the shard's nodes, restarts WAIT_START, and sets the variables of observe_nodes.
 settle_shard_primary() {
-  local candidate how
+  local candidate
   PEERS=$(printf '%s\n' "$(shard_peers)" "$UNLISTED_REPLICAS" | sort -u)
-  observe_peers
+  observe_nodes $PEERS
   [ -z "$PRIMARIES" ] || return 0
   if [ -n "$LOADING" ]; then
     WAIT_START=$(now)
   elif [ -n "$AHEAD" ]; then
-    # shellcheck disable=SC2086
-    candidate=$(highest_offset_node $AHEAD)
+    candidate=$(choose_candidate $AHEAD)
     ! hold_for_better_replica "$candidate" || return 1
     WAIT_START=$(now)
-    log "promoting $candidate because it has data that this node lacks"
-    # After a failed election a replica waits minutes before the next, so the second attempt needs no votes.
-    if [ "$candidate" != "${PROMOTION_REQUESTED-}" ] && has_voting_majority "$candidate"; then how=FORCE; else how=TAKEOVER; fi
-    PROMOTION_REQUESTED=$candidate
-    call "$candidate" CLUSTER FAILOVER "$how" >/dev/null || :
-    await_promotion "$candidate" 15 || :
+    give_way_to "$candidate" dead
   else
     [ -z "$MISSING" ] || give_up_on_missing "$(peer_timeout)"
     return
@@ -114,7 +108,8 @@ is_marked_failed() {
 
 # cluster_confirms_self: whether the server reports a healthy cluster, which takes it two seconds, and a peer does not mark it as failing.
 cluster_confirms_self() {
-  local PEER_VIEW VIEWING_PEER
+  local PEER_VIEW VIEWING_PEER FORMER_ID
+  read_former_id
   [ "$(field "$(call "$LOOPBACK:$PORT" CLUSTER INFO)" cluster_state)" = ok ] && read_peer_view && ! echo "$PEER_VIEW" | grep -q "^$FORMER_ID [^ ]* [^ ]*fail[?, ]"
 }
 
@@ -129,24 +124,4 @@ learn_addresses() {
 # read_former_id: sets FORMER_ID to this node's ID if nodes.conf shows that it owned slots or was importing its first one. Otherwise FORMER_ID is empty.
 read_former_id() {
   FORMER_ID=$(sed -n 's/^\([0-9a-f]*\) [^ ]* myself,master[^ ]* - [0-9]* [0-9]* [0-9]* [a-z]* [[0-9].*/\1/p' "$IDENTITY" 2>/dev/null) || :
-}
-
-# has_voting_majority HOST:PORT: whether that node sees enough healthy primaries for an election.
-has_voting_majority() {
-  local primaries all lost
-  primaries=$(call "$1" CLUSTER NODES | sed -n 's/^[0-9a-f]* [^ ]* \([^ ]*master[^ ]*\) - [0-9]* [0-9]* [0-9]* [a-z]* [0-9].*/\1/p')
-  # shellcheck disable=SC2086
-  all=$(count $primaries)
-  lost=$(echo "$primaries" | grep -c ',fail\|noaddr') || :
-  [ $(((all - lost) * 2)) -gt "$all" ]
-}
-
-# await_promotion HOST:PORT TRIES: asks five times a second until that node is a primary. Fails after that many tries.
-await_promotion() {
-  local tries="$2"
-  until [ "$(role_of "$1")" = master ]; do
-    tries=$((tries - 1))
-    [ "$tries" -gt 0 ] || return 1
-    sleep 0.2
-  done
 }

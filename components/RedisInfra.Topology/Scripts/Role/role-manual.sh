@@ -1,13 +1,14 @@
 # shellcheck shell=sh disable=SC2086
 # Chooses the role of a starting data node in replication without automatic failover.
 
-# decide_without_failover: makes one attempt. Sets ROLE, or WAITS_FOR if it cannot decide yet. May correct LAST, and sets the variables of observe_peers.
+# decide_without_failover: makes one attempt. Sets ROLE, or WAITS_FOR if it cannot decide yet. May correct LAST, and sets the variables of observe_nodes.
 decide_without_failover() {
-  observe_peers
+  observe_nodes $PEERS
   # If its recorded primary now replicates from it, this node was promoted and exited before that was saved.
   ! within "$LAST" "$FOLLOWERS" || LAST=primary
   if [ -n "$PRIMARIES" ]; then
-    ROLE=$(highest_offset_node $PRIMARIES)
+    # One that is still loading is not chosen.
+    ROLE=$(choose_candidate $PRIMARIES) ROLE=${ROLE:-${PRIMARIES##* }}
   elif [ -n "$UNPLANNED_PRIMARY" ]; then
     # That primary is being removed, and keeps its role until `form` makes it switch over.
     ROLE=$UNPLANNED_PRIMARY
@@ -41,20 +42,11 @@ decide_primary_that_lacks_data() {
   elif [ -n "$LOADING" ]; then
     WAITS_FOR="${LOADING# } to finish loading data"
   elif [ -n "$AHEAD" ]; then
-    promote "$(highest_offset_node $AHEAD)"
+    WAITS_FOR="the promotion of one of$AHEAD"
+    give_way_to "$(choose_candidate $AHEAD)" dead
   elif [ "$LAST" = primary ]; then
     ROLE=primary
   else
     ROLE=$LAST
   fi
-}
-
-# promote HOST:PORT: promotes that peer, and makes the other peers its replicas. Sets ROLE to it on success.
-promote() {
-  local peer
-  log "promoting $1 because it has data that this node lacks"
-  # The next attempt sees whether the promotion took effect.
-  make_primary "$1" || return 0
-  for peer in $PEERS; do [ "$peer" = "$1" ] || make_replica "$peer" "$1" || :; done
-  ROLE=$1
 }

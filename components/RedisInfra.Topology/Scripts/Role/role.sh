@@ -21,32 +21,6 @@ last_role() {
   fi
 }
 
-# observe_peers: asks the other data nodes, and sets REQUEST_TIMEOUT and:
-#   REACHABLE          the peers that answered. MISSING has the others
-#   PRIMARIES          the peers that are primaries
-#   AHEAD              the peers that have, or may have, data that this node lacks
-#   LOADING            the peers that are loading their data
-#   FOLLOWERS          the peers that replicate from this node
-#   UNPLANNED_PRIMARY  an unplanned primary that a peer streams from, if any
-observe_peers() {
-  local peer reply upstream
-  measure_request_timeout
-  REACHABLE='' PRIMARIES='' AHEAD='' LOADING='' FOLLOWERS='' UNPLANNED_PRIMARY=''
-  for peer in $PEERS; do
-    reply=$(info "$peer") || continue
-    REACHABLE="$REACHABLE $peer"
-    upstream=$(primary_of "$reply")
-    [ -n "$upstream" ] || PRIMARIES="$PRIMARIES $peer"
-    [ "$upstream" != "$ME" ] || FOLLOWERS="$FOLLOWERS $peer"
-    [ -z "$upstream" ] || within "$upstream" "$ME $PEERS" || ! link_is_up "$reply" || UNPLANNED_PRIMARY=$upstream
-    ! has_more "$peer" "$reply" || AHEAD="$AHEAD $peer"
-    ! is_loading "$reply" || LOADING="$LOADING $peer"
-  done
-  # shellcheck disable=SC2086
-  MISSING=$(for peer in $PEERS; do within "$peer" "$REACHABLE" || printf '%s ' "$peer"; done)
-  MISSING=${MISSING% }
-}
-
 # has_more HOST:PORT INFO: whether that peer has, or may have, data that this node lacks. That is any data if this node is EMPTY, and otherwise any write
 # after DATA_END.
 has_more() {
@@ -68,7 +42,8 @@ has_more() {
 give_up_on_missing() {
   local ANSWER CONDITION peer
   [ -n "$MISSING" ] || return 0
-  waited "$1" || return 1
+  # On a slow host, the peers take longer to start too.
+  [ "$1" = 0 ] || waited $(($1 + $(slack_seconds))) || return 1
   for peer in $MISSING; do
     ! report_overloaded_peer "$peer" || return 1
     case $CONDITION in serving | loading) return 1 ;; esac # it has just recovered
@@ -88,6 +63,9 @@ report_overloaded_peer() {
 # hold_for_better_replica HOST:PORT: succeeds while it is too early to choose that replica, because it has just restarted and peers that may have more
 # data are still starting. Reports overloaded peers as give_up_on_missing does.
 hold_for_better_replica() { { [ -n "$LOADING" ] || ! give_up_on_missing 10; } && never_linked "$(info "$1" || :)"; }
+
+# give_way_to CANDIDATE WHY: hands the role of this former primary over to a replica with more data. The next observation shows whether that took effect.
+give_way_to() { if hand_over "$2" "$1" "$ME"; then log "promoted $1 because it has data that this node lacks"; fi; }
 
 # own_dropped_primary: prints this node's last primary if that node is being removed but is still a primary. It has the latest writes, and `form` will make it
 # switch over.

@@ -10,8 +10,7 @@ start_sentinel() {
   [ -n "$PRIMARY" ] || find_primary
   log "monitoring the primary $PRIMARY [monitoring]"
   write_sentinel_conf
-  (export REQUEST_TIMEOUT TIMEOUT_MEASURED_AT && sh "$SCRIPTS/node.sh" monitor-server $$ 9>&- &)
-  [ "${IN_POD-}${TLS-}" != yesyes ] || sh "$SCRIPTS/node.sh" monitor-pod &
+  start_supervisor $$
   exec "$SERVER" "$STATE" --sentinel
 }
 
@@ -58,13 +57,9 @@ FIRST_START_SECONDS=45
 
 # known_primary: prints the primary that another sentinel names, or else the best data node that is a primary. Prints nothing if there is none.
 known_primary() {
-  local sentinel reply best best_reply node
-  for sentinel in $SENTINELS; do
-    reply=$(call "$sentinel" SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME") || continue
-    # shellcheck disable=SC2086
-    set -- $reply
-    [ $# -ne 2 ] || { echo "$1:$2" && return; }
-  done
+  local reply best best_reply node
+  observe_sentinels
+  [ -z "$NAMED" ] || { echo "$NAMED" && return; }
   best='' best_reply=''
   for node in $(data_nodes); do
     reply=$(info "$node") || continue

@@ -1,8 +1,7 @@
 # shellcheck shell=sh
 # Starts a node. It checks the data files, chooses the role, writes the server's configuration and runs the server.
 
-# start: implements the verb, and replaces this shell with the server. Sets SERVER, and passes HOLDS_WRITES, STARTS_INELIGIBLE, EMPTY, DAMAGE and STARTS_AS to the
-# background loop.
+# start: implements the verb, and replaces this shell with the server. Sets SERVER and HOLDS_WRITES.
 start() {
   umask 077
   mkdir -p "$DATA_DIR"
@@ -22,17 +21,18 @@ start() {
   fi
   choose_role
   [ "$ROLE" = primary ] || can_read_rdb_version "$(rdb_version_of "$ROLE")" || wait_for_another_version
-  log "starting as $([ "$ROLE" = primary ] && echo primary || echo "replica of $ROLE")"
+  log "starting as $(describe_role)"
   ! has_no_data_files || record_empty_start
-  HOLDS_WRITES=$(! must_block_writes || echo yes) STARTS_INELIGIBLE=$(! must_start_ineligible || echo yes)
+  HOLDS_WRITES=$(! must_block_writes || echo yes)
   write_conf
   back_off_after_failed_starts
   protect_aof_transactions
-  # The loop must not be a child of the server, which would log it as an unknown child. It must not hold the lock either, or it would pass for the server.
-  (export HOLDS_WRITES STARTS_INELIGIBLE EMPTY DAMAGE REQUEST_TIMEOUT TIMEOUT_MEASURED_AT && STARTS_AS=$ROLE sh "$SCRIPTS/node.sh" monitor-server $$ 9>&- &)
-  [ -z "${IN_POD-}" ] || sh "$SCRIPTS/node.sh" monitor-pod $$ &
+  start_supervisor $$
   exec "$SERVER" "$DATA_DIR/redis.conf"
 }
+
+# describe_role: prints ROLE for the log. In a cluster, nodes.conf decides instead.
+describe_role() { if [ "$FAILOVER" = cluster ]; then echo "a cluster node"; elif [ "$ROLE" = primary ]; then echo primary; else echo "replica of $ROLE"; fi; }
 
 # record_empty_start: records that the node starts without data files, and whether a peer can supply the data ("peer") or not ("alone"). Verification reads
 # the record from the process title, and so detects a shard that lost all its copies. "again" marks a cluster's primary that had slots before, so its shard is
@@ -86,15 +86,15 @@ write_conf() {
     # SIGTERM is the only way to stop a server that does not accept commands.
     [ "$PERSISTENCE_MODE/${SAVES_ON_STOP-}" != none/yes ] || echo "shutdown-on-sigterm save"
     [ -z "${ANNOUNCE_IP-}" ] || [ "$FAILOVER" != cluster ] || echo "cluster-announce-ip $ANNOUNCE_IP"
-    # The title's words are a protocol, not a message: PersistenceCheck, EmptyStartReader, replication.sh and monitor-pod.sh read them, across versions too.
+    # The title's words are a protocol, not a message: PersistenceCheck, EmptyStartReader, observe.sh and monitor-pod.sh read them, across versions too.
     title=''
     for kept in "$DATA_DIR"/damaged-*; do [ ! -d "$kept" ] || title=' beside damaged files'; done
     ! read -r empty_start 2>/dev/null <"$DATA_DIR/empty-start" || title="$title empty-start=$empty_start"
     [ -z "$AOF_END" ] || title="$title from $AOF_END"
     [ -z "$title${NODE_HOST-}" ] || echo "proc-title-template \"{title} {listen-addr} {server-mode} {config-file}$title${NODE_HOST:+ on $NODE_HOST}\""
     [ "$ROLE" = primary ] || echo "replicaof ${ROLE%:*} ${ROLE##*:}"
-    [ -z "$HOLDS_WRITES" ] || echo "min-replicas-to-write $UNREACHABLE_REPLICA_COUNT"
-    [ -z "$STARTS_INELIGIBLE" ] || echo "replica-priority 0"
+    [ -z "$HOLDS_WRITES" ] || echo "min-replicas-to-write $CLOSED_GATE"
+    if must_start_ineligible; then echo "replica-priority 0"; fi
     echo "$END_LINE"
   } >"$DATA_DIR/redis.conf.new"
   mv "$DATA_DIR/redis.conf.new" "$DATA_DIR/redis.conf"
@@ -102,7 +102,7 @@ write_conf() {
   remember_peers
 }
 
-# must_block_writes: whether this primary must reject writes until monitor.sh has confirmed its role. A failover may be replacing it, and writes that it
+# must_block_writes: whether this primary must reject writes until fence.sh has confirmed its role. A failover may be replacing it, and writes that it
 # accepted meanwhile would be lost.
 must_block_writes() {
   case $FAILOVER/$ROLE/$EMPTY in

@@ -1,0 +1,30 @@
+# shellcheck shell=sh
+# Tracks the nodes' addresses across restarts.
+
+# current_address HOST:PORT: takes a node's address from an earlier start, and prints its planned address. Prints nothing if the node is no longer planned.
+# Nodes are matched by their position in the plan, which stays when addresses change.
+current_address() {
+  local address order former
+  ! within "$1" "$ORDER" || { echo "$1" && return; }
+  [ -f "$DATA_DIR/peers" ] || return 0
+  address=$1
+  while read -r order; do
+    within "$address" "$order" || continue
+    # shellcheck disable=SC2086
+    set -- $ORDER
+    for former in $order; do
+      [ "$former" != "$address" ] || { echo "${1-}" && return; }
+      [ $# -eq 0 ] || shift
+    done
+  done <"$DATA_DIR/peers"
+}
+
+# remember_peers: adds ORDER to data/peers, which keeps the last ten address lists, newest first. A node that was down may still use an address from several
+# starts ago.
+remember_peers() {
+  {
+    echo "$ORDER"
+    grep -vxF -e "$ORDER" "$DATA_DIR/peers" 2>/dev/null | head -n 9 || :
+  } >"$DATA_DIR/peers.new"
+  mv "$DATA_DIR/peers.new" "$DATA_DIR/peers"
+}

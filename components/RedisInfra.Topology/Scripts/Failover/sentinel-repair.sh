@@ -1,0 +1,42 @@
+# shellcheck shell=sh
+# Repairs sentinels that do not converge on the primary by themselves.
+
+# monitor_again SENTINEL PRIMARY: makes the sentinel remove and add the primary, with the same options. Sentinel times its reconnects by the time of day, so
+# after the clock is set back it may not connect for a long time. It connects to a newly added primary at once.
+monitor_again() {
+  local before option
+  log "sentinel $1 lost its connection to the primary; making it monitor $2 again"
+  before=$(call "$1" SENTINEL MASTER "$MASTER_NAME") || return 0
+  {
+    printf 'SENTINEL %s\n' "REMOVE $MASTER_NAME" "MONITOR $MASTER_NAME ${2%:*} ${2##*:} $QUORUM"
+    for option in down-after-milliseconds failover-timeout parallel-syncs; do
+      echo "SENTINEL SET $MASTER_NAME $option $(pair "$before" "$option")"
+    done
+    # The epoch would start at 0 again, and the sentinel gives no vote for an epoch that it has passed.
+    hello_message "$2" "$(next_epoch)" "$1"
+    # Sentinels log in as the replication user, like replicas.
+    [ "$AUTH" != yes ] || printf 'SENTINEL SET %s auth-user replication auth-pass "%s"\n' "$MASTER_NAME" "$(setting "$2" masterauth)"
+  } | call "$1" >/dev/null || :
+}
+
+# correct_dissenting_sentinels PRIMARY: makes every sentinel of the last observe_sentinels name that primary. Sentinels disagree forever if two failovers had the
+# same epoch, because only a higher epoch changes a sentinel's view.
+correct_dissenting_sentinels() {
+  [ -n "$(without "$1" "$NAMES")" ] && [ "$(role_of "$1")" = master ] || return 0
+  log "a sentinel reports another primary than $1; correcting it"
+  announce_primary "$1"
+}
+
+# reset_sentinel HOST:PORT REPLICAS SENTINELS: makes the sentinel forget all other nodes, and waits up to 15 s until it has found these numbers of them again.
+# It cannot fail over until it knows the replicas, so meanwhile it polls the primary every second instead of every 10 s.
+reset_sentinel() {
+  local reply
+  call "$1" SENTINEL DEBUG info-period 1000 >/dev/null || :
+  call "$1" SENTINEL RESET "$MASTER_NAME" >/dev/null || :
+  for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30; do
+    sleep 0.5
+    reply=$(call "$1" SENTINEL MASTER "$MASTER_NAME") || continue
+    [ "$(pair "$reply" num-slaves)" -lt "$2" ] || [ "$(pair "$reply" num-other-sentinels)" -lt "$3" ] || break
+  done
+  call "$1" SENTINEL DEBUG info-period 10000 >/dev/null || :
+}

@@ -1,0 +1,134 @@
+# shellcheck shell=sh
+# Switchover: a primary passes its role to a planned replica. If PROMOTABLE is set, only the nodes in it may be promoted.
+
+# switch_over: switches over if ME is a primary. Fails only if there was a candidate and the switchover did not succeed. Sets REPLICAS and WAIT_START,
+# SWITCHOVER_SECONDS to the timeout in seconds, and DEADLINE to the deadline.
+switch_over() {
+  local candidates candidate
+  SWITCHOVER_SECONDS=$((HANDOVER_SECONDS + $(slack_seconds)))
+  await_candidates || return 1
+  [ -n "$REPLICAS" ] || return 0
+  DEADLINE=$(($(now) + SWITCHOVER_SECONDS)) candidates=$(ordered_candidates)
+  while in_time; do
+    for candidate in ${candidates:-$REPLICAS}; do
+      log "switching over to $candidate [switchover]"
+      if hand_over planned "$candidate" "$ME"; then await_followers "$candidate" && return; fi
+      # The voters may have replaced this node meanwhile.
+      if [ "$(role_of "$ME")" = slave ]; then return 0; fi
+      sleep 0.2
+    done
+  done
+  return 1
+}
+
+# await_candidates: sets REPLICAS as find_streaming_replicas does, or to nothing if no switchover is due. Fails if expected replicas do not connect. After a pod
+# has moved, DNS keeps its old address for a while. The primary waits that out, and serves meanwhile. Sets WAIT_START.
+await_candidates() {
+  local own logged=no limit=$((SWITCHOVER_SECONDS / 2))
+  [ -z "${IN_POD-}" ] || limit=${DNS_SECONDS:-$limit}
+  WAIT_START=$(now) REPLICAS=''
+  while own=$(info "$ME") && is_primary "$own"; do
+    if find_streaming_replicas "$own"; then return 0; fi
+    { [ -n "${IN_POD-}" ] && has_planned_replica "$own"; } || expects_replicas || return 0
+    if waited "$limit"; then return 1; fi
+    [ "$logged" = yes ] || log "waiting up to $limit s for a replica that is synchronized and reachable by its name [awaiting-candidate]"
+    logged=yes
+    sleep 0.3
+  done
+}
+
+# await_followers PRIMARY: waits until the other REPLICAS stream again, so that a primary that requires a replica has one before this node stops.
+await_followers() {
+  local replica
+  while in_time && [ "$(role_of "$ME")" = master ]; do sleep 0.05; done
+  for replica in $(without "$1" "$REPLICAS"); do
+    [ "$FAILOVER" != cluster ] || follow_shard_primary "$replica"
+    until link_is_up "$(info "$replica" || :)" || ! in_time; do sleep 0.05; done
+  done
+}
+
+# has_planned_replica INFO: whether a replica that may take over is connected to this primary, synchronized or not.
+has_planned_replica() { [ -n "$(among "$(replica_entries "$1" | attributes ip port | tr ' ' :)" "${PROMOTABLE-$PEERS}")" ]; }
+
+# find_streaming_replicas INFO: sets REPLICAS to the replicas that stream from this node, answer, and may take over. Fails if there is none.
+find_streaming_replicas() {
+  local replica
+  REPLICAS=''
+  for replica in $(among "$(online_replicas "$1")" "${PROMOTABLE-$PEERS}"); do
+    if [ -n "${IN_POD-}" ]; then confirms_name "$replica"; else call "$replica" PING >/dev/null; fi || continue
+    # Clients could not reach it either.
+    if [ -n "${IN_POD-}" ] && [ "$FAILOVER" = sentinel ] && ! sentinels_reach "$replica"; then continue; fi
+    REPLICAS="$REPLICAS$replica "
+  done
+  [ -n "$REPLICAS" ]
+}
+
+# expects_replicas: whether a node that should replicate from this one is alive, and so may connect soon, as after a promotion.
+expects_replicas() {
+  local allowed table
+  allowed=${PROMOTABLE-$PEERS}
+  if [ -z "$allowed" ]; then
+    return 1
+  elif [ "$FAILOVER" != cluster ]; then
+    [ -n "$(answering "$allowed")" ]
+  else
+    # A replica that has just stopped stays in CLUSTER NODES for a while, so ping it.
+    table=$(call "$ME" CLUSTER NODES) || return 1
+    [ -n "$(answering "$(echo "$table" | grep " slave[^ ]* $(echo "$table" | sed -n 's/ .* myself,.*//p') " | cut -d ' ' -f 2 | by_name)")" ]
+  fi
+}
+
+# switch_over_from NODE NODES: makes NODE switch over to another of NODES, and fails if it is still the primary. Overwrites ME, ORDER and PEERS to act
+# as that node, and PROMOTABLE if STAYING is set.
+switch_over_from() {
+  ME=$1 ORDER=$2 PEERS=$(without "$1" "$2")
+  [ -z "${STAYING-}" ] || PROMOTABLE=$STAYING
+  switch_over && [ "$(role_of "$ME")" != master ]
+}
+
+# switch_over_dropped_primaries: acts only if STAYING is set, which lists the nodes that remain in the plan. Makes primaries that are being removed switch
+# over, before this node restarts with settings that they cannot reach.
+switch_over_dropped_primaries() {
+  local primary
+  [ -n "${STAYING-}" ] || return 0
+  for primary in $(dropped_primaries); do
+    log "switching over from the primary $primary, which is being removed"
+    (switch_over_from "$primary" "$ORDER") || log "the switchover failed, so $primary is still the primary"
+  done
+}
+
+# dropped_primaries: prints the primaries that are not in STAYING. In a cluster it also disables failover on every reachable node that is not in STAYING.
+dropped_primaries() {
+  local primary node flags state
+  if [ "$FAILOVER" != cluster ]; then
+    primary=$(primary_of "$(info "$ME" || :)")
+    [ -z "$primary" ] || within "$primary" "$STAYING" || echo "$primary"
+    return
+  fi
+  call "$ME" CLUSTER NODES | while read -r _ node flags state; do
+    node=$(echo "$node" | by_name)
+    case $flags in myself* | *,fail* | *nofailover | *noaddr*) continue ;; esac
+    ! within "$node" "$STAYING" || continue
+    # Otherwise it could replace a restarting primary that it can no longer reach.
+    call "$node" CONFIG SET cluster-replica-no-failover yes >/dev/null || :
+    case $flags/$state in master/*' connected '*) echo "$node" ;; esac # with slots
+  done
+}
+
+# among LIST NODES: prints the words of LIST that are also in NODES.
+among() {
+  local node
+  for node in $1; do ! within "$node" "$2" || printf '%s ' "$node"; done
+}
+
+# in_time: whether the deadline DEADLINE has not passed.
+in_time() {
+  local TICKS
+  ticks && [ $((TICKS / 100)) -lt "$DEADLINE" ]
+}
+
+# answering NODES: prints the nodes that answer PING.
+answering() {
+  local replica
+  for replica in $1; do ! call "$replica" PING >/dev/null || printf '%s ' "$replica"; done
+}

@@ -1,0 +1,59 @@
+# shellcheck shell=sh disable=SC2013,SC2046,SC2086
+# Keeps a server's loops running, and running the installed scripts.
+
+SUPERVISOR_SECONDS=5
+
+# start_supervisor PID: starts the supervisor of that server. It must not be a child of the server, which would log it as an unknown child. It must not hold
+# the lock either, or it would pass for the server.
+start_supervisor() { (export HOLDS_WRITES DAMAGE REQUEST_TIMEOUT TIMEOUT_MEASURED_AT && exec sh "$SCRIPTS/node.sh" supervise "$1" </dev/null >/dev/null 9>&- &); }
+
+# protect [PID]: starts a supervisor for a running server that has none.
+protect() {
+  [ $# -gt 0 ] || { connect_as_started && set -- $(field "$(call "$ME" INFO server)" process_id); } || return 0
+  [ $# -eq 0 ] || [ -n "$(processes_of supervise "$1")" ] || start_supervisor "$1"
+}
+
+# supervise PID: restarts the loops if one has died or is stuck, until that server exits. Replaces itself when the scripts change. Sets SILENT_ROUNDS.
+supervise() {
+  local installed loop
+  installed=$(cksum <"$SCRIPTS/node.sh")
+  [ ! -e "$FAILED_STARTS" ] || finish_startup "$1"
+  trap 'SILENT_ROUNDS=0' URG
+  start_loops "$1"
+  while { sleep "$SUPERVISOR_SECONDS" || :; } && kill -0 "$1" 2>/dev/null; do
+    if [ "$(cksum <"$SCRIPTS/node.sh")" != "$installed" ] && grep -q supervise "$SCRIPTS/node.sh" && sh -n "$SCRIPTS/node.sh"; then
+      log "restarting the loops with the updated scripts"
+      exec sh "$SCRIPTS/node.sh" supervise "$1"
+    fi
+    # A server that does not answer gives the loop no sample to report.
+    if [ "$SILENT_ROUNDS" = 0 ] || (load node && connect_as_started); then SILENT_ROUNDS=$((SILENT_ROUNDS + 1)); fi
+    for loop in $LOOPS; do
+      if kill -0 "$loop" 2>/dev/null && [ "$SILENT_ROUNDS" -le $((3 + REQUEST_TIMEOUT)) ]; then continue; fi
+      log "a loop has died or is stuck; restarting the loops [loops-restarted]"
+      start_loops "$1"
+      break
+    done
+  done
+}
+
+# start_loops PID: ends that server's loops and their clients, also those of an earlier release, and starts new ones. Sets LOOPS to their process IDs.
+start_loops() {
+  local shell
+  for shell in $(processes_of 'monitor-server attend monitor-pod tend' "$1"); do
+    kill -KILL $(grep -ls "^PPid:.$shell\$" /proc/[0-9]*/status | cut -d / -f 3) "$shell" 2>/dev/null || :
+  done
+  SUPERVISOR=$$ sh "$SCRIPTS/node.sh" monitor-server "$1" &
+  LOOPS=$! SILENT_ROUNDS=0 HOLDS_WRITES=''
+  if [ -n "$IN_POD" ]; then sh "$SCRIPTS/node.sh" monitor-pod "$1" & LOOPS="$LOOPS $!"; fi
+}
+
+# processes_of VERBS PID: prints the IDs of the shells that run one of these verbs for that server.
+processes_of() {
+  local file words verb
+  for file in $(grep -lsw "$2" /proc/[0-9]*/cmdline); do
+    words=$(tr '\0' ' ' 2>/dev/null <"$file") || continue
+    for verb in $1; do
+      case $words in *" $SCRIPTS/node.sh $verb $2 ") file=${file%/*} && echo "${file##*/}" ;; esac
+    done
+  done
+}
