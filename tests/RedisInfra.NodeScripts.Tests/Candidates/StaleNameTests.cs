@@ -17,32 +17,17 @@ public sealed class StaleNameTests
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_stopping_primary_waits_a_limited_time_until_it_and_the_sentinels_can_reach_a_replica(string shell) => Assert.Equal(
-        "30: a:1\n45:\n0:\nlog [awaiting-candidate]\nlog [awaiting-candidate]",
+        "30:a:1\n45:fails\n0:\nlog [awaiting-candidate]\nlog [awaiting-candidate]",
         await Functions.Run(shell, Clock + """
             FAILOVER=sentinel PEERS=a:1 DNS_SECONDS=45 replicas=slave0:ip=a,port=1,state=online,lag=0
             info() { printf 'role:master\n%s\n' "$replicas"; }
             call() { if [ "$clock" -lt 20 ]; then printf 'replica-announce-ip\nanother\n'; else printf 'replica-announce-ip\na\n'; fi; }
             sentinels_reach() { [ "$clock" -ge "$reached" ]; }
-            try() { clock=0 CANDIDATES='' reached=$1; await_candidate; echo "$clock:$CANDIDATES"; }
+            try() { clock=0 SWITCHOVER_SECONDS=10 reached=$1; await_candidates || REPLICAS=fails; echo "$clock:${REPLICAS% }"; }
             try 30
             try 99
             call() { false; }
             replicas=''; try 0
-            """));
-
-    [RedisTheory(Effort.Everyday, "busybox")]
-    [MemberData(nameof(Shells))]
-    public async Task No_sentinel_is_asked_to_fail_over_while_it_could_only_promote_a_replica_that_is_behind(string shell) => Assert.Equal(
-        "refused",
-        await Functions.Run(shell, Clock + """
-            SENTINELS=s:1 DEADLINE=30 id=$(printf %040d 1)
-            call() {
-              case $3 in
-                REPLICAS) printf 'ip\n%s\nport\n1\nrunid\n%s\nflags\n%s\nslave-priority\n%s\n' fresh "$id" s_down,slave 1 behind "$id" slave 100 ;;
-                FAILOVER) echo asked >&2 ;;
-              esac
-            }
-            prefer fresh:1 || { clock=0 && fail_over; } || echo refused
             """));
 
     [RedisTheory(Effort.Everyday, "busybox")]
@@ -62,16 +47,5 @@ public sealed class StaleNameTests
             }
             end_misdirected_links "a:1 of-a${NL}b:1 of-b${NL}c:1 "
             end_misdirected_links "a:1 of-b${NL}b:1 of-b"
-            """));
-
-    [RedisTheory(Effort.Everyday, "busybox")]
-    [MemberData(nameof(Shells))]
-    public async Task The_priority_of_an_interrupted_switchover_expires(string shell) => Assert.Equal(
-        "restored at 70",
-        await Functions.Run(shell, Clock + """
-            HANDOVER_SECONDS=10
-            restore_priority() { echo "restored at $clock"; }
-            begin_watching_link
-            for clock in 0 69 70 71; do ticks; expire_preference 1; done
             """));
 }

@@ -64,6 +64,25 @@ public sealed class FastFailoverTests
         Assert.DoesNotContain(lab.Sentinels, sentinel => sentinel.HasLogged("+try-failover"));
     }
 
+    [RedisTheory(Effort.Ci)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task After_an_unfinished_election_a_replica_stands_only_if_no_sentinel_is_silent(bool isLeaderSilent)
+    {
+        using var lab = await Watched(Lab.Sentinel(nodes: 2).WithoutFastFailover());
+        var (leader, replica) = (lab.Sentinels[2], lab.Nodes[1]);
+        string[] vote = ["SENTINEL", "IS-MASTER-DOWN-BY-ADDR", .. lab.First.Address.Split(':'), "1", leader.Ask("SENTINEL", "MYID")!];
+        lab.Sentinels.ForEach(sentinel => sentinel.Ask(vote));
+        lab.First.Kill();
+        await Eventually.Equal(true, () => lab.Sentinels.TrueForAll(s => s.Ask("SENTINEL", "MASTER", "mymaster")!.Contains("disconnected", StringComparison.Ordinal)));
+        if (isLeaderSilent)
+            leader.Freeze();
+
+        await Functions.Run("sh", $"NODE_HOME='{replica.Home}'\nload node\nfor _ in 1 2 3; do hand_over dead $ME {lab.First.Address} || :; done");
+
+        Assert.Equal(isLeaderSilent ? ("slave", lab.First.Address) : ("master", replica.Address), (replica.Role, Named(lab.Sentinels[0])));
+    }
+
     [RedisFact(Effort.Ci)]
     public async Task A_closed_connection_is_no_proof_while_the_primary_answers()
     {

@@ -24,6 +24,22 @@ public sealed class FenceTests
     }
 
     [RedisFact(Effort.Ci)]
+    public async Task A_full_primary_that_is_cut_off_together_with_a_replica_refuses_writes()
+    {
+        using var lab = await Lab.Sentinel().Up();
+        List<Node> others = [lab.Nodes[2], .. lab.Sentinels];
+        lab.SetDetectionTime(600_000);
+        await UntilSampled(lab.First);
+        await Eventually.Equal("armed", () => lab.First.LoopState);
+        using var client = lab.First.Connect();
+        client.Send("CONFIG", "SET", "maxclients", "1");
+        others.ForEach(node => node.Freeze());
+        await Eventually.Equal(true, () => client.Send("SET", "key", "1").StartsWith("-NOREPLICAS", StringComparison.Ordinal), story: lab.Logs);
+        others.ForEach(node => node.Thaw());
+        await Eventually.Equal("OK", () => client.Send("SET", "key", "1"), story: lab.Logs);
+    }
+
+    [RedisFact(Effort.Ci)]
     public async Task A_primary_keeps_accepting_writes_while_its_only_replica_is_down()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();

@@ -9,7 +9,7 @@ public sealed class MonitorLoopTests
     private const string Cluster = """
         call() { case $* in *'CLUSTER NODES') echo "$nodes" ;; *announce-ip) printf 'cluster-announce-ip\n10.0.0.33\n' ;; *) echo "asks $*" >&2 ;; esac; }
         info() { printf 'role:slave\nmaster_host:10.0.0.1\nmaster_port:6379\nmaster_link_status:up\n'; }
-        ROUND=1 HEALTHY_ROUNDS=0 BALANCED=no TLS='' NODE_NAME=failsafe-shard-0-1 PEERS='failsafe-shard-0-0:6379 failsafe-shard-1-0:6379'
+        FAILOVER=cluster ROUND=1 HEALTHY_ROUNDS=0 BALANCED=no TLS='' NODE_NAME=failsafe-shard-0-1 PEERS='failsafe-shard-0-0:6379 failsafe-shard-1-0:6379'
         first='aaaa000000000000000000000000000000000000 10.0.0.1:6379@16379,failsafe-shard-0-0 master - 0 1 1 connected 0-8191'
         second='bbbb000000000000000000000000000000000000 10.0.0.2:6379@16379,failsafe-shard-1-0 master - 0 1 2 connected 8192-16383'
         me='cccc000000000000000000000000000000000000 10.0.0.9:6379@16379,failsafe-shard-0-1 myself,slave aaaa000000000000000000000000000000000000 0 1 1 connected'
@@ -41,14 +41,14 @@ public sealed class MonitorLoopTests
         await Functions.Run(shell, Cluster + """
             FAILOVER=cluster LOOPBACK=127.0.0.1 TICKS=0
             ticks() { TICKS=$((TICKS + 100)); }
-            is_best_replica() { :; }
+            observe_nodes() { echo "observes $*"; }
             most_primaries_lost() { :; }
             begin_watching_link
             nodes=$first$NL$second$NL$me
             for _ in 1 2; do watch_link slave up 0 100 before; done
             nodes="${first%% master*} slave ${second%% *} 0 1 1 connected$NL$second$NL$me"
             for _ in 1 2; do watch_link slave up 0 100 after; done
-            take_over_in_cluster 10.0.0.1:6379
+            ORDER=''; ! is_successor 10.0.0.1:6379
             """));
 
     [RedisTheory(Effort.Everyday, "busybox")]

@@ -55,7 +55,7 @@ public sealed class SplitBrainTests
         var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["form"]);
         Assert.True(exitCode == 0, output + lab.Logs());
         // Either `form` or, with sentinels, the demoted node's monitor loop reports it, whichever notices first.
-        MessageAssert.Contains($"{loser.Address} ... {winner.Address} ... 1 ... 101 ... [split-brain]", output + lab.Logs());
+        MessageAssert.Contains($"{loser.Address} ... {winner.Address} ... bytes ... [split-brain]", output + lab.Logs());
         Assert.Equal(leads ?? winner, lab.Primary());
         Assert.All(lab.Nodes, node => Assert.Equal(("101", "value"), (node.Ask("DBSIZE"), node.Ask("GET", "of the new one"))));
         Assert.Equal((0, ""), await lab.Formed());

@@ -30,7 +30,9 @@ public sealed class SwitchoverTests
     public async Task A_switchover_succeeds_even_if_the_reply_to_FAILOVER_times_out()
     {
         using var lab = await Lab.Manual().Up();
-        var path = FaultyClient.Path(lab, "case $* in *' FAILOVER '*) redis-cli \"$@\" >/dev/null; exit 124 ;; esac");
+        var path = FaultyClient.Path(lab, """
+            case $* in *' -e') input=$(cat) && echo "$input" | redis-cli "$@"; case $input in *FAILOVER*) exit 124 ;; esac; exit ;; esac
+            """);
         var (exitCode, output) = await lab.First.Run(["stop"], new() { ["PATH"] = path });
         Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
         Assert.Single(lab.FirstShard, node => node.Role is "master");
@@ -87,11 +89,11 @@ public sealed class SwitchoverTests
     }
 
     [RedisFact(Effort.Thorough)]
-    public async Task The_other_sentinels_learn_the_new_primary_if_the_failover_leader_dies()
+    public async Task The_other_sentinels_learn_the_new_primary_if_one_dies_meanwhile()
     {
         using var lab = await Lab.Sentinel().Up();
-        // The sentinel is killed when the old primary is demoted, before it has announced the new primary.
-        var path = FaultyClient.Path(lab, $"case $* in *' UNPAUSE') kill -KILL \"$(cat '{lab.Sentinels[0].Home}/run/pid')\" ;; esac");
+        // The sentinel is killed after it was observed, and before the new primary is announced.
+        var path = FaultyClient.Path(lab, $"case $* in *GETACK*) kill -KILL \"$(cat '{lab.Sentinels[0].Home}/run/pid')\" ;; esac");
         var (exitCode, output) = await lab.First.Run(["stop"], new() { ["PATH"] = path });
         Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
         var heir = lab.Primary();

@@ -81,23 +81,17 @@ public sealed class WriteGuardTests
         await WaitForMinReplicas(lab.Primary(), "1");
     }
 
-    [RedisTheory(Effort.Thorough)]
-    [InlineData("0")]
-    [InlineData("0.5")] // the time to start a program on a busy host
-    public async Task A_primary_that_starts_during_a_failover_is_demoted_even_if_it_has_a_replica(string delay)
+    [RedisFact(Effort.Thorough)]
+    public async Task A_new_loop_demotes_a_second_primary_even_if_it_has_a_replica()
     {
         using var lab = await Lab.Sentinel().Up();
-        var primary = lab.Primary();
-        var replicas = lab.Nodes.Where(node => node != primary).ToList();
-        Assert.Equal("OK", replicas[0].Ask("REPLICAOF", "NO", "ONE"));
-        Assert.Equal("OK", replicas[1].Ask("REPLICAOF", "127.0.0.1", replicas[0].Port.ToString(CultureInfo.InvariantCulture)));
-        var server = await File.ReadAllTextAsync(Path.Combine(replicas[0].Home, "run", "pid"));
-        var path = FaultyClient.Path(lab, $"case $* in --version) sleep {delay} ;; esac");
-        var guard = replicas[0].Run(["attend", server], new(StringComparer.Ordinal) { ["STARTS_AS"] = "primary", ["PATH"] = path });
-        await Eventually.Equal(primary.Address, () => replicas[0].PrimaryAddress);
-
-        replicas[0].Kill();
-        MessageAssert.Contains($"{primary.Address} ... [demoted]", (await guard).Output);
+        var second = lab.Nodes[1];
+        // The sentinels demote it after four of these periods.
+        lab.Sentinels.ForEach(sentinel => sentinel.Ask("SENTINEL", "DEBUG", "publish-period", "600000"));
+        Assert.Equal("OK", second.Ask("REPLICAOF", "NO", "ONE"));
+        Assert.Equal("OK", lab.Nodes[2].Ask("REPLICAOF", "127.0.0.1", second.Port.ToString(CultureInfo.InvariantCulture)));
+        await second.SignalScripts("monitor-server", "KILL");
+        await Eventually.Equal((lab.First.Address, true), () => (second.PrimaryAddress, second.HasLogged("[demoted]")), story: lab.Logs);
     }
 
     [RedisFact(Effort.Ci)]
@@ -139,34 +133,6 @@ public sealed class WriteGuardTests
 
     private static bool SeesNodeAs(Node node, string? id, string state) =>
         node.Ask("CLUSTER", "NODES")!.Split('\n').Any(line => line.StartsWith(id!, StringComparison.Ordinal) && line.Contains(state, StringComparison.Ordinal));
-
-    [RedisFact]
-    public async Task The_monitor_loop_exits_with_its_server()
-    {
-        using var lab = await Lab.Manual(nodes: 2).Up();
-        var guards = Guards(lab.First);
-        Assert.NotEmpty(guards);
-        lab.First.Kill();
-        await Eventually.Equal(true, () => !guards.Exists(File.Exists));
-    }
-
-    private static List<string> Guards(Node node)
-    {
-        var server = File.ReadAllText(Path.Combine(node.Home, "run", "pid"));
-        return [.. Directory.EnumerateDirectories("/proc").Select(process => Path.Combine(process, "cmdline")).Where(file => Read(file).EndsWith($"monitor-server\0{server}\0", StringComparison.Ordinal))];
-    }
-
-    private static string Read(string file)
-    {
-        try
-        {
-            return File.ReadAllText(file);
-        }
-        catch (IOException)
-        {
-            return "";
-        }
-    }
 
     private static Task WaitForMinReplicas(Node node, string replicas) =>
         Eventually.Equal($"min-replicas-to-write\n{replicas}", () => node.Ask("CONFIG", "GET", "min-replicas-to-write"));

@@ -48,6 +48,19 @@ public sealed partial class ConventionTests
             select $"{script.Key}: {name}");
     }
 
+    [Theory]
+    [InlineData(@"REPLICAOF|SLAVEOF|(CLUSTER|SENTINEL) FAILOVER|FAILOVER (TO|ABORT)|CLUSTER REPLICATE|__sentinel__:hello|IS-MASTER-DOWN|\b(make_primary|change_role)\b", "handover")]
+    [InlineData("SET min-replicas-to-write", "write-gate")]
+    public void Only_its_owner_changes_a_role_or_the_write_gate(string commands, string owner)
+    {
+        var senders = Topology.NodeScripts.All
+            .Where(script => Regex.IsMatch(script.Value, $"^(?! *#).*({commands})", RegexOptions.Multiline, TimeSpan.FromSeconds(10)))
+            .Select(script => script.Key)
+            .ToList();
+        Assert.NotEmpty(senders);
+        Assert.All(senders, file => Assert.StartsWith(owner, file, StringComparison.Ordinal));
+    }
+
     [Fact]
     public void No_function_is_defined_twice() =>
         Assert.Distinct(AllFunctions.Select(function => function.Groups["name"].Value), StringComparer.Ordinal);

@@ -15,6 +15,15 @@ public sealed class DecisionTests
     public static TheoryData<string> Shells => Functions.Shells;
 
     [RedisTheory(Effort.Everyday, "busybox")]
+    [InlineData("check_choices")]
+    [InlineData("check_verdicts")]
+    public async Task The_candidate_and_the_write_gate_follow_from_the_observation(string table)
+    {
+        foreach (var (shell, server) in Functions.ShellsWithServers)
+            Assert.Equal("", await Functions.RunInWorld(shell, server, "failover.sh", table));
+    }
+
+    [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_cluster_address_has_the_open_port_in_the_format_of_every_version(string shell) => Assert.Equal(
         "10.0.0.1:7\n10.0.0.1:7\n10.0.0.1:7\nname:7",
@@ -86,8 +95,8 @@ public sealed class DecisionTests
             is_paused() { [ "$state" = paused ]; }
             is_overloaded() { false; }
             waited() { [ "$state" = paused ] || { echo waits; false; }; }
-            best_candidate_among() { echo "$1"; }
-            make_primary() { echo "$1 leads"; }
+            best_of() { echo "$1"; }
+            hand_over() { echo "$2 leads"; }
             for state in asked unheard paused gone; do echo "$state:"; choose_primary_without_sentinels; done
             """));
 
@@ -96,7 +105,7 @@ public sealed class DecisionTests
     public async Task A_primary_with_old_files_stops_waiting_for_a_dead_replica_but_never_for_a_busy_one(string shell) => Assert.Equal(
         "BUSY: waits waits waits\nCould not connect: primary primary primary\nlog a:1 [peer-overloaded]",
         await Functions.Run(shell, """
-            PEERS=a:1 FIRST=$ME LAST=primary EMPTY=no DATA_END='stream 5' FAILING_OVER=no SENTINEL_ANSWERS=3 MAJORITY=2 UNLISTED_REPLICAS=''
+            PEERS=a:1 FIRST=$ME LAST=primary EMPTY=no DATA_END='stream 5' FAILING_OVER=no ANSWERING='s t u' REQUEST_TIMEOUT=1 MAJORITY=2 UNLISTED_REPLICAS=''
             measure_request_timeout() { :; }
             waited() { :; }
             shard_peers() { echo a:1; }
@@ -136,11 +145,11 @@ public sealed class DecisionTests
     public async Task A_switchover_that_one_replica_refuses_is_offered_to_the_next(string shell) => Assert.Equal(
         "b:1 leads\nlog a:1 [switchover]\nlog b:1 [switchover]",
         await Functions.Run(shell, """
-            FIRST=$ME PEERS='a:1 b:1' REPLICAS='a:1 b:1' HANDOVER_SECONDS=60 DEADLINE=$(($(now) + 60)) role=master
-            call() { [ "${4-}" != b ] || role=slave; }
-            info() { printf '%s\n' "role:$role" master_failover_state:no-failover; }
-            attach_replicas_to() { echo "$1 leads"; }
-            switch_over_by_command
+            FAILOVER=manual ORDER="$ME a:1 b:1" HANDOVER_SECONDS=60 REQUEST_TIMEOUT=1
+            await_candidates() { REPLICAS='a:1 b:1' WAIT_START=$(now); }
+            hand_over() { [ "$2" = b:1 ]; }
+            await_followers() { echo "$1 leads"; }
+            switch_over
             """));
 
     [RedisTheory(Effort.Everyday, "busybox")]

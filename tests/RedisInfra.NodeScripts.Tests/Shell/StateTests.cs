@@ -8,13 +8,13 @@ public sealed partial class StateTests
 {
     /// <summary>Functions that appear in conditions but are not predicates. They act or fetch something, and may fail.</summary>
     private const string Actions = """
-        add_claims apply_acl apply_persistence_mode ask_for_failover await_first_aof await_server begin_switchover call check_configuration check_facts
-        check_moves cli client close_slot connect_as_started copy_functions correct_dissenting_sentinels data_files demote diagnose fail_over forget_preference
-        info log make_primary make_replica move_keys needs_restart not_ready prefer prepare_stop promote_replica_directly promote_replicas_of_dropped quarantine
-        query_nodes read_complete read_move_limits read_operator read_peer_view rebalance repair_around_primary repair_sentinel_disagreement
-        replace_unreachable_primary report_condition report_incomplete report_unmet require_server restore_identity restore_priority rewrite_aof_privately
-        save_now set_min_replicas set_replication_login set_secret set_slot slots survey_cluster survey_replication switch_over switch_over_dropped_primaries switch_over_from_dropped
-        switch_persistence_mode take_over_in_cluster take_over_with_sentinels ticks user_queries write_key_names
+        add_claims announce_primary apply_acl apply_persistence_mode await_candidates await_first_aof await_sentinels await_server call change_role
+        check_configuration check_facts check_moves close_slot configure connect_as_started copy_functions data_files diagnose exchange_roles hand_over info log
+        make_primary move_keys needs_restart not_ready observe_sentinels prepare_stop promote_replicas_of_dropped quarantine query_nodes read_complete
+        read_move_limits read_operator read_peer_view rebalance repair_around_primary repair_sentinel_disagreement replace_unreachable_primary report_alive
+        report_condition report_incomplete report_unmet require_planned_replicas require_server restore_identity rewrite_aof_privately save_now
+        set_replication_login set_secret set_slot set_write_gate slots survey_cluster survey_replication switch_over switch_over_dropped_primaries
+        switch_over_from_dropped switch_persistence_mode tell_server ticks user_queries
         """;
 
     private static readonly Dictionary<string, string> s_files = (

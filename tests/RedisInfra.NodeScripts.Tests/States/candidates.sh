@@ -25,13 +25,6 @@ state_sentinels_reach() {
   tells u:1 "$(replica_entry a:1 "$A" slave 0)"; holds sentinels_reach a:1
 }
 
-state_would_promote_preferred() {
-  PREFERRED=a:1
-  tells s:1 "$(replica_entry a:1 "$A" slave 1)"; holds would_promote_preferred s:1
-  tells s:1 "$(replica_entry a:1 "$A" slave,disconnected 1)"; fails would_promote_preferred s:1
-  tells s:1 "$(replica_entry a:1 "$A" slave 100)" "$(replica_entry b:1 "$B" slave 1)"; fails would_promote_preferred s:1
-}
-
 state_check_candidate() {
   may_set LINK CURRENT CURRENT_INFO WITNESSED
   up=$(fields role:slave master_host:a master_port:1 master_link_status:up "master_replid:$A")
@@ -70,7 +63,11 @@ state_is_last_resort() {
   TICKS=$((STALE_SECONDS * 100)); holds is_last_resort "$own"; fails is_last_resort role:slave
   PERSISTENCE_MODE=none TICKS=$((COMEBACK_SECONDS * 100)); holds is_last_resort "$own"
   DNS_SECONDS=45; fails is_last_resort "$own"
-  DNS_SECONDS=0; reports b:1 role:slave slave_repl_offset:101; fails is_last_resort "$own"
+  DNS_SECONDS=0; holds is_last_resort role:slave
+  tells b:1 ''; call() { [ "$1" = "$ME" ] && reply_of "$1"; }; fails is_last_resort role:slave
+  call() { reply_of "$1"; }; reports b:1 role:slave slave_repl_offset:99
+  PERSISTENCE_MODE=aof STALE=restarted; fails is_last_resort "$own"; holds is_last_resort "$(fields role:slave "$DOWN:-1" "$KEYS")"
+  PERSISTENCE_MODE=none; reports b:1 role:slave slave_repl_offset:101; fails is_last_resort "$own"
 }
 
 state_read_sample() {
@@ -97,18 +94,6 @@ state_require_dns_name() {
   reports "$HOST.:$PORT" "run_id:$B"; fails require_dns_name
   reports "$HOST.:$PORT" "run_id:$A"; holds require_dns_name
   rm "$WORK/$HOST.:$PORT"; holds require_dns_name
-}
-
-state_must_break_tie() {
-  SENTINELS='s:1 t:1'
-  tells "$ME" "$A" failover-state wait_start voted-leader "$B" voted-leader '?'
-  fails must_break_tie
-  tells s:1 "$B" failover-state wait_start; holds must_break_tie
-  SENTINELS='s:1 t:1 u:1 v:1'; fails must_break_tie
-  SENTINELS='s:1 t:1'; tells s:1 "$B" failover-state wait_promotion; fails must_break_tie
-  tells s:1 "$B" failover-state wait_start
-  tells "$ME" "$A" failover-state wait_start voted-leader "$B" voted-leader "$C"; fails must_break_tie
-  tells "$ME" "$C" failover-state wait_start voted-leader "$B"; fails must_break_tie
 }
 
 state_has_primary_service() {

@@ -52,14 +52,14 @@ state_is_marked_failed() {
 }
 
 state_cluster_confirms_self() {
-  FORMER_ID=$A; reports "$ME" cluster_state:ok; fails cluster_confirms_self
+  owns_a_shard; reports "$ME" cluster_state:ok; fails cluster_confirms_self
   sees a:1 'master,fail?' master; fails cluster_confirms_self
   sees a:1 master master; holds cluster_confirms_self
   reports "$ME" cluster_state:fail; fails cluster_confirms_self
 }
 
 state_settle_shard_primary() {
-  may_set PEERS REACHABLE MISSING PRIMARIES AHEAD LOADING FOLLOWERS UNPLANNED_PRIMARY WAIT_START PROMOTION_REQUESTED TIMEOUT_MEASURED_AT TICKS
+  may_set PEERS REACHABLE MISSING PRIMARIES AHEAD LOADING FOLLOWERS UNPLANNED_PRIMARY WAIT_START ELECTION_HELD_FOR STREAMING STANDINGS TIMEOUT_MEASURED_AT TICKS
   owns_a_shard; UNLISTED_REPLICAS='' EMPTY=yes; fails settle_shard_primary
   CLOCK=60; holds settle_shard_primary
   reports a:1 role:slave slave_repl_offset:5 "$KEYS"; fails settle_shard_primary

@@ -15,15 +15,6 @@ state_may_take_over() {
   fails may_take_over "$(fields role:master)" a:1
 }
 
-state_is_best_replica() {
-  orphan a:1 5; orphan b:1 5; holds is_best_replica a:1 a:1 b:1; fails is_best_replica b:1 a:1 b:1
-  orphan b:1 6; fails is_best_replica a:1 a:1 b:1; holds is_best_replica b:1 a:1 b:1
-  orphan a:1 5 slave_priority:1; fails is_best_replica b:1 a:1 b:1
-  reports a:1 role:slave master_link_status:up slave_repl_offset:5; fails is_best_replica b:1 a:1 b:1
-  reports a:1 role:master master_repl_offset:5; fails is_best_replica b:1 a:1 b:1
-  rm "$WORK/a:1"; fails is_best_replica b:1 a:1 b:1
-}
-
 state_most_primaries_lost() {
   table=$(member "$A" a:1 master - 0-1; member "$B" b:1 master - 2-3; member "$C" c:1 master - 4-5)
   tells b:1 direction to node "$A" events r direction from node "$C" events r
@@ -48,33 +39,102 @@ state_hears_most_primaries() {
   fails hears_most_primaries "$(view '99000 97000')"
 }
 
-state_is_isolated() {
-  FAILOVER=sentinel
-  fails is_isolated
-  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=2)"; holds is_isolated
-  FAILOVER=manual; fails is_isolated
-  FAILOVER=sentinel
-  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=1)"; fails is_isolated
-  tells "$LOOPBACK:$PORT" "$(sentinel_client a 0)" "$(sentinel_client b 0)" "$(recorded lone-primary)"; fails is_isolated
-  reports "$LOOPBACK:$PORT" role:slave; fails is_isolated
-  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=2)" "$(recorded_entry state=wait_bgsave | sed s/slave0/slave1/)"; holds is_isolated
+state_is_successor() {
+  FAILOVER=sentinel ORDER='a:1 b:1 dead:1'
+  orphan a:1 5; orphan b:1 5; ME=a:1; holds is_successor dead:1
+  ME=b:1; fails is_successor dead:1
+  orphan b:1 6; holds is_successor dead:1
+  orphan a:1 5 loading:1; fails is_successor dead:1
+  reports a:1 role:slave master_link_status:up slave_repl_offset:5; fails is_successor dead:1
+  reports a:1 role:master master_repl_offset:5; fails is_successor dead:1
+  rm "$WORK/a:1"; fails is_successor dead:1
 }
 
-state_is_in_contact() {
-  FAILOVER=sentinel
-  fails is_in_contact
-  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=2)"; fails is_in_contact
-  FAILOVER=manual; holds is_in_contact
-  FAILOVER=sentinel
-  reports "$LOOPBACK:$PORT" role:master "$(recorded_entry state=online lag=1)"; holds is_in_contact
+state_has_majority() { MAJORITY=2; holds has_majority a 'a b a'; fails has_majority a 'a aa b'; }
+
+state_may_elect() {
+  all_watch a:1; observe_sentinels; fails may_elect a:1 1
+  all_watch a:1 '' 0 flags master,disconnected; observe_sentinels; holds may_elect a:1 1; holds may_elect a:1 2; fails may_elect b:1 1
+  watches u:1 a:1 u 1 flags master,failover_in_progress; observe_sentinels; fails may_elect a:1 2
+  watches u:1 b:1 u 1 config-epoch 1; observe_sentinels; fails may_elect a:1 2
+  rm "$WORK/u:1"; observe_sentinels; holds may_elect a:1 1; fails may_elect a:1 2
+  rm "$WORK/t:1"; observe_sentinels; fails may_elect a:1 1
 }
 
-state_is_superseded() {
+state_win_election() {
+  may_set ANSWERING SENTINEL_IDS NAMES VOTES VOTE_EPOCH
+  announce_primary() { VOTES=$last_votes; }
+  all_watch a:1 '' 0 flags master,disconnected; observe_sentinels a:1
+  last_votes='/1 /1'; watches s:1 a:1 b:1 1 flags master,disconnected; fails win_election b:1 a:1
+  watches t:1 a:1 b:1 1 flags master,disconnected; holds win_election b:1 a:1; fails win_election c:1 a:1
+  last_votes='/1 /2 /2'; fails win_election b:1 a:1
+}
+
+state_may_skip_election() {
+  view() { tells b:1 "$(member "$A" a:1 "$1" - 0-1; member "$B" b:1 myself,slave "$A"; member "$C" c:1 slave "$2"; member d d:1 "$3" - 2; member e e:1 master - 3)"; }
+  view master "$A" master; fails may_skip_election b:1
+  ELECTION_HELD_FOR=b:1; holds may_skip_election b:1
+  view 'master,fail?' "$A" master; fails may_skip_election b:1
+  view master,fail d master; holds may_skip_election b:1
+  view master,fail "$A" master,fail; holds may_skip_election b:1
+}
+
+state_must_repeat_election() {
+  ME=s:1 SENTINELS='t:1 u:1'
+  watches s:1 a:1 s 1 flags master,failover_in_progress failover-state wait_start; fails must_repeat_election
+  watches t:1 a:1 t 1 flags master,failover_in_progress failover-state wait_start; holds must_repeat_election
+  watches t:1 a:1 t 1 flags master,failover_in_progress failover-state wait_promotion; fails must_repeat_election
+  watches t:1 a:1 u 1; fails must_repeat_election
+  watches t:1 a:1 s 1; fails must_repeat_election
+  watches s:1 a:1 b:1 1; watches t:1 a:1 b:1 1; holds must_repeat_election
+  ME=t:1 SENTINELS='s:1 u:1'; fails must_repeat_election
+}
+
+state_may_be_replaced() {
+  FAILOVER=sentinel; begin_guarding
+  INFO_ACKNOWLEDGED=2 MOST_ACKNOWLEDGED=2; fails may_be_replaced
+  INFO_ACKNOWLEDGED=1; holds may_be_replaced
+  SHORT_SAMPLES=16; fails may_be_replaced
+  CLOCK=2; holds may_be_replaced
+  FAILOVER=manual; fails may_be_replaced
+  CLOSED_FOR=isolated; holds may_be_replaced
+}
+
+state_is_confirmed() {
   FAILOVER=sentinel
-  fails is_superseded
-  tells s:1 "$HOST" "$PORT" "$(recorded_pairs sentinel-master flags master config-epoch 1)"; fails is_superseded
-  tells t:1 a 1 "$(recorded_pairs sentinel-master flags master config-epoch 0)"; fails is_superseded
-  tells t:1 a 1 "$(recorded_pairs sentinel-master flags master config-epoch 2)"; holds is_superseded
-  tells t:1 "$HOST" "$PORT" "$(recorded_pairs sentinel-master flags master,failover_in_progress config-epoch 1)"; holds is_superseded
-  FAILOVER=cluster; fails is_superseded
+  watches s:1 "$ME"; observe_sentinels "$ME"; fails is_confirmed
+  watches t:1 "$ME" t 1; observe_sentinels "$ME"; holds is_confirmed
+  watches u:1 "$ME" a:1 1; observe_sentinels "$ME"; fails is_confirmed
+  watches u:1 "$ME" '' 0 flags s_down,master; observe_sentinels "$ME"; fails is_confirmed
+  CLOCK=10; holds is_confirmed
+}
+
+check_choices() {
+  choice() { STANDINGS=$2 && same "$1" "$(choose_candidate a b)"; }
+  choice b 'a yes x 5  b yes x 6'
+  choice a 'a yes x 5  b yes x 5'
+  choice b 'a yes x 5  b no x 6'
+  choice a 'a yes x 1  b no y 6'
+  choice b 'a no x 6  b yes y 1'
+  choice a 'c yes x 9  a no y 0'
+  choice '' ''
+  FAILOVER=sentinel ORDER="a:1 $ME b:1" REPLICAS='a:1 b:1'; same 'b:1 a:1 ' "$(ordered_candidates)"
+  FAILOVER=manual; same 'a:1 b:1 ' "$(ordered_candidates)"
+}
+
+check_verdicts() {
+  verdict() { CLOSED_FOR=${2-} && same "$1" "$(judge_role || echo unknown)"; }
+  FAILOVER=sentinel; verdict unknown
+  reports "$ME" role:slave; verdict unknown
+  reports "$ME" role:master "$(recorded_entry lag=1)"; verdict isolated; verdict unconfirmed unconfirmed
+  PEERS=a:1; verdict confirmed; verdict confirmed isolated
+  reports "$ME" role:master "$(recorded_entry state=wait_bgsave)"; verdict isolated
+  cp "$REPLIES/full.txt" "$WORK/$ME"; verdict isolated
+  tells "$ME" "$(sentinel_client a 0)" "$(sentinel_client b 0)" "$(recorded lone-primary)"; verdict confirmed; verdict superseded superseded
+  all_watch "$ME"; verdict confirmed superseded
+  cp "$REPLIES/full.txt" "$WORK/$ME"; verdict confirmed
+  watches u:1 a:1; verdict confirmed
+  watches u:1 a:1 u 1 config-epoch 1; verdict superseded
+  watches u:1 "$ME" u 1 flags master,failover_in_progress; verdict superseded
+  watches u:1 "$ME" u 1 flags master,failover_in_progress ip a; verdict confirmed
 }

@@ -31,13 +31,13 @@ state_check_sample() {
   take_sample "$(recorded primary | sed s/lag=/delay=/)"; fails check_sample
 }
 
-# same EXPECTED ACTUAL
-same() { [ "$1" = "$2" ] || echo "expected '$1', found '$2'"; }
-
 # last_sample NAME: sends a recording through the monitor loop twice, and prints what its parts get.
 last_sample() (
-  watch_isolation() { printf '%s ' "$@"; }
-  on_role_sample() { printf '%s ' "$1"; }
+  CONF_DIR=$NODE_HOME/conf FAILOVER=sentinel
+  touch "$CONF_DIR/node.env"
+  guard_writes() { printf '%s ' "$INFO_ROLE" "$INFO_ACKNOWLEDGED" "$INFO_ASKS" "$INFO_ONLINE"; }
+  raise_maxclients() { :; }
+  report_alive() { :; }
   watch_primary() { echo "$2 $3"; }
   watch_link() { :; }
   { recorded "$1" && recorded "$1"; } | watched_fields | watch_samples | tail -n 1
@@ -47,17 +47,17 @@ last_sample() (
 condition_of() { cp "$REPLIES/$1.txt" "$WORK/a:1" && diagnose a:1 && echo "$CONDITION"; }
 
 check_fields() {
-  same 'master yes master/no/yes  :' "$(last_sample primary)"
-  same 'master no master/no/no  :' "$(last_sample lone-primary)"
-  same 'slave no slave/no/no up 127.0.0.1:7000' "$(last_sample replica)"
+  same 'master 1 no yes  :' "$(last_sample primary)"
+  same 'master 0 no no  :' "$(last_sample lone-primary)"
+  same 'slave 0 no no up 127.0.0.1:7000' "$(last_sample replica)"
   FAILOVER=sentinel
-  tells "$ME" "$(recorded primary)"; same kept "$(contact)"
-  tells "$ME" "$(cat "$REPLIES/clients.txt" && recorded lone-primary)"; same lost "$(contact)"; same kept "$(SENTINELS=s:1 && contact)"
+  tells "$ME" "$(recorded primary)"; same replicas "$(PEERS=a:1 && contact)"
+  tells "$ME" "$(cat "$REPLIES/clients.txt" && recorded lone-primary)"; same lost "$(contact)"; same voters "$(SENTINELS=s:1 && contact)"
   same '127.0.0.1:7001 ' "$(online_replicas "$(recorded primary)")"
   holds may_take_over "$(recorded orphan "$DOWN:1")" 127.0.0.1:7000
   holds aof_is_complete "$(recorded primary)"
   same 127.0.0.1:7000 "$(named_by "$(cat "$REPLIES/sentinel-master.txt")")"
-  tells s:1 127.0.0.1 7000 "$(cat "$REPLIES/sentinel-master.txt")"; observe_sentinels; same '127.0.0.1:7000 0 no' "$NAMED $EPOCH $PRIMARY_DOUBTED"
+  watches s:1 127.0.0.1:7000; observe_sentinels; same '127.0.0.1:7000 0 no' "$NAMED $EPOCH $PRIMARY_DOUBTED"
   same "127.0.0.1:7001 100${NL}127.0.0.1:7001 100" "$(cat "$REPLIES/sentinel-replicas.txt" "$REPLIES/sentinel-replicas.txt" | connected_replicas | cut -d ' ' -f 1,3)"
   holds has_attribute "$(field "$(recorded sentinel-info)" master0)" status=ok
   table=$(cat "$REPLIES/cluster-nodes.txt") owner=$(primary_id_of "$table")

@@ -7,8 +7,6 @@ promoted_at() { fields connected_slaves:0 "master_replid:$B" "master_replid2:$A"
 
 state_was_promoted_from() { holds was_promoted_from "$(promoted_at 1)" "$OLD"; fails was_promoted_from "$OLD" "$(promoted_at 1)"; }
 
-state_has_no_divergent_writes() { holds has_no_divergent_writes "$OLD" "$(promoted_at 100)"; fails has_no_divergent_writes "$OLD" "$(promoted_at 99)"; }
-
 state_is_better_primary() {
   holds is_better_primary "$(promoted_at 1)" "$OLD"
   fails is_better_primary "$OLD" "$(promoted_at 1)"
@@ -37,7 +35,8 @@ state_give_up_on_missing() {
   may_set AWAITED
   MISSING=''; holds give_up_on_missing 10
   MISSING=$PEERS; fails give_up_on_missing 10
-  CLOCK=10; holds give_up_on_missing 10
+  CLOCK=10 REQUEST_TIMEOUT=2; fails give_up_on_missing 10
+  REQUEST_TIMEOUT=1; holds give_up_on_missing 10
   for word in 'BUSY Redis is busy' 'ERR max number of clients reached' PONG; do tells b:1 "$word"; fails give_up_on_missing 10; done
   tells b:1 'Could not connect'; holds give_up_on_missing 10
 }
@@ -72,25 +71,6 @@ state_must_start_ineligible() {
   AHEAD=''; touch redis.conf; holds must_start_ineligible
 }
 
-state_is_best_remaining() {
-  PERSISTENCE_MODE=aof; fails is_best_remaining
-  CLOCK=$COMEBACK_SECONDS; holds is_best_remaining
-  EMPTY=yes; fails is_best_remaining
-  PERSISTENCE_MODE=none; holds is_best_remaining
-  tells b:1 ''; fails is_best_remaining
-  reports b:1 "$KEYS"; fails is_best_remaining
-  call() { false; }; cli() { echo 'BUSY Redis is busy'; }; fails is_best_remaining
-}
-
-state_may_be_replaced() {
-  FAILOVER=sentinel STARTUP_CHECKS='' HAD_REPLICA=yes SAMPLES_ALONE=1 SAMPLE_COUNT=0
-  holds may_be_replaced master/yes/no
-  fails may_be_replaced master/yes/yes
-  SAMPLES_ALONE=11; fails may_be_replaced master/yes/no
-  STARTUP_CHECKS=0; holds may_be_replaced master/yes/yes
-  FAILOVER=manual; fails may_be_replaced master/yes/yes
-}
-
 state_find_streaming_replicas() {
   may_set REPLICAS
   online="$(recorded_entry ip=a port=1 state=online lag=0)"; fails find_streaming_replicas "$online"
@@ -105,13 +85,6 @@ state_expects_replicas() {
   PROMOTABLE=''; fails expects_replicas
 }
 
-state_await_demotion() {
-  DEADLINE=3
-  reports "$ME" role:slave master_failover_state:no-failover; holds await_demotion
-  reports "$ME" role:slave master_failover_state:failover-in-progress; fails await_demotion
-  reports "$ME" role:master master_failover_state:no-failover; fails await_demotion
-}
-
 state_hand_off_data() {
   switch_over() { false; }
   connect_as_started() { :; }
@@ -121,47 +94,28 @@ state_hand_off_data() {
   reports b:1 "$KEYS"; holds hand_off_data
 }
 
-state_sentinels_confirm_self() {
-  AGREED=$ME FAILING_OVER=no PRIMARY_DOUBTED=no; holds sentinels_confirm_self
-  PRIMARY_DOUBTED=yes; fails sentinels_confirm_self
-  PRIMARY_DOUBTED=no FAILING_OVER=yes; fails sentinels_confirm_self
-  FAILING_OVER=no AGREED=a:1; fails sentinels_confirm_self
-}
-
-state_may_race_fast_failover() {
-  MISSING='' LOADING='' AGREED=$ME; holds may_race_fast_failover
-  FAST_FAILOVER=no; fails may_race_fast_failover
-  FAST_FAILOVER='' MISSING=b:1; fails may_race_fast_failover
-  MISSING='' LOADING=b:1; fails may_race_fast_failover
-  LOADING='' AGREED=''; fails may_race_fast_failover
-  AGREED=$ME CLOCK=5; fails may_race_fast_failover
-}
-
-state_all_sentinels_name_self() {
-  tells 127.0.0.1:0 "$HOST" "$PORT" "$HOST" "$PORT" "$HOST" "$PORT"; holds all_sentinels_name_self
-  tells 127.0.0.1:0 "$HOST" "$PORT" a 1 "$HOST" "$PORT"; fails all_sentinels_name_self
-  tells 127.0.0.1:0 "$HOST" "$PORT" "$HOST" "$PORT"; fails all_sentinels_name_self
-}
-
-state_sentinels_agree_on_self() {
-  watches s:1 "$ME" master; holds sentinels_agree_on_self "$(poll_sentinels)"
-  watches t:1 a:1 master; fails sentinels_agree_on_self "$(poll_sentinels)"
-  watches t:1 "$ME" master,failover_in_progress; fails sentinels_agree_on_self "$(poll_sentinels)"
-}
-
-state_failover_under_way() {
-  for each in $SENTINELS; do watches "$each" a:1 master,s_down; done; fails failover_under_way
-  watches u:1 a:1 master,failover_in_progress; holds failover_under_way
-}
-
 state_sentinels_are_consistent() {
   UNMET='sentinel s:1 counts replicas 1, not 2'; holds sentinels_are_consistent
   UNMET='s:1 [sentinel-disagrees]'; fails sentinels_are_consistent
   UNMET='s:1 [clock-set-back]'; fails sentinels_are_consistent
 }
 
-state_named_primary_is_demoted() {
-  PRIMARIES=b:1; for each in $SENTINELS; do watches "$each" a:1 master; done
-  reports a:1 role:slave master_host:b master_port:1; holds named_primary_is_demoted
-  reports a:1 role:slave master_host:c master_port:1; fails named_primary_is_demoted
+state_await_demotion() {
+  reports "$ME" role:slave master_host:a master_port:1 master_failover_state:no-failover; holds await_demotion "$ME" a:1; fails await_demotion "$ME" b:1
+  reports "$ME" role:slave master_host:a master_port:1 master_failover_state:failover-in-progress; fails await_demotion "$ME" a:1
+  reports "$ME" role:master master_failover_state:no-failover; fails await_demotion "$ME" a:1
+}
+
+state_has_taken_over() {
+  tells a:1 "$(promoted_at 100)"; fails has_taken_over a:1 b:1
+  tells b:1 "$OLD"; holds has_taken_over a:1 b:1
+  tells a:1 "$(promoted_at 99)"; fails has_taken_over a:1 b:1
+}
+
+state_may_overrule_sentinels() {
+  PRIMARIES=b:1 AGREED=b:1 FAILING_OVER=no UNMET='[no-answer]'; holds may_overrule_sentinels
+  AGREED=a:1; fails may_overrule_sentinels
+  UNMET='[link-down]'; reports a:1 role:slave master_host:c master_port:1; fails may_overrule_sentinels
+  reports a:1 role:slave master_host:b master_port:1; holds may_overrule_sentinels
+  FAILING_OVER=finishing; fails may_overrule_sentinels
 }

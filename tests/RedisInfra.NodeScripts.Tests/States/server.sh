@@ -7,8 +7,6 @@ state_waited() { CLOCK=5; holds waited 5; fails waited 6; }
 
 state_in_time() { DEADLINE=10 CLOCK=9; holds in_time; CLOCK=10; fails in_time; }
 
-state_in_first_half() { DEADLINE=10 SWITCHOVER_SECONDS=10 CLOCK=4; holds in_first_half; CLOCK=5; fails in_first_half; }
-
 state_answers() { fails answers; tells "$ME" NOAUTH; holds answers; }
 
 state_own_info() { fails own_info; reports "$ME" role:master; holds own_info; }
@@ -39,7 +37,7 @@ state_server_is_gone() { holds server_is_gone; tells "$ME" ''; fails server_is_g
 
 state_has_reply() {
   reports a:1 role:master; holds has_reply a:1
-  watches s:1 a:1 master; holds has_reply s:1
+  tells s:1 "$(recorded_pairs sentinel-master)"; holds has_reply s:1
   tells a:1 NOAUTH; fails has_reply a:1
   tells a:1; fails has_reply a:1
 }

@@ -68,8 +68,18 @@ reports() { replier=$1 && shift && fields "$@" >"$WORK/$replier"; }
 # member ID ADDRESS FLAGS PRIMARY [SLOTS]: prints a line of CLUSTER NODES.
 member() { echo "$1 $2@2 $3 $4 0 1 1 connected${5:+ $5}"; }
 
-# watches SENTINEL HOST:PORT FLAGS: makes the sentinel report that primary.
-watches() { recorded_pairs sentinel-master ip "${2%:*}" port "${2##*:}" flags "$3" >"$WORK/$1"; }
+# watches SENTINEL HOST:PORT [CANDIDATE EPOCH [FIELD VALUE...]]: makes the sentinel name that primary, with that last vote. Its ID is its host's name.
+watches() (
+  sentinel=$1 host=${2%:*} port=${2##*:} candidate=${3:-*} epoch=${4:-0}
+  shift $(($# < 4 ? $# : 4))
+  tells "$sentinel" '=view' "${sentinel%:*}" "$host" "$port" "$@" "$(recorded_pairs sentinel-master ip "$host" port "$port")" '=vote' 0 "$candidate" "$epoch"
+)
+
+# all_watch HOST:PORT ...: the same for every sentinel.
+all_watch() { for each in $SENTINELS; do watches "$each" "$@"; done; }
+
+# same EXPECTED ACTUAL
+same() { [ "$1" = "$2" ] || echo "expected '$1', found '$2'"; }
 
 reply_of() { cat "$WORK/$1" 2>/dev/null; }
 # Like redis-cli, this reads its commands from standard input if it gets none as arguments. The writer would otherwise fail on a closed pipe.
@@ -77,5 +87,6 @@ call() { { [ $# -gt 1 ] || cat >/dev/null; } && reply_of "$1"; }
 cli() { reply_of "$2:$4"; }
 plain_ping() { reply_of "$1" || echo 'Could not connect'; }
 ticks() { TICKS=$((CLOCK * 100)); }
+measure_request_timeout() { :; }
 sleep() { CLOCK=$((CLOCK + 1)); }
 log() { :; }

@@ -20,6 +20,9 @@ internal sealed class Node(string name, int port, string home, string shell)
     /// <summary>The command that runs the scripts, from the node's next start.</summary>
     public string Shell { get; set; } = shell;
 
+    /// <summary>The directory of the node's scripts, from its next start.</summary>
+    public string ScriptsFolder { get; set; } = NodeScript.Folder;
+
     /// <summary>Not the usual port + 10000, which would be in the ephemeral port range.</summary>
     public int BusPort => Port + 4000;
 
@@ -37,7 +40,7 @@ internal sealed class Node(string name, int port, string home, string shell)
     {
         _process?.Dispose();
         Directory.CreateDirectory(home);
-        var command = NodeScript.Logged(home, ["start"], Shell, LogFile);
+        var command = NodeScript.Logged(home, ["start"], Shell, LogFile, ScriptsFolder);
         foreach (var (variable, value) in Environment)
             command.Environment[variable] = value;
         _process = Process.Start(command)!;
@@ -76,7 +79,7 @@ internal sealed class Node(string name, int port, string home, string shell)
             Directory.Delete(Path.Combine(DataDirectory, "appendonlydir"), recursive: true);
     }
 
-    public Task<(int ExitCode, string Output)> Run(params string[] verb) => NodeScript.Run(home, verb, shell: Shell);
+    public Task<(int ExitCode, string Output)> Run(params string[] verb) => NodeScript.Run(home, verb, shell: Shell, folder: ScriptsFolder);
 
     public Task<(int ExitCode, string Output)> Run(string[] verb, Dictionary<string, string> environment) =>
         NodeScript.Run(home, verb, shell: Shell, environment: environment);
@@ -116,6 +119,35 @@ internal sealed class Node(string name, int port, string home, string shell)
     public int Watchers => int.Parse(Ask("PUBSUB", "NUMSUB", $"__redisinfra__:stopping:{Info("master_replid")}")!.Split('\n')[1], CultureInfo.InvariantCulture);
 
     public string? PrimaryAddress => Role is "slave" ? $"{Info("master_host")}:{Info("master_port")}" : null;
+
+    /// <summary>The state that the monitor loop last reported, if it is connected.</summary>
+    public string? LoopState => Ask("CLIENT", "LIST")?.Split(' ').FirstOrDefault(word => word.StartsWith("name=redisinfra-monitor:", StringComparison.Ordinal))?.Split(':')[^1];
+
+    /// <summary>Returns the IDs of the shells that run a verb for this node's last server.</summary>
+    public string[] Scripts(string verb)
+    {
+        var arguments = $"node.sh\0{verb}\0{File.ReadAllText(Path.Combine(home, "run", "pid"))}\0";
+        return [.. new DirectoryInfo("/proc").EnumerateDirectories().Where(process => CommandLine(process).EndsWith(arguments, StringComparison.Ordinal)).Select(process => process.Name)];
+    }
+
+    /// <summary>Waits until the loop runs, and sends a signal to the shells of that verb.</summary>
+    public async Task SignalScripts(string verb, string signal)
+    {
+        await Eventually.Equal("armed", () => LoopState);
+        await ChildProcess.RunAsync(["kill", $"-{signal}", .. Scripts(verb)]);
+    }
+
+    private static string CommandLine(DirectoryInfo process)
+    {
+        try
+        {
+            return File.ReadAllText(Path.Combine(process.FullName, "cmdline"));
+        }
+        catch (IOException)
+        {
+            return "";
+        }
+    }
 
     private void Signal(string name)
     {

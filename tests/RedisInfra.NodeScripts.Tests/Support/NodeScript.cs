@@ -12,9 +12,9 @@ internal static class NodeScript
 
     /// <summary>Runs a verb and returns its exit code and output. The script is killed after <paramref name="seconds"/>.</summary>
     public static async Task<(int ExitCode, string Output)> Run(
-        string home, string[] verb, double seconds = 200, string shell = "sh", Dictionary<string, string>? environment = null)
+        string home, string[] verb, double seconds = 200, string shell = "sh", Dictionary<string, string>? environment = null, string? folder = null)
     {
-        var command = Command(home, verb, shell);
+        var command = Command(home, verb, shell, folder);
         foreach (var (name, value) in environment ?? [])
             command.Environment[name] = value;
         using var process = Process.Start(command)!;
@@ -40,10 +40,10 @@ internal static class NodeScript
         }
     }
 
-    public static ProcessStartInfo Command(string home, string[] verb, string shell)
+    public static ProcessStartInfo Command(string home, string[] verb, string shell, string? folder = null)
     {
         var words = shell.Split(' ');
-        return new ProcessStartInfo(words[0], [.. words[1..], Path.Combine(Folder, "node.sh"), .. verb])
+        return new ProcessStartInfo(words[0], [.. words[1..], Path.Combine(folder ?? Folder, "node.sh"), .. verb])
         {
             Environment = { ["NODE_HOME"] = home },
             RedirectStandardOutput = true,
@@ -53,16 +53,16 @@ internal static class NodeScript
     }
 
     /// <summary>Builds a command that logs to a file, because the processes that outlive a killed server would keep a pipe open.</summary>
-    public static ProcessStartInfo Logged(string home, string[] verb, string shell, string log)
+    public static ProcessStartInfo Logged(string home, string[] verb, string shell, string log, string? folder = null)
     {
-        var command = Command(home, verb, shell);
+        var command = Command(home, verb, shell, folder);
         return new ProcessStartInfo("sh", ["-c", """exec "$@" >>"$0" 2>&1""", log, command.FileName, .. command.ArgumentList])
         {
             Environment = { ["NODE_HOME"] = home },
         };
     }
 
-    private static string Unpack()
+    public static string Unpack()
     {
         var folder = Directory.CreateTempSubdirectory("redisinfra-scripts-").FullName;
         foreach (var (name, text) in Topology.NodeScripts.All)

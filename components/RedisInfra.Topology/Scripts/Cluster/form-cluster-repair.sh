@@ -89,7 +89,7 @@ place_replicas() {
     for node in $(without "$primary" "$(members "$shard")"); do
       ! within "$node" "$OWNERS" || continue
       reply=$(last_reply "$node")
-      [ "$(lookup "$node" "$PRIMARY_IDS")" = "$id" ] && [ -z "$(moved_primary_of "$reply" "$reply")" ] || replicate_in_cluster "$node" "$id"
+      if [ "$(lookup "$node" "$PRIMARY_IDS")" != "$id" ] || [ -n "$(moved_primary_of "$reply" "$reply")" ]; then replicate_in_cluster "$node" "$id"; fi
     done
   done
 }

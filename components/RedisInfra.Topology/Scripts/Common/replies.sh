@@ -52,6 +52,9 @@ offset() { if is_replica "$1"; then field "$1" slave_repl_offset; else field "$1
 # was_promoted_from INFO OTHER_INFO: whether the first node was a replica of the other before it was promoted.
 was_promoted_from() { [ "$(field "$1" master_replid2)" = "$(field "$2" master_replid)" ]; }
 
+# divergent_bytes INFO NEW_PRIMARY_INFO: prints how much of the first node's replication stream the new primary lacks, or nothing if that is unknown.
+divergent_bytes() { if [ -n "$1" ] && was_promoted_from "$2" "$1"; then echo $(($(offset "$1") - $(field "$2" second_repl_offset) + 1)); fi; }
+
 # replica_entries INFO: prints the entry of each replica that is connected to this primary.
 replica_entries() { printf '%s\n' "$1" | sed -n 's/^slave[0-9][0-9]*://p'; }
 

@@ -67,7 +67,8 @@ replace_dead_primary() {
   for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
     # One refusal is enough, because a container's address disappears soon after its process.
     [ "$refused" = yes ] || diagnose "$1"
-    case $CONDITION/$ANSWER in refused/*refused*) refused=yes ;; serving/* | loading/* | busy/* | denied/*) return 0 ;; esac
+    if within "$CONDITION" 'serving loading busy denied'; then return 0; fi
+    case $ANSWER in *refused*) refused=yes ;; esac
     own=$(info "$LOOPBACK:$PORT") && may_take_over "$own" "$1" || return 0
     if [ "$refused" = yes ] && is_successor "$1" && hand_over dead "$ME" "$1"; then
       log "the process of the primary $1 is gone, so this replica has taken over [fast-failover]"
@@ -77,11 +78,11 @@ replace_dead_primary() {
   done
 }
 
-# may_take_over INFO PRIMARY: whether this node is an eligible replica of that primary, and streamed from it until a moment ago.
+# may_take_over INFO PRIMARY: whether this node is an eligible replica of that primary, and streamed from it until a moment before it first stood.
 may_take_over() {
   [ "$(primary_of "$1")" = "$2" ] || return 1
   ! has_field "$1" slave_priority:0 || return 1
-  link_is_up "$1" || within "$(field "$1" master_link_down_since_seconds)" '0 1 2 3'
+  link_is_up "$1" || [ -n "${ELECTION_HELD_FOR-}" ] || within "$(field "$1" master_link_down_since_seconds)" '0 1 2 3'
 }
 
 # is_successor PRIMARY: whether every replica of that primary answers and has lost it, and this one has the most data. In a cluster, most voters must have lost

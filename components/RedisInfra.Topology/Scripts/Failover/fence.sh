@@ -70,6 +70,9 @@ judge_role() {
     if is_confirmed; then echo confirmed; else echo unconfirmed; fi
   elif [ "$heard" = full ] && [ "$FAILOVER" = sentinel ] && [ "$WITNESSES" -lt "$MAJORITY" ]; then
     echo isolated
+  elif [ -n "$CLOSED_FOR" ] && [ "$heard" != replicas ] && [ "$FAILOVER" = sentinel ] && [ "$AGREED" != "$ME" ]; then
+    # Silence ends no doubt.
+    echo "$CLOSED_FOR"
   else
     echo confirmed
   fi
@@ -105,11 +108,12 @@ require_planned_replicas() {
 # primary that is cut off together with a replica stops by itself.
 replicas_to_hear() { if [ "$FAILOVER" = sentinel ]; then count $PEERS; else echo 1; fi; }
 
-# contact: prints "lost" if this primary has missed those replicas for two seconds, and a majority of the voters for three, and otherwise "kept". It asks only its
-# own server, because a request across the partition would wait for its timeout. Prints "full" if that takes no connection, and fails without a primary's answer.
+# contact: prints "replicas" if this primary has heard from those within two seconds, "voters" if from a majority of the voters within three, and otherwise
+# "lost". It asks only its own server, because a request across the partition would wait for its timeout. Prints "full" if that server takes no connection, and
+# otherwise fails without a primary's answer.
 contact() {
   local reply entry missing
-  case $FAILOVER in sentinel) set -- 'CLIENT LIST TYPE normal' ;; cluster) set -- TIME 'CLUSTER NODES' ;; *) echo kept && return ;; esac
+  case $FAILOVER in sentinel) set -- 'CLIENT LIST TYPE normal' ;; cluster) set -- TIME 'CLUSTER NODES' ;; *) echo replicas && return ;; esac
   reply=$(printf '%s\n' "$@" 'INFO replication' | call "$LOOPBACK:$PORT") || reply=''
   is_primary "$reply" || { diagnose "$LOOPBACK:$PORT" && [ "$CONDITION" = full ] && echo full; return; }
   missing=$(replicas_to_hear)
@@ -117,7 +121,7 @@ contact() {
     if is_acknowledging "$entry"; then missing=$((missing - 1)); fi
   done
   if [ "$FAILOVER" = cluster ]; then set -- hears_most_primaries; else set -- hears_most_sentinels; fi
-  if [ "$missing" -le 0 ] || "$1" "$reply"; then echo kept; else echo lost; fi
+  if [ "$missing" -le 0 ]; then echo replicas; elif "$1" "$reply"; then echo voters; else echo lost; fi
 }
 
 # hears_most_sentinels CLIENTS: whether that CLIENT LIST reply shows a recent command from a majority of the sentinels. Each pings once a second.

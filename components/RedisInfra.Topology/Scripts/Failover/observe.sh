@@ -43,6 +43,7 @@ aof_offset_of() {
 #   AGREED               the primary that a majority names, if any
 #   NAMED, EPOCH         the primary of the newest epoch, and that epoch
 #   FAILING_OVER         "yes" if a sentinel is replacing its primary, "finishing" if it has promoted the new one, and otherwise "no"
+#   HAS_LEADER           "yes" if such a sentinel has won its election
 #   WITNESSES            the number of sentinels that have just had a reply from their primary
 #   CUT_OFF              the number that have no connection to it, or are waiting for its reply
 #   PRIMARY_DOUBTED      "yes" if a sentinel reports its primary as down or disconnected
@@ -51,9 +52,9 @@ observe_sentinels() {
   local asked="$SENTINELS" sentinel
   [ $# -le 1 ] || asked=$ANSWERING
   set -- $(for sentinel in $asked; do describe_sentinel "$sentinel" "$@" & done; wait)
-  ANSWERING='' SENTINEL_IDS='' NAMES='' AGREED='' NAMED='' EPOCH=-1 FAILING_OVER=no WITNESSES=0 CUT_OFF=0 PRIMARY_DOUBTED=no VOTES='' VOTE_EPOCH=0
+  ANSWERING='' SENTINEL_IDS='' NAMES='' AGREED='' NAMED='' EPOCH=-1 FAILING_OVER=no HAS_LEADER=no WITNESSES=0 CUT_OFF=0 PRIMARY_DOUBTED=no VOTES='' VOTE_EPOCH=0
   MAJORITY=$(($(count $SENTINELS) / 2 + 1))
-  while [ $# -gt 0 ]; do add_sentinel "$@" && shift 9; done
+  while [ $# -gt 0 ]; do add_sentinel "$@"; shift 9; done
 }
 
 # describe_sentinel SENTINEL [PRIMARY [REQUEST...]]: prints the nine arguments of add_sentinel, or nothing without a complete answer. A PING marks where each
@@ -73,8 +74,8 @@ describe_sentinel() {
   set -- $view
   # A sentinel that began monitoring between two commands gave no address.
   [ "${3-}" -gt 0 ] 2>/dev/null || return 0
-  set -- "$1" "$2:$3" $(pair "$view" ip port config-epoch flags last-ping-sent last-ok-ping-reply)
-  [ $# -ne 8 ] || echo "$sentinel $1 $2 $3:$4 $5 $6 $7 $8 $vote"
+  set -- "$1" "$2:$3" $(pair "$view" ip port config-epoch flags last-ping-sent last-ok-ping-reply failover-state)
+  [ $# -lt 8 ] || echo "$sentinel $1 $2 $3:$4 $5 $6,${9-} $7 $8 $vote"
 }
 
 # add_sentinel SENTINEL ID NAMED MONITORED EPOCH FLAGS PING_AGE REPLY_AGE VOTE: adds one sentinel's view to the variables of observe_sentinels.
@@ -89,6 +90,7 @@ add_sentinel() {
   if has_flag "$flags" failover_in_progress && [ "$FAILING_OVER" != yes ]; then
     if [ "$3" = "$4" ]; then FAILING_OVER=yes; else FAILING_OVER=finishing; fi
   fi
+  if has_flag "$flags" failover_in_progress && ! has_flag "$flags" wait_start; then HAS_LEADER=yes; fi
   if has_flag "$flags" s_down || has_flag "$flags" disconnected; then PRIMARY_DOUBTED=yes; fi
   # A sentinel counts as connected while it tries to connect. Its ping has then been unanswered for 100 ms or more.
   if has_flag "$flags" disconnected || [ "$ping_age" -ge 100 ]; then CUT_OFF=$((CUT_OFF + 1)); fi

@@ -4,18 +4,22 @@
 # switch_over: switches over if ME is a primary. Fails only if there was a candidate and the switchover did not succeed. Sets REPLICAS and WAIT_START,
 # SWITCHOVER_SECONDS to the timeout in seconds, and DEADLINE to the deadline.
 switch_over() {
-  local candidates candidate
+  local candidates candidate successor
   SWITCHOVER_SECONDS=$((HANDOVER_SECONDS + $(slack_seconds)))
   await_candidates || return 1
   [ -n "$REPLICAS" ] || return 0
-  DEADLINE=$(($(now) + SWITCHOVER_SECONDS)) candidates=$(ordered_candidates)
+  # A pod's grace period has extra time for that wait.
+  [ -z "${IN_POD-}" ] || WAIT_START=$(now)
+  DEADLINE=$((WAIT_START + SWITCHOVER_SECONDS)) candidates=$(ordered_candidates)
   while in_time; do
     for candidate in ${candidates:-$REPLICAS}; do
       log "switching over to $candidate [switchover]"
       if hand_over planned "$candidate" "$ME"; then await_followers "$candidate" && return; fi
-      # The voters may have replaced this node meanwhile.
-      if [ "$(role_of "$ME")" = slave ]; then return 0; fi
+      if [ "$FAILOVER" = sentinel ] && [ -z "$ANSWERING" ]; then return 1; fi
       sleep 0.2
+      # An attempt that took effect late is completed. If the voters have replaced this node instead, that changes nothing.
+      successor=$(primary_of "$(info "$ME" || :)")
+      if [ -n "$successor" ]; then hand_over planned "$successor" "$ME" || [ "$(role_of "$successor")" = master ]; return; fi
     done
   done
   return 1

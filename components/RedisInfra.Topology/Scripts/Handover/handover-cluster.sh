@@ -3,17 +3,18 @@
 
 # hand_over_in_cluster WHY CANDIDATE: fails if the candidate is not promoted within about a second. Sets ELECTION_HELD_FOR.
 hand_over_in_cluster() {
-  local option=''
+  local option='' deadline TICKS
   case $1 in
     dead) if may_skip_election "$2"; then option=TAKEOVER; else option=FORCE ELECTION_HELD_FOR=$2; fi ;;
     forced) option=TAKEOVER ;;
   esac
   call "$2" CLUSTER FAILOVER ${option:+"$option"} >/dev/null || :
-  for _ in 1 2 3 4 5 6 7 8 9 10; do
-    if [ "$(role_of "$2")" = master ]; then return 0; fi
+  ticks
+  deadline=$((TICKS + 100))
+  until [ "$(role_of "$2")" = master ]; do
+    ticks && [ "$TICKS" -lt "$deadline" ] || return 1
     sleep 0.1
   done
-  return 1
 }
 
 # may_skip_election CANDIDATE: whether the candidate has stood in vain, and no other replica can be elected in its place. The primaries vote on one node's

@@ -12,7 +12,7 @@ hand_over_with_sentinels() {
       # The leader of the last failover is still attaching replicas, and would undo this one. A new epoch ends its work.
       [ "$FAILING_OVER" = no ] || announce_primary "$3"
       exchange_roles "$2" "$3" || return 1
-      announce_primary "$2"
+      until announce_primary "$2" && [ "$NAMED" = "$2" ] || ! in_time; do sleep 0.2 && observe_sentinels; done
       finish_exchange "$2" "$3"
       ;;
     dead) win_election "$2" "$3" && make_primary "$2" "$3" ;;

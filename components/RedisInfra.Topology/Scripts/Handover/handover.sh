@@ -26,24 +26,30 @@ exchange_roles() {
   printf '%s\n' "CLIENT PAUSE $((SWITCHOVER_SECONDS * 1000)) WRITE" "FAILOVER TO ${1%:*} ${1##*:} TIMEOUT $((REQUEST_TIMEOUT * 1500))" | call "$2" >/dev/null || :
   # The candidate would report its offset only once a second. This command has no reply.
   (exec >/dev/null 2>&1 9>&- && call "$1" REPLCONF GETACK '*' &)
-  if await_demotion "$2"; then return 0; fi
-  case $(role_of "$1") in
-    master) [ "$(role_of "$2")" != slave ] || return 0 ;;
-    # A primary that cannot reach the candidate would keep trying.
-    slave) call "$2" FAILOVER ABORT >/dev/null || : ;;
-  esac
+  if await_demotion "$2" "$1"; then return 0; fi
+  # A primary that cannot reach the candidate would keep trying. Without sentinels, nothing would demote a silent candidate that is promoted late.
+  if [ "$FAILOVER" = sentinel ] || [ "$(role_of "$1")" = slave ]; then call "$2" FAILOVER ABORT >/dev/null || :; fi
+  # The promotion may have crossed the abort.
+  if has_taken_over "$1" "$2"; then return 0; fi
   call "$2" CLIENT UNPAUSE >/dev/null || :
   return 1
 }
 
-# await_demotion PRIMARY: waits for FAILOVER to end. Fails if that node is still the primary then, or at the deadline.
+# await_demotion PRIMARY CANDIDATE: waits a few seconds for FAILOVER to end. Fails unless that primary is the candidate's replica then.
 await_demotion() {
-  local reply
+  local reply WAIT_START
+  WAIT_START=$(now)
   until reply=$(info "$1") && has_field "$reply" master_failover_state:no-failover; do
-    in_time || return 1
+    if waited $((4 * REQUEST_TIMEOUT)); then return 1; fi
     sleep 0.02
   done
-  is_replica "$reply"
+  [ "$(primary_of "$reply")" = "$2" ]
+}
+
+# has_taken_over CANDIDATE PRIMARY: whether the candidate has been promoted with all that primary's writes.
+has_taken_over() {
+  local candidate
+  candidate=$(info "$1") && is_primary "$candidate" && [ "$(divergent_bytes "$(info "$2")" "$candidate")" = 0 ]
 }
 
 # finish_exchange NEW_PRIMARY OLD_PRIMARY: sends the clients and the other replicas to the new primary, and saves both roles.
@@ -66,14 +72,12 @@ attach_peers() (
 
 # demote LOSER WINNER: makes a second primary a replica. It stops the writes first, and reports the loss last. The two data sets are never merged.
 demote() {
-  local loser winner lost='The writes that only it accepted are lost' bytes=1
+  local loser bytes
   set_write_gate "$1" superseded || :
   loser=$(info "$1") && change_role "$1" "${2%:*} ${2##*:}" || return 1
-  if winner=$(info "$2") && was_promoted_from "$winner" "$loser"; then
-    bytes=$(($(offset "$loser") - $(field "$winner" second_repl_offset) + 1))
-    lost="$lost: up to $bytes bytes of commands"
-  fi
-  [ "$bytes" -le 0 ] || log "$1 was a second primary and is now a replica of $2. $lost [split-brain]"
+  set_write_gate "$1" replica || :
+  bytes=$(divergent_bytes "$loser" "$(info "$2")")
+  [ "$bytes" = 0 ] || log "$1 was a second primary and is now a replica of $2. Any writes that only it accepted are lost${bytes:+, at most $bytes bytes} [split-brain]"
 }
 
 # make_replica HOST:PORT PRIMARY: makes a replica replicate from PRIMARY, and saves that in its configuration. For a primary, use demote.

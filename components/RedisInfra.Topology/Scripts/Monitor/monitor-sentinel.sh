@@ -24,7 +24,8 @@ must_repeat_election() (
   local vote
   SENTINELS="$ME $SENTINELS"
   observe_sentinels "$(named_by "$(call "$ME" SENTINEL MASTER "$MASTER_NAME")")"
-  [ "$AGREED" = "$NAMED" ] && [ "$VOTE_EPOCH" -gt "$EPOCH" ] && [ "$(printf '%s\n' $ANSWERING | sort | head -n 1)" = "$ME" ] || exit 1
+  [ "$AGREED" = "$NAMED" ] && [ "$HAS_LEADER" = no ] && [ "$VOTE_EPOCH" -gt "$EPOCH" ] || exit 1
+  [ "$(printf '%s\n' $ANSWERING | sort | head -n 1)" = "$ME" ] || exit 1
   for vote in $VOTES; do
     case $vote in *:*) ;; */"$VOTE_EPOCH") within "${vote%/*}" "$(values "$SENTINEL_IDS")" && ! has_majority "$vote" "$VOTES" || exit 1 ;; esac
   done

@@ -10,7 +10,7 @@ monitor_server() {
 # hold_connection: sends the commands on standard input to the server, over a connection that clients cannot use up. After a "quit", the next line opens a
 # new one with the current password and certificate.
 hold_connection() {
-  while read -r _; do read_operator && client '' -h "$LOOPBACK" -p "$PORT" || :; done >/dev/null 2>&1
+  while read -r _; do read_operator || :; client '' -h "$LOOPBACK" -p "$PORT" || :; done >/dev/null 2>&1
 }
 
 # tell_server COMMAND...: in the loop, sends a command over that connection without waiting for the reply.
@@ -60,6 +60,8 @@ resume_from_settings() {
   if [ "$(pair "$settings" min-replicas-to-write)" = "$CLOSED_GATE" ]; then
     if [ -n "${HOLDS_WRITES-}" ]; then CLOSED_FOR=unconfirmed; else CLOSED_FOR=isolated; fi
   fi
+  # A replica may have been lost while no loop was counting.
+  if [ -n "${EARLIER_LOOPS-}" ] && [ "$FAILOVER" = sentinel ]; then MOST_ACKNOWLEDGED=$(replicas_to_hear); fi
   if [ "$(pair "$settings" masteruser)" = sync-backoff ]; then SYNC_PAUSE=5; fi
   if [ "$(pair "$settings" replica-priority)" = 0 ] || [ "$(pair "$settings" cluster-replica-no-failover)" = yes ]; then STALE=restarted; fi
 }

@@ -42,7 +42,7 @@ start_loops() {
   for shell in $(processes_of 'monitor-server attend monitor-pod tend' "$1"); do
     kill -KILL $(grep -ls "^PPid:.$shell\$" /proc/[0-9]*/status | cut -d / -f 3) "$shell" 2>/dev/null || :
   done
-  SUPERVISOR=$$ sh "$SCRIPTS/node.sh" monitor-server "$1" &
+  SUPERVISOR=$$ EARLIER_LOOPS=${LOOPS-} sh "$SCRIPTS/node.sh" monitor-server "$1" &
   LOOPS=$! SILENT_ROUNDS=0 HOLDS_WRITES=''
   if [ -n "$IN_POD" ]; then sh "$SCRIPTS/node.sh" monitor-pod "$1" & LOOPS="$LOOPS $!"; fi
 }
