@@ -30,9 +30,12 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
         var good = LastGoodOf(candidates) ?? throw NoBackup(path);
         if (candidates.Find(b => b.Keys != 0) is { } newest && newest != good)
         {
+            // An earlier fall in the key count may have been intended, so the backup before the latest one is offered too.
+            var before = candidates.First(older => older.At <= newest.At && HasLostData(newest, older));
+            var earlier = before == good ? "" : $"--backup {good.Id} for the last one before an earlier loss ({good.Keys} keys), ";
             throw new BackupException(
                 $"{deployment}: the backup {newest.Id} has {newest.Keys} keys, and lacks most keys or a whole shard or database of an earlier one. Nothing was changed. "
-                + $"Pass --backup {good.Id} for the last backup before that loss ({good.Keys} keys), or --backup {newest.Id} if the loss was intended [backup-after-loss]");
+                + $"Pass --backup {before.Id} for the last backup before that loss ({before.Keys} keys), {earlier}or --backup {newest.Id} if the loss was intended [backup-after-loss]");
         }
 
         if (good != candidates[0])

@@ -13,6 +13,7 @@ public sealed class BackupChoiceTests : IDisposable
     [Theory]
     [InlineData("2000 1", "day0")]
     [InlineData("1900 2000 0 3 1", "day1")]
+    [InlineData("5000 2000 2100 1", "day2 ... --backup day0")]
     [InlineData("9+9+9 9+0+9", "day0")]
     public async Task After_a_loss_the_choice_is_refused_and_the_last_good_backup_is_named(string history, string good)
     {
