@@ -26,7 +26,7 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
         if (backup.Keys is null)
             throw new BackupException($"{backup.Path} is from Redis {backup.Server}, whose RDB format this release can't parse; upgrade RedisInfra, or load the files into a server directly");
         var source = new BackupSource(store, backup);
-        var part = Match is null ? null : new MatchingSource(source, new(Match));
+        var part = Match is null ? null : new MatchingSource(source, new(Match), empties);
         try
         {
             await source.VerifyAsync(stop);

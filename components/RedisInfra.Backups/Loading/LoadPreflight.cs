@@ -55,8 +55,9 @@ internal sealed class LoadPreflight(TargetFacts target, SourceSurvey survey, Key
             return;
         var outcome = shard.Info["maxmemory_policy"] is "noeviction" ? "rejected" : "evicted";
         var overriding = target.Service is null ? "memory.maxmemory" : "platform.sku";
+        var inParts = merges ? ". Keys that are replaced count twice, so narrower patterns may fit" : "";
         throw new BackupException(string.Create(CultureInfo.InvariantCulture,
-            $"{target.Name}: the primary {shard.Address} would need about {(double)needed / Mebibyte:0.0} MiB, but its `maxmemory` is {(double)limit / Mebibyte:0.0} MiB, so keys would be {outcome}; raise `memory.limit`, and `{overriding}` if it is set, and deploy [data-too-large]"));
+            $"{target.Name}: the primary {shard.Address} would need about {(double)needed / Mebibyte:0.0} MiB, but its `maxmemory` is {(double)limit / Mebibyte:0.0} MiB, so keys would be {outcome}; raise `memory.limit`, and `{overriding}` if it is set, and deploy{inParts} [data-too-large]"));
     }
 
     /// <summary>Has each primary parse sample values and compile the function libraries.</summary>

@@ -3,9 +3,10 @@ using System.Runtime.CompilerServices;
 namespace RedisInfra.Backups;
 
 /// <summary>The keys of another source that match a pattern, without its function libraries.</summary>
-internal sealed class MatchingSource(IKeySource whole, KeyPattern pattern) : IKeySource
+internal sealed class MatchingSource(IKeySource whole, KeyPattern pattern, bool overwrites) : IKeySource
 {
-    public string Name => $"{whole.Name} --match '{pattern.Text}'";
+    // Only a restore with the same name resumes an interrupted one, and one that keeps existing keys would not finish one that replaces them.
+    public string Name => $"{whole.Name} --match '{pattern.Text}'{(overwrites ? " --overwrite" : "")}";
 
     public bool IsLive => whole.IsLive;
 
