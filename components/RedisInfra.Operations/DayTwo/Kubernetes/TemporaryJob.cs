@@ -12,6 +12,7 @@ internal sealed class TemporaryJob(KubernetesAccess access, string name, TimePro
     private const int SecondsKeptAfterEnd = 600;
 
     private static readonly TimeSpan s_startTimeout = TimeSpan.FromMinutes(10); // the cluster may have to add a Kubernetes node
+    private static readonly TimeSpan s_apiOutage = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
 
     public static ApiRight Right(string verb, string ns) => new(verb, "jobs", ns) { Group = "batch" };
@@ -43,8 +44,22 @@ internal sealed class TemporaryJob(KubernetesAccess access, string name, TimePro
     /// <summary>Waits for the container instead of the Job, which an injected sidecar may keep running.</summary>
     public async Task<V1ContainerStateTerminated> WaitForExitAsync(string container, CancellationToken stop)
     {
-        var state = await Polling.UntilAsync(
-            async () => StateOf(await FindPodAsync(stop), container), found => found?.Running is null, TimeSpan.MaxValue, s_pause, time, stop);
+        var answeredAt = time.GetTimestamp();
+        V1ContainerState? state = null;
+        async Task<bool> HasEndedAsync()
+        {
+            try
+            {
+                (state, answeredAt) = (StateOf(await FindPodAsync(stop), container), time.GetTimestamp());
+                return state?.Running is null;
+            }
+            catch (CommandException) when (time.GetElapsedTime(answeredAt) < s_apiOutage)
+            {
+                return false; // failing would delete the Job, which may be halfway through a restore
+            }
+        }
+
+        await Polling.UntilAsync(HasEndedAsync, TimeSpan.MaxValue, s_pause, time, stop);
         return state?.Terminated ?? throw CommandException.Failed(Failed, $"the pod of the Job {name} was deleted before it finished. Run the same command again");
     }
 
