@@ -70,6 +70,10 @@ public static class AclUsers
     /// <summary>Returns one <c>USER RULES</c> line per application user.</summary>
     public static string ApplicationsRules(NodeKind kind, AuthSettings auth) => Rules(auth.Users.Keys, kind, auth);
 
+    /// <summary>Returns whether a command can be in an AOF although the default user may never run it.</summary>
+    internal static bool IsDeniedWrite(string command) =>
+        AclCatalog.IsIn(command, "write") && AclCatalog.IsIn(command, "dangerous") && !ApplicationRules.Split(' ').Contains($"+{command}", StringComparer.Ordinal);
+
     private static string Rules(IEnumerable<string> users, NodeKind kind, AuthSettings auth) =>
         string.Concat(users.Select(user => $"{user} {RulesOf(user, kind, auth)}\n"));
 

@@ -39,7 +39,7 @@ public static class NodeScripts
         DEFAULT_STOP_SECONDS={StopSeconds}
         MAX_SWITCHOVER_SLACK_SECONDS={HandoverSlackSeconds}
         RESTART_DIRECTIVES='{string.Join(' ', DirectiveCatalog.All.Keys.Where(LiveSettings.AppliesAtStart))}'
-        DANGEROUS_WRITES='{string.Join('|', AclCatalog.Commands.Where(c => AclCatalog.IsIn(c, "write") && AclCatalog.IsIn(c, "dangerous")))}'
+        DANGEROUS_WRITES='{string.Join('|', AclCatalog.Commands.Where(AclUsers.IsDeniedWrite))}'
 
         """).ReplaceLineEndings("\n");
 

@@ -47,9 +47,10 @@ state_aof_uses_dropped_database() {
 
 state_aof_has_denied_commands() {
   mkdir appendonlydir; echo 'appendonly yes' >redis.conf
-  echo 'user default reset on ~* +@all -@dangerous -hset -function|load' >"$SECRETS_DIR/users.acl"
+  echo 'user default reset on ~* +@all -@dangerous +sort -hset -function|load' >"$SECRETS_DIR/users.acl"
   only RESTORE key 0 value; fails aof_has_denied_commands
   only MULTI; logs SET key 'hset me'; fails aof_has_denied_commands
+  only MULTI; logs SORT list STORE sorted; fails aof_has_denied_commands
   for command in restore FLUSHDB HSET FUNCTION; do only multi; logs $command; holds aof_has_denied_commands; done
   echo 'appendonly no' >redis.conf; fails aof_has_denied_commands
 }

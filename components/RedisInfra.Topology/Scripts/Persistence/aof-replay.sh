@@ -8,6 +8,8 @@ protect_aof_transactions() {
   log "rewriting the append-only file, because this server would skip the commands in it that the user default may not run [aof-rewritten]"
   rewrite_aof_privately && return
   log "the append-only file could not be rewritten, so the server was not started and no data was lost. Free disk space, or fix the error above [aof-rewrite-failed]"
+  # Each attempt adds a file, so back_off_after_failed_starts does not see a repetition.
+  sleep 10 >/dev/null 2>&1 9>&-
   exit 1
 }
 
