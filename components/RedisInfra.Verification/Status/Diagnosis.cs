@@ -78,7 +78,10 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
         // A primary sends its snapshot without writing it, so its volume matters only if it fails itself.
         if (!isFailing || await FullDisk.ReadFreeSpaceAsync(context, node) is not { } free)
             return logged;
-        var data = readings.Where(r => r.Replication is not null && r.Node.Shard == node.Shard).Max(r => ServerMemory.OfData(r.Info!));
+        // A snapshot is smaller than the data in memory, so that size counts only once a save has failed or syncs repeat.
+        var shard = readings.Where(r => r.Replication is not null && r.Node.Shard == node.Shard).ToList();
+        var hasFailed = shard.Exists(r => r.Info!.Number("sync_full") > shard.Count || PersistenceCheck.FailedSaves(r.Node, r.Info!).Any());
+        var data = hasFailed ? shard.Max(r => ServerMemory.OfData(r.Info!)) : 0;
         return FullDisk.Describe(node, free, data) is { } full ? [full, .. logged.Where(cause => !FullDisk.IsAbout(node, cause))] : logged;
     }
 

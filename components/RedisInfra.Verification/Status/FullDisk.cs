@@ -34,7 +34,7 @@ internal static class FullDisk
     public static string? Describe(RunningNode node, long free, long data) => free < Math.Max(data, Mebibyte)
         ? string.Create(
             CultureInfo.InvariantCulture,
-            $"{node.Name}: its volume has only {(double)free / Mebibyte:0.#}Mi free, and a copy of its data needs up to {(data / Mebibyte) + 1}Mi. Enlarge the volume, or free space {Code}")
+            $"{node.Name}: its volume has only {(double)free / Mebibyte:0.#}Mi free, which is too little for a copy of its data. Enlarge the volume, or free space {Code}")
         : null;
 
     /// <summary>Looks for a write that failed for lack of space, with no successful write after it. Needs no shell, which the operator's machine may lack.</summary>

@@ -93,7 +93,7 @@ public sealed class StatusTests
     }
 
     [Theory]
-    [InlineData("20480", "d-1: ... 20Mi ... 48Mi ... [disk-full]")]
+    [InlineData("20480", "d-1: ... 20Mi ... [disk-full]")]
     [InlineData("90000", "d-0 ... [resync-loop]")]
     public async Task Repeated_syncs_are_explained_by_a_volume_without_room_for_the_data(string freeKibibytes, string expected)
     {
