@@ -15,7 +15,7 @@ internal static partial class ImportUrl
     [GeneratedRegex("^ *[A-Za-z][A-Za-z0-9+.-]+://", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Scheme { get; }
 
-    [GeneratedRegex(@":[0-9]+([/\\][0-9]*)?$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@":[0-9]+([/\\][0-9]*)?\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex EndsWithPort { get; }
 
     /// <summary>Returns null for a text that is not a URL, and so is a file's path.</summary>

@@ -21,7 +21,8 @@ internal sealed class CacheResources(PlatformRequest request, CachePlan plan) : 
         StartGuardsAndGroup();
         var cache = Service();
         var parts = new CacheParts(Request, plan, Group).Register(cache).ToList();
-        Lock.Register(Request, 
+        Lock.Register(
+            Request,
             cache,
             [
                 .. parts,
