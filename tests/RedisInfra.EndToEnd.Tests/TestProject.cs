@@ -120,16 +120,22 @@ internal sealed class TestProject : IAsyncDisposable
     }
 
     /// <summary>Returns the command lines of this project's Redis servers.</summary>
-    public IEnumerable<string> Servers() => Processes().Values.Where(IsServer);
+    public IEnumerable<string> Servers() => ServerProcesses().Select(p => p.Value);
 
     /// <summary>Returns the process ids of this project's Redis servers.</summary>
-    public IReadOnlyList<int> ServerIds() => [.. Processes().Where(p => IsServer(p.Value)).Select(p => p.Key).Order()];
+    public IReadOnlyList<int> ServerIds() => [.. ServerProcesses().Select(p => p.Key).Order()];
 
     /// <summary>Returns the process ids of the data nodes only, because sentinels must restart to load a new certificate.</summary>
     public IReadOnlyList<int> DataServerIds() =>
-        [.. Processes().Where(p => IsServer(p.Value) && !p.Value.Contains("[sentinel]", StringComparison.Ordinal)).Select(p => p.Key).Order()];
+        [.. ServerProcesses().Where(p => !p.Value.Contains("[sentinel]", StringComparison.Ordinal)).Select(p => p.Key).Order()];
 
-    private static bool IsServer(string line) => line.Contains("redis-server 127.0.0.1:", StringComparison.Ordinal);
+    // A child that a server forks to save its data has the server's title at first.
+    private List<KeyValuePair<int, string>> ServerProcesses()
+    {
+        var titled = Processes().Where(p => p.Value.Contains("redis-server 127.0.0.1:", StringComparison.Ordinal)).ToList();
+        return titled.FindAll(p => ReadProc(p.Key, "status") is { Length: > 0 } status
+            && !titled.Exists(parent => status.Contains($"\nPPid:\t{parent.Key}\n", StringComparison.Ordinal)));
+    }
 
     /// <summary>Reads a file in a process's /proc directory.</summary>
     public static string ReadProc(int pid, string file)

@@ -34,15 +34,19 @@ public sealed class DirectiveTests
     [RedisFact(Effort.Ci)]
     public async Task A_directive_that_the_server_rejects_stops_no_node()
     {
-        await using var project = new TestProject(StackWith("{}"));
+        // Debian and Ubuntu build their server without the bundled allocator, which activedefrag needs.
+        const string Server = "/usr/bin/redis-server";
+        Requires.That(File.Exists(Server), $"{Server} is missing");
+        static string Stack(string directives) => StackWith(directives).Replace("kind: local", $"kind: local, server: {Server}", StringComparison.Ordinal);
+        await using var project = new TestProject(Stack("{}"));
         await project.Up();
         var servers = project.ServerIds();
-        project.WriteStack(StackWith("{ activedefrag: yes }")); // Debian's server has another allocator
+        project.WriteStack(Stack("{ activedefrag: yes }"));
         var failed = await project.Run("up");
         Assert.Equal(1, failed.ExitCode);
         MessageAssert.Contains("'activedefrag yes' ... [config-rejected]", failed.ToString());
         Assert.Equal(servers, project.ServerIds());
-        project.WriteStack(StackWith("{}"));
+        project.WriteStack(Stack("{}"));
         await project.Up();
         Assert.Equal(servers, project.ServerIds());
     }

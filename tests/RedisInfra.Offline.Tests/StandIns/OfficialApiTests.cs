@@ -50,7 +50,7 @@ public sealed class OfficialApiTests
     }
 
     [Theory]
-    [InlineData("Platforms/Docker/DockerPlatform.cs", "new Pulumi.Config(\"docker\")", "new Config(\"docker\")", "Config")]
+    [InlineData("Platforms/Docker/DockerProviderChoice.cs", "new Pulumi.Config(\"docker\")", "new Config(\"docker\")", "Config")]
     [InlineData("Aks/AksCluster.cs", "using Resource = Pulumi.Resource;", "", "Resource")]
     public void A_name_that_is_ambiguous_with_the_official_packages_fails_the_offline_build(string file, string qualified, string ambiguous, string name)
     {

@@ -8,7 +8,9 @@ public sealed class LocalGuardTests
 {
     private const string Node = "cache-node-0";
     private const string Pair = "{ kind: replication, replicas: 1 }";
-    private const string Fill = "for i = 1, 45 do redis.call('SET', 'key-' .. i, string.rep('x', 1048576)) end";
+
+    // Too much for a limit of 64Mi. The default limit still has room for writes, although each value takes 1.25Mi and the backlog fills up.
+    private const string Fill = "for i = 1, 32 do redis.call('SET', 'key-' .. i, string.rep('x', 1048576)) end";
 
     private static readonly string s_deployed = Stack();
 
@@ -50,7 +52,7 @@ public sealed class LocalGuardTests
         blockingDirectory.Delete();
         await stack.AssertVerdicts(new GuardCase("a rotation while the last is unfinished", Stack(caRotation: 2), "rotation-unfinished"));
         await stack.Deploy(s_deployed);
-        Assert.Equal("45", await stack.Project.RedisCli(Node, "cache", "-n", "5", "DBSIZE"));
+        Assert.Equal("32", await stack.Project.RedisCli(Node, "cache", "-n", "5", "DBSIZE"));
         await stack.AssertNoChanges(s_deployed);
         AssertHoldsNoSecret(await File.ReadAllTextAsync(recordFile), stack.Project);
     }

@@ -60,7 +60,8 @@ public sealed class LocalReportTests
 
         var up = await stack.Up();
 
-        Assert.InRange(up.Output.Split('\n').SkipWhile(line => line != "Outputs:").Count(), 10, 45);
+        var lines = up.Output.Split('\n');
+        Assert.InRange(lines.Length - Array.LastIndexOf(lines, "Outputs:"), 10, 45); // the preview has such a section too
         var outputs = await stack.Outputs();
         Assert.NotNull(outputs["deployments"]!["cache"]!["nodes"]![2]!["control"]!["crash"]);
         Assert.Equal("replication", (string?)outputs["settings"]!["cache"]!["topology.kind"]);
