@@ -23,28 +23,21 @@ def loss($drill): runs($drill) | map(lost) | spread(round | tostring; "");
 def write_gap($drill):
   duration($drill; .writeGapMs) + (if runs($drill) | . != [] and all(.writeGapMs and .promoteMs == null) then ", with no failover" else "" end);
 
-# A row's cells by heading. With keys, only the crash is measured.
-def cells:
-  {
-    "Settings of": .title,
-    (if .topology == "sentinel" then "`down-after`" else "`node-timeout`" end): "\(.timeout / 1000) s",
-    "Graceful: write gap": write_gap("graceful"),
-    "Graceful: lost": loss("graceful"),
-    "Crash: server gap": duration("crash"; .serverGapMs),
-    "Crash: write gap": write_gap("crash"),
-    "Crash: lost": loss("crash"),
-    "Partition: write gap": write_gap("partition"),
-    "Partition: two primaries": duration("partition"; .twoPrimariesMs),
-    "Partition: lost": loss("partition")
-  }
-  | with_entries(select($keys == 0 or (.key | test("^(Graceful|Partition)") | not)));
+# A row's cells for one drill, by heading.
+def cells($drill):
+  {"Topology": .topology, "Settings of": .title, "Detection time": "\(.timeout / 1000) s"}
+  + (if $drill == "crash" then {"Server gap": duration($drill; .serverGapMs)} else {} end)
+  + {"Write gap": write_gap($drill)}
+  + (if $drill == "partition" then {"Two primaries": duration($drill; .twoPrimariesMs)} else {} end)
+  + {"Lost": loss($drill)}
+  | if $drill == "graceful" then del(."Detection time") else . end;
 
 def line: "| " + join(" | ") + " |";
 
-def table: map(cells) | (.[0] | keys_unsorted | line, "|" + "---|" * length), (.[] | [.[]] | line);
+def table: (.[0] | keys_unsorted | line, "|" + "---|" * length), (.[] | [.[]] | line);
 
 "Medians of \($repeats), with the maximum in brackets\(if $keys > 0 then ", with \($keys) keys" else "" end).",
-((map(select(.topology == "sentinel")), map(select(.topology == "cluster"))) | select(. != []) | "", table),
+(("graceful", "crash", "partition") as $drill | map(select(runs($drill) != []) | cells($drill)) | select(. != []) | "", "`\($drill)`:", "", table),
 (
   [.[] | "- \(.topology), \(.title), " + (.runs[] | select(.status != "passed") | "\(.name): \(.detail)")]
   | select(. != []) | "", "Runs that did not pass. The default budgets also apply to the other charts.", "", .[]

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Compares the cost of a switchover, a crash and a partition under our defaults, under the defaults of Redis and of popular charts and operators, and at the
-# limit, where a failover is forced at the moment of the crash. Prints one Markdown table for Sentinel and one for a cluster. Needs root, iptables and jq.
+# limit, where a failover is forced at the moment of the crash. Prints one Markdown table for each fault. Needs root, iptables and jq.
 #
 # usage: failover.sh [--keys COUNT] [REPEATS [ROW...]]
 #   --keys   load that many keys first, and measure only the crash, for RedisInfra, the limit and the fastest chart. A cluster has a third in each shard.

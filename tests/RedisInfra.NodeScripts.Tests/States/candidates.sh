@@ -68,6 +68,9 @@ state_is_last_resort() {
   call() { reply_of "$1"; }; reports b:1 role:slave slave_repl_offset:99
   PERSISTENCE_MODE=aof STALE=restarted; fails is_last_resort "$own"; holds is_last_resort "$(fields role:slave "$DOWN:-1" "$KEYS")"
   PERSISTENCE_MODE=none; reports b:1 role:slave slave_repl_offset:101; fails is_last_resort "$own"
+  own=$(fields role:slave slave_repl_offset:1 "$DOWN:-1" "$KEYS"); tells "$ME" "$own"; holds is_last_resort "$own"
+  echo "base 9 $A 100" >"$AOF_RECORD"; tells "$ME" "$own" proc-title-template "title from $A 100"; fails is_last_resort "$own"
+  tells "$ME" "$own" proc-title-template "title from $A 102"; holds is_last_resort "$own"
 }
 
 state_read_sample() {

@@ -94,7 +94,7 @@ state_may_be_replaced() {
   FAILOVER=sentinel; begin_guarding
   INFO_ACKNOWLEDGED=2 MOST_ACKNOWLEDGED=2; fails may_be_replaced
   INFO_ACKNOWLEDGED=1; holds may_be_replaced
-  SHORT_SAMPLES=16; fails may_be_replaced
+  SHORT_SAMPLES=31; fails may_be_replaced
   CLOCK=2; holds may_be_replaced
   FAILOVER=manual; fails may_be_replaced
   CLOSED_FOR=isolated; holds may_be_replaced

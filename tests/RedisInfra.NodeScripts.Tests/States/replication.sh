@@ -107,9 +107,8 @@ state_await_demotion() {
 }
 
 state_has_taken_over() {
-  tells a:1 "$(promoted_at 100)"; fails has_taken_over a:1 b:1
-  tells b:1 "$OLD"; holds has_taken_over a:1 b:1
-  tells a:1 "$(promoted_at 99)"; fails has_taken_over a:1 b:1
+  tells a:1 "$(promoted_at 100)"; fails has_taken_over a:1 ''; holds has_taken_over a:1 "$OLD"
+  tells a:1 "$(promoted_at 99)"; fails has_taken_over a:1 "$OLD"
 }
 
 state_may_overrule_sentinels() {

@@ -33,7 +33,7 @@ may_be_replaced() {
   [ -z "$CLOSED_FOR" ] || return 0
   within "$FAILOVER" 'sentinel cluster' && ticks || return 1
   if [ $((TICKS - SAMPLED_AT)) -ge 200 ] && [ "$MOST_ACKNOWLEDGED" -gt 0 ]; then return 0; fi
-  [ "$INFO_ACKNOWLEDGED" -lt "$MOST_ACKNOWLEDGED" ] && { [ "$SHORT_SAMPLES" -le 15 ] || [ $((SHORT_SAMPLES % 10)) -eq 0 ]; }
+  [ "$INFO_ACKNOWLEDGED" -lt "$MOST_ACKNOWLEDGED" ] && { [ "$SHORT_SAMPLES" -le 30 ] || [ $((SHORT_SAMPLES % 10)) -eq 0 ]; }
 }
 
 # review_role: sets the gate by the verdict of judge_role, and only then explains it. Updates CLOSED_FOR and MOST_ACKNOWLEDGED.
@@ -52,7 +52,7 @@ review_role() {
   # A command that times out may still take effect, and the next review repeats it. A start's gate is closed already, unless `form` has confirmed the role.
   [ "$verdict" = unconfirmed ] || set_write_gate "$LOOPBACK:$PORT" "$verdict" || :
   [ -n "$CLOSED_FOR" ] || log "refusing writes, because this primary is $verdict, and another node may be taking its role [fenced]"
-  CLOSED_FOR=${CLOSED_FOR:-$verdict}
+  CLOSED_FOR=$verdict
   [ "$verdict" != superseded ] || (load node && follow_successor)
 }
 

@@ -13,7 +13,7 @@ monitor_again() {
       echo "SENTINEL SET $MASTER_NAME $option $(pair "$before" "$option")"
     done
     # The epoch would start at 0 again, and the sentinel gives no vote for an epoch that it has passed.
-    hello_message "$2" "$(next_epoch)" "$1"
+    [ "$NAMED" != "$2" ] || hello_message "$2" "$EPOCH" "$1"
     # Sentinels log in as the replication user, like replicas.
     [ "$AUTH" != yes ] || printf 'SENTINEL SET %s auth-user replication auth-pass "%s"\n' "$MASTER_NAME" "$(setting "$2" masterauth)"
   } | call "$1" >/dev/null || :

@@ -11,8 +11,9 @@ switch_over() {
   # A pod's grace period has extra time for that wait.
   [ -z "${IN_POD-}" ] || WAIT_START=$(now)
   DEADLINE=$((WAIT_START + SWITCHOVER_SECONDS)) candidates=$(ordered_candidates)
-  while in_time; do
+  while :; do
     for candidate in ${candidates:-$REPLICAS}; do
+      in_time || return 1
       log "switching over to $candidate [switchover]"
       if hand_over planned "$candidate" "$ME"; then await_followers "$candidate" && return; fi
       if [ "$FAILOVER" = sentinel ] && [ -z "$ANSWERING" ]; then return 1; fi
@@ -22,7 +23,6 @@ switch_over() {
       if [ -n "$successor" ]; then hand_over planned "$successor" "$ME" || [ "$(role_of "$successor")" = master ]; return; fi
     done
   done
-  return 1
 }
 
 # await_candidates: sets REPLICAS as find_streaming_replicas does, or to nothing if no switchover is due. Fails if expected replicas do not connect. After a pod

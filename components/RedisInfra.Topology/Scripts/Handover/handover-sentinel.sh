@@ -12,7 +12,9 @@ hand_over_with_sentinels() {
       # The leader of the last failover is still attaching replicas, and would undo this one. A new epoch ends its work.
       [ "$FAILING_OVER" = no ] || announce_primary "$3"
       exchange_roles "$2" "$3" || return 1
-      until announce_primary "$2" && [ "$NAMED" = "$2" ] || ! in_time; do sleep 0.2 && observe_sentinels; done
+      # The roles have changed for good, even if no sentinel hears of it in time.
+      announce_primary "$2"
+      while [ "$NAMED" != "$2" ] && in_time; do sleep 0.2; observe_sentinels; announce_primary "$2"; done
       finish_exchange "$2" "$3"
       ;;
     dead) win_election "$2" "$3" && make_primary "$2" "$3" ;;
@@ -30,8 +32,8 @@ win_election() {
   may_elect "$2" "$ballot" || return 1
   observe_sentinels "$2" vote_request "$2" "$1" "$ballot"
   has_majority "$1/$ballot" "$VOTES" && may_elect "$2" "$ballot" || return 1
-  # A sentinel that names the candidate votes on the old primary no more, and forgets whom it voted for. If its last vote is still of this epoch, it has helped
-  # no later election. With a majority of those, none can succeed.
+  # A sentinel that names the candidate votes on the old primary no more, and keeps only the epoch of its last vote. If that is still the ballot, it has
+  # helped no later election. With a majority of those, none can succeed.
   announce_primary "$1" "$ballot"
   has_majority "/$ballot" "$VOTES"
 }

@@ -1,9 +1,10 @@
 # shellcheck shell=sh
 # Only the files of this folder change the role of a running node. docs/reference/failover.md has the invariants that they keep.
+# A primary that is replaced while it is cut off cannot take part in a hand-over, so fence.sh stops its writes.
 
 # hand_over WHY CANDIDATE [PRIMARY]: makes the candidate the primary, or fails. A caller that tries again must observe again. WHY is one of:
 #   planned  the primary is alive, and gives up its role before the candidate takes it
-#   dead     the primary's process is gone, and the voters must elect the candidate
+#   dead     the primary's process is gone, and the voters elect the candidate. may_skip_election has the exception
 #   forced   no node is a primary, and no election can change that
 hand_over() {
   [ -n "$2" ] || return 1
@@ -22,15 +23,17 @@ hand_over_without_voters() {
 # exchange_roles CANDIDATE PRIMARY: runs FAILOVER. The primary pauses writes until the candidate has them all, becomes its replica, and only then promotes it.
 # Our own pause keeps the waiting writes from failing with READONLY, until finish_exchange closes their connections.
 exchange_roles() {
+  local paused
   # A command that times out may still take effect. An attempt is short, because the sentinels take a long pause for a failure.
-  printf '%s\n' "CLIENT PAUSE $((SWITCHOVER_SECONDS * 1000)) WRITE" "FAILOVER TO ${1%:*} ${1##*:} TIMEOUT $((REQUEST_TIMEOUT * 1500))" | call "$2" >/dev/null || :
+  paused=$(printf '%s\n' "CLIENT PAUSE $((SWITCHOVER_SECONDS * 2000)) WRITE" 'INFO replication' \
+    "FAILOVER TO ${1%:*} ${1##*:} TIMEOUT $((REQUEST_TIMEOUT * 1500))" | call "$2") || :
   # The candidate would report its offset only once a second. This command has no reply.
   (exec >/dev/null 2>&1 9>&- && call "$1" REPLCONF GETACK '*' &)
   if await_demotion "$2" "$1"; then return 0; fi
   # A primary that cannot reach the candidate would keep trying. Without sentinels, nothing would demote a silent candidate that is promoted late.
   if [ "$FAILOVER" = sentinel ] || [ "$(role_of "$1")" = slave ]; then call "$2" FAILOVER ABORT >/dev/null || :; fi
   # The promotion may have crossed the abort.
-  if has_taken_over "$1" "$2"; then return 0; fi
+  if has_taken_over "$1" "$paused"; then return 0; fi
   call "$2" CLIENT UNPAUSE >/dev/null || :
   return 1
 }
@@ -46,10 +49,10 @@ await_demotion() {
   [ "$(primary_of "$reply")" = "$2" ]
 }
 
-# has_taken_over CANDIDATE PRIMARY: whether the candidate has been promoted with all that primary's writes.
+# has_taken_over CANDIDATE INFO: whether the candidate has been promoted with all the writes of the paused primary that gave that INFO.
 has_taken_over() {
   local candidate
-  candidate=$(info "$1") && is_primary "$candidate" && [ "$(divergent_bytes "$(info "$2")" "$candidate")" = 0 ]
+  candidate=$(info "$1") && is_primary "$candidate" && [ "$(divergent_bytes "$2" "$candidate")" = 0 ]
 }
 
 # finish_exchange NEW_PRIMARY OLD_PRIMARY: sends the clients and the other replicas to the new primary, and saves both roles.
@@ -66,7 +69,9 @@ make_primary() { (REQUEST_TIMEOUT=$MAX_REQUEST_TIMEOUT && change_role "$1" 'NO O
 # attach_peers NEW_PRIMARY OLD_PRIMARY: makes the other peers replicate from the new primary. One that does not answer finds it when it returns.
 attach_peers() (
   local peer
-  for peer in $PEERS; do within "$peer" "$1 $2" || make_replica "$peer" "$1" & done
+  for peer in $PEERS; do
+    if ! within "$peer" "$1 $2" && confirms_name "$peer"; then make_replica "$peer" "$1"; fi &
+  done
   wait
 )
 

@@ -98,6 +98,9 @@ is_last_resort() (
   if [ "$PERSISTENCE_MODE" = none ] || { [ "$STALE" = restarted ] && never_linked "$1"; }; then limit=$((COMEBACK_SECONDS + ${DNS_SECONDS:-0} + $(slack_seconds))); fi
   [ $((TICKS - ORPHANED_AT)) -ge $((limit * 100)) ] || exit 1
   [ "$FAILOVER" != cluster ] || PEERS=$(shard_peers)
+  read -r _ _ AOF_REPLID _ 2>/dev/null <"$AOF_RECORD" || AOF_REPLID=''
+  # A replica that lost its offset in a restart cannot be compared. It must not leave the election to one that is known to be stale.
+  if holds_data "$1" && [ "$(aof_offset_of "$ME" "$1" || offset "$1")" -le 1 ]; then exit 0; fi
   observe_nodes "$ME" $PEERS
   [ -z "$LOADING" ] && [ "$(choose_candidate $REACHABLE)" = "$ME" ] || exit 1
   if holds_data "$1"; then exit 0; fi

@@ -16,6 +16,8 @@ protect() {
 # supervise PID: restarts the loops if one has died or is stuck, until that server exits. Replaces itself when the scripts change. Sets SILENT_ROUNDS.
 supervise() {
   local installed loop
+  # The start of an earlier release exports this.
+  unset EMPTY
   installed=$(cksum <"$SCRIPTS/node.sh")
   [ ! -e "$FAILED_STARTS" ] || finish_startup "$1"
   trap 'SILENT_ROUNDS=0' URG
@@ -26,7 +28,7 @@ supervise() {
       exec sh "$SCRIPTS/node.sh" supervise "$1"
     fi
     # A server that does not answer gives the loop no sample to report.
-    if [ "$SILENT_ROUNDS" = 0 ] || (load node && connect_as_started); then SILENT_ROUNDS=$((SILENT_ROUNDS + 1)); fi
+    if [ "$SILENT_ROUNDS" = 0 ] || (load node && { connect_as_started || [ "$CONDITION" = full ]; }); then SILENT_ROUNDS=$((SILENT_ROUNDS + 1)); fi
     for loop in $LOOPS; do
       if kill -0 "$loop" 2>/dev/null && [ "$SILENT_ROUNDS" -le $((3 + REQUEST_TIMEOUT)) ]; then continue; fi
       log "a loop has died or is stuck; restarting the loops [loops-restarted]"

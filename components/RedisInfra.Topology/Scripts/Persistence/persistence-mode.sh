@@ -92,7 +92,7 @@ peer_has_all_writes() {
 
 # finish_startup PID: waits until that server has loaded its data, records the successful start, and converts the data to the planned persistence mode.
 finish_startup() {
-  until has_field "$(info "$ME")" loading:0; do
+  until has_field "$(read_operator && info "$LOOPBACK:$PORT")" loading:0; do
     kill -0 "$1" 2>/dev/null || return 0
     sleep 0.2
   done
