@@ -8,9 +8,9 @@ public sealed partial class StateTests
 {
     /// <summary>Functions that appear in conditions but are not predicates. They act or fetch something, and may fail.</summary>
     private const string Actions = """
-        add_claims apply_acl apply_persistence_mode await_candidates await_first_aof await_sentinels await_server call change_role check_configuration
-        check_facts check_moves close_slot configure connect_as_started copy_functions data_files diagnose exchange_roles hand_over info log make_primary
-        move_keys needs_restart not_ready observe_sentinels offset prepare_stop promote_replicas_of_dropped quarantine query_nodes read_complete
+        add_claims aof_offset_of apply_acl apply_persistence_mode await_candidates await_first_aof await_sentinels await_server call change_role
+        check_configuration check_facts check_moves close_slot configure connect_as_started copy_functions data_files diagnose exchange_roles hand_over info log
+        make_primary move_keys needs_restart not_ready observe_sentinels prepare_stop promote_replicas_of_dropped quarantine query_nodes read_complete
         read_move_limits read_operator read_peer_view rebalance repair_around_primary repair_sentinel_disagreement replace_unreachable_primary report_alive
         report_condition report_incomplete report_unmet require_planned_replicas require_server restore_identity rewrite_aof_privately save_now
         set_replication_login set_secret set_slot set_write_gate slots survey_cluster survey_replication switch_over switch_over_dropped_primaries

@@ -70,6 +70,13 @@ state_win_election() {
   last_votes='/1 /2 /2'; fails win_election b:1 a:1
 }
 
+state_is_still_vacant() {
+  EPOCH=0; orphan "$ME" 5; holds is_still_vacant a:1 1; fails is_still_vacant a:1 2
+  reports b:1 role:master; fails is_still_vacant a:1 2
+  orphan b:1 5; holds is_still_vacant a:1 2
+  cp "$REPLIES/plain-to-tls.txt" "$WORK/a:1"; fails is_still_vacant a:1 1
+}
+
 state_may_skip_election() {
   view() { tells b:1 "$(member "$A" a:1 "$1" - 0-1; member "$B" b:1 myself,slave "$A"; member "$C" c:1 slave "$2"; member d d:1 "$3" - 2; member e e:1 master - 3)"; }
   view master "$A" master; fails may_skip_election b:1
@@ -104,7 +111,6 @@ state_is_confirmed() {
   FAILOVER=sentinel
   watches s:1 "$ME"; observe_sentinels "$ME"; fails is_confirmed
   watches t:1 "$ME" t 1; observe_sentinels "$ME"; holds is_confirmed
-  watches u:1 "$ME" a:1 1; observe_sentinels "$ME"; fails is_confirmed
   watches u:1 "$ME" '' 0 flags s_down,master; observe_sentinels "$ME"; fails is_confirmed
   CLOCK=10; holds is_confirmed
 }
@@ -131,7 +137,8 @@ check_verdicts() {
   reports "$ME" role:master "$(recorded_entry state=wait_bgsave)"; verdict isolated
   cp "$REPLIES/full.txt" "$WORK/$ME"; verdict isolated
   tells "$ME" "$(sentinel_client a 0)" "$(sentinel_client b 0)" "$(recorded lone-primary)"; verdict confirmed; verdict superseded superseded
-  all_watch "$ME"; verdict confirmed superseded
+  all_watch "$ME" a:1 1; verdict unconfirmed unconfirmed; verdict superseded superseded; verdict confirmed
+  all_watch "$ME"; verdict confirmed superseded; verdict confirmed unconfirmed
   cp "$REPLIES/full.txt" "$WORK/$ME"; verdict confirmed
   watches u:1 a:1; verdict confirmed
   watches u:1 a:1 u 1 config-epoch 1; verdict superseded

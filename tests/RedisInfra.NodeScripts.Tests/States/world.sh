@@ -72,7 +72,7 @@ member() { echo "$1 $2@2 $3 $4 0 1 1 connected${5:+ $5}"; }
 watches() (
   sentinel=$1 host=${2%:*} port=${2##*:} candidate=${3:-*} epoch=${4:-0}
   shift $(($# < 4 ? $# : 4))
-  tells "$sentinel" '=view' "${sentinel%:*}" "$host" "$port" "$@" "$(recorded_pairs sentinel-master ip "$host" port "$port")" '=vote' 0 "$candidate" "$epoch"
+  tells "$sentinel" "$@" "$(recorded_pairs sentinel-master ip "$host" port "$port")" '=vote' 0 "$candidate" "$epoch" '=name' "${sentinel%:*}" "$host" "$port"
 )
 
 # all_watch HOST:PORT ...: the same for every sentinel.

@@ -66,6 +66,9 @@ judge_role() {
   observe_sentinels "$ME"
   if [ "${NAMED:-$ME}" != "$ME" ] || [ "$FAILING_OVER" = yes ]; then
     echo superseded
+  elif [ -n "$CLOSED_FOR" ] && [ "$VOTE_EPOCH" -gt "$EPOCH" ] && ! waited $((10 * REQUEST_TIMEOUT)); then
+    # An election that began while this node was down may still promote another.
+    echo "$CLOSED_FOR"
   elif [ "$CLOSED_FOR" = unconfirmed ]; then
     if is_confirmed; then echo confirmed; else echo unconfirmed; fi
   elif [ "$heard" = full ] && [ "$FAILOVER" = sentinel ] && [ "$WITNESSES" -lt "$MAJORITY" ]; then
@@ -83,8 +86,6 @@ is_confirmed() {
   if [ "$FAILOVER" = cluster ]; then cluster_confirms_self || waited $((10 * REQUEST_TIMEOUT)); return; fi
   # Sentinels that still resolve this node's old address may replace it.
   if waited $((10 * REQUEST_TIMEOUT + ${DNS_SECONDS:-0})); then return 0; fi
-  # A vote for an address, and not for a sentinel's ID, shows that a replica is standing in an election.
-  case $VOTES in *:*) return 1 ;; esac
   [ "$AGREED" = "$ME" ] && [ "$PRIMARY_DOUBTED" = no ]
 }
 

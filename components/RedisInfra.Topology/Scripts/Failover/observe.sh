@@ -26,9 +26,12 @@ observe_nodes() {
     if [ -n "${EMPTY-}" ] && has_more "$node" "$reply"; then AHEAD="$AHEAD $node"; fi
     if is_loading "$reply"; then LOADING="$LOADING $node" && continue; fi
     if holds_data "$reply"; then keys=yes; else keys=no; fi
-    STANDINGS="$STANDINGS $node $keys $(field "$reply" master_replid) $(aof_offset_of "$node" "$reply" || offset "$reply")"
+    STANDINGS="$STANDINGS $node $keys $(field "$reply" master_replid) $(known_offset "$node" "$reply")"
   done
 }
+
+# known_offset HOST:PORT INFO: prints the offset at which that node's data ends.
+known_offset() { aof_offset_of "$1" "$2" || offset "$2"; }
 
 # aof_offset_of HOST:PORT INFO: prints the offset in AOF_REPLID at which a restarted replica's AOF ended (aof-offset.sh). Fails if that is unknown, or the
 # replica has connected since.
@@ -58,23 +61,21 @@ observe_sentinels() {
 }
 
 # describe_sentinel SENTINEL [PRIMARY [REQUEST...]]: prints the nine arguments of add_sentinel, or nothing without a complete answer. A PING marks where each
-# reply ends. The vote is read last, so that it is never older than the rest.
+# reply ends. The order matters: an election shows first in the flags, then in the vote, and last in the name, so this cannot miss one.
 describe_sentinel() {
-  local sentinel="$1" primary="${2-}" reply vote=-/0 view
+  local sentinel="$1" primary="${2-}" reply vote
   reply=$({
     if [ $# -gt 2 ]; then shift 2 && "$@" "$sentinel"; fi
-    # Only GET-MASTER-ADDR-BY-NAME reports the new primary from the moment of its promotion.
-    printf '%s\n' 'PING =view' 'SENTINEL MYID' "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME" "SENTINEL MASTER $MASTER_NAME" 'PING =vote'
+    printf '%s\n' "SENTINEL MASTER $MASTER_NAME" 'PING =vote'
     [ -z "$primary" ] || vote_request "$primary" - 0
+    # Only GET-MASTER-ADDR-BY-NAME reports the new primary from the moment of its promotion.
+    printf '%s\n' 'PING =name' 'SENTINEL MYID' "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME"
   } 2>/dev/null | call "$sentinel") || return 0
   set -f
   set -- ${reply##*=vote}
-  if [ $# -eq 3 ]; then vote=${2#\*}/$3; elif [ -n "$primary" ]; then return 0; fi
-  view=${reply#*=view}
-  set -- $view
-  # A sentinel that began monitoring between two commands gave no address.
-  [ "${3-}" -gt 0 ] 2>/dev/null || return 0
-  set -- "$1" "$2:$3" $(pair "$view" ip port config-epoch flags last-ping-sent last-ok-ping-reply failover-state)
+  if [ $# -eq 7 ]; then vote=${2#\*}/$3 && shift 3; elif [ -z "$primary" ]; then vote=/0; else return 0; fi
+  [ $# -eq 4 ] || return 0
+  set -- "$2" "$3:$4" $(pair "$reply" ip port config-epoch flags last-ping-sent last-ok-ping-reply failover-state)
   [ $# -lt 8 ] || echo "$sentinel $1 $2 $3:$4 $5 $6,${9-} $7 $8 $vote"
 }
 

@@ -31,11 +31,12 @@ win_election() {
   if [ "$VOTE_EPOCH" -gt "$EPOCH" ] && within "$1/$VOTE_EPOCH" "$VOTES"; then ballot=$VOTE_EPOCH; fi
   may_elect "$2" "$ballot" || return 1
   observe_sentinels "$2" vote_request "$2" "$1" "$ballot"
-  has_majority "$1/$ballot" "$VOTES" && may_elect "$2" "$ballot" || return 1
+  has_majority "$1/$ballot" "$VOTES" && may_elect "$2" "$ballot" && is_still_vacant "$2" "$ballot" || return 1
   # A sentinel that names the candidate votes on the old primary no more, and keeps only the epoch of its last vote. If that is still the ballot, it has
   # helped no later election. With a majority of those, none can succeed.
   announce_primary "$1" "$ballot"
-  has_majority "/$ballot" "$VOTES"
+  # The announcement may have arrived although its replies did not.
+  has_majority "/$ballot" "$VOTES" || { observe_sentinels "$1" && has_majority "/$ballot" "$VOTES"; }
 }
 
 # may_elect DEAD_PRIMARY BALLOT: whether, in the last observe_sentinels, a majority has lost that primary and nobody else is replacing it. If an epoch lies
@@ -44,6 +45,15 @@ may_elect() {
   [ "$AGREED" = "$1" ] && [ "$NAMED" = "$1" ] && [ "$FAILING_OVER" = no ] && [ "$CUT_OFF" -ge "$MAJORITY" ] || return 1
   [ "$2" -eq $((EPOCH + 1)) ] || [ "$(count $ANSWERING)" = "$(count $SENTINELS)" ]
 }
+
+# is_still_vacant DEAD_PRIMARY BALLOT: whether that primary has not returned, and no earlier election has promoted a node. A primary that returns after this
+# sees the votes, and keeps its gate closed.
+is_still_vacant() (
+  if [ "$2" -gt $((EPOCH + 1)) ]; then observe_nodes $(without "$1" "$ORDER"); [ -z "$PRIMARIES$MISSING" ] || exit 1; fi
+  # A tenth of the usual timeout, because a dead container's address answers nothing.
+  REQUEST_TIMEOUT=$((REQUEST_TIMEOUT / 10)).$((REQUEST_TIMEOUT % 10))
+  [ "$1" = "$ME" ] || ! has_server "$1"
+)
 
 # next_epoch: prints the first epoch after all that the last observe_sentinels has seen.
 next_epoch() { echo $(((EPOCH > VOTE_EPOCH ? EPOCH : VOTE_EPOCH) + 1)); }

@@ -100,7 +100,7 @@ is_last_resort() (
   [ "$FAILOVER" != cluster ] || PEERS=$(shard_peers)
   read -r _ _ AOF_REPLID _ 2>/dev/null <"$AOF_RECORD" || AOF_REPLID=''
   # A replica that lost its offset in a restart cannot be compared. It must not leave the election to one that is known to be stale.
-  if holds_data "$1" && [ "$(aof_offset_of "$ME" "$1" || offset "$1")" -le 1 ]; then exit 0; fi
+  if holds_data "$1" && [ "$(known_offset "$ME" "$1")" -le 1 ]; then exit 0; fi
   observe_nodes "$ME" $PEERS
   [ -z "$LOADING" ] && [ "$(choose_candidate $REACHABLE)" = "$ME" ] || exit 1
   if holds_data "$1"; then exit 0; fi
