@@ -55,7 +55,7 @@ observe_sentinels() {
   local asked="$SENTINELS" sentinel
   [ $# -le 1 ] || asked=$ANSWERING
   set -- $(for sentinel in $asked; do describe_sentinel "$sentinel" "$@" & done; wait)
-  ANSWERING='' SENTINEL_IDS='' NAMES='' AGREED='' NAMED='' EPOCH=-1 FAILING_OVER=no HAS_LEADER=no WITNESSES=0 CUT_OFF=0 PRIMARY_DOUBTED=no VOTES='' VOTE_EPOCH=0
+  ANSWERING='' SENTINEL_IDS='' NAMES='' AGREED='' NAMED='' EPOCH=-1 FAILING_OVER=no HAS_LEADER=no WITNESSES=0 CUT_OFF=0 PRIMARY_DOUBTED=no VOTES='' VOTE_EPOCH=-1
   MAJORITY=$(($(count $SENTINELS) / 2 + 1))
   while [ $# -gt 0 ]; do add_sentinel "$@"; shift 9; done
 }
