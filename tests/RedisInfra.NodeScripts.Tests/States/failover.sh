@@ -107,6 +107,14 @@ state_may_be_replaced() {
   CLOSED_FOR=isolated; holds may_be_replaced
 }
 
+state_may_have_missed_election() {
+  observe_sentinels "$ME"; fails may_have_missed_election
+  FAILOVER=sentinel; holds may_have_missed_election
+  all_watch "$ME"; observe_sentinels "$ME"; fails may_have_missed_election
+  watches u:1 "$ME" '' 1; observe_sentinels "$ME"; holds may_have_missed_election
+  CLOCK=10; fails may_have_missed_election
+}
+
 state_is_confirmed() {
   FAILOVER=sentinel
   watches s:1 "$ME"; observe_sentinels "$ME"; fails is_confirmed
@@ -133,11 +141,12 @@ check_verdicts() {
   FAILOVER=sentinel; verdict unknown
   reports "$ME" role:slave; verdict unknown
   reports "$ME" role:master "$(recorded_entry lag=1)"; verdict isolated; verdict unconfirmed unconfirmed
-  PEERS=a:1; verdict confirmed; verdict confirmed isolated
+  PEERS=a:1; verdict confirmed; verdict isolated isolated
+  CLOCK=10; verdict confirmed isolated
   reports "$ME" role:master "$(recorded_entry state=wait_bgsave)"; verdict isolated
   cp "$REPLIES/full.txt" "$WORK/$ME"; verdict isolated
   tells "$ME" "$(sentinel_client a 0)" "$(sentinel_client b 0)" "$(recorded lone-primary)"; verdict confirmed; verdict superseded superseded
-  all_watch "$ME" a:1 1; verdict unconfirmed unconfirmed; verdict superseded superseded; verdict confirmed
+  CLOCK=0; all_watch "$ME" a:1 1; verdict unconfirmed unconfirmed; verdict superseded superseded; verdict confirmed
   all_watch "$ME"; verdict confirmed superseded; verdict confirmed unconfirmed
   cp "$REPLIES/full.txt" "$WORK/$ME"; verdict confirmed
   watches u:1 a:1; verdict confirmed

@@ -66,8 +66,7 @@ judge_role() {
   observe_sentinels "$ME"
   if [ "${NAMED:-$ME}" != "$ME" ] || [ "$FAILING_OVER" = yes ]; then
     echo superseded
-  elif [ -n "$CLOSED_FOR" ] && [ "$VOTE_EPOCH" -gt "$EPOCH" ] && ! waited $((10 * REQUEST_TIMEOUT)); then
-    # An election that began while this node was down may still promote another.
+  elif [ -n "$CLOSED_FOR" ] && may_have_missed_election; then
     echo "$CLOSED_FOR"
   elif [ "$CLOSED_FOR" = unconfirmed ]; then
     if is_confirmed; then echo confirmed; else echo unconfirmed; fi
@@ -79,6 +78,12 @@ judge_role() {
   else
     echo confirmed
   fi
+}
+
+# may_have_missed_election: whether the loop has just started, and the last observe_sentinels does not rule out an election that may still promote a node.
+may_have_missed_election() {
+  if [ "$FAILOVER" != sentinel ] || waited $((10 * REQUEST_TIMEOUT)); then return 1; fi
+  [ "$VOTE_EPOCH" -gt "$EPOCH" ] || [ "$AGREED" != "$ME" ]
 }
 
 # is_confirmed: whether the voters accept a primary that has just started, or have not objected in time. Takes the last observe_sentinels.
