@@ -46,6 +46,12 @@ internal sealed class FaultInjector(DeploymentUnderTest deployment, HostClock? c
                 return await PrimaryKill.RunAsync(deployment, step, kill => kill.WithSentinelAsync());
             case StepKind.PrimaryKilledWhileReplicaLags:
                 return await PrimaryKill.RunAsync(deployment, step, kill => kill.WhileReplicaLagsAsync());
+            case StepKind.PrimaryRestartedDuringElection:
+                return await PrimaryKill.RunAsync(deployment, step, kill => kill.ThenRestartAsync());
+            case StepKind.ReplicaKilledDuringElection:
+                return await PrimaryKill.RunAsync(deployment, step, kill => kill.ThenReplicaAsync());
+            case StepKind.FullPrimaryReplaced:
+                return await PrimaryKill.RunAsync(deployment, step, kill => kill.SuspendWhileFullAsync());
             case StepKind.ClockJump when clock is not null:
                 deployment.Ledger.AllowLoss(s_lossAfterClockJump);
                 return await clock.JumpAsync(random);

@@ -54,8 +54,21 @@ internal sealed class LocalNode(string directory)
 
     /// <summary>Restarts the node as an update does, with a switchover if it is a primary. Ignores a failure.</summary>
     /// <param name="searchPath">The PATH on which the node finds its server.</param>
-    public Task RestartAsync(string searchPath) =>
-        Tool.RunAsync("env", null, $"PATH={searchPath}", "sh", Path.Combine(Path.GetDirectoryName(directory)!, "bin", "local.sh"), "restart", directory);
+    public Task RestartAsync(string searchPath) => RunVerbAsync("restart", searchPath);
+
+    /// <summary>Starts the node if it has exited, as a container runtime would. It repairs nothing.</summary>
+    public Task ReviveAsync(string searchPath) => RunVerbAsync("revive", searchPath);
+
+    /// <summary>Kills the shells of the node's monitor loop, and leaves their supervisor running.</summary>
+    public async Task KillMonitorLoopAsync()
+    {
+        var shells = await Tool.RunAsync("pgrep", null, "-g", $"{Pid}", "-f", $"node.sh monitor-server {Pid}$");
+        if (shells.Length == 0)
+            throw new ScenarioFailedException($"{Name} has no monitor loop");
+        await Tool.RunAsync("kill", null, ["-KILL", .. shells.Split('\n', StringSplitOptions.RemoveEmptyEntries)]);
+    }
+
+    public async Task<bool> HasArmedMonitorLoopAsync() => (await AskAsync("CLIENT", "LIST")).Contains(":armed ", StringComparison.Ordinal);
 
     /// <summary>Returns the fields of INFO replication, or none if the node does not answer.</summary>
     public async Task<ILookup<string, string>> InfoAsync()
@@ -111,6 +124,9 @@ internal sealed class LocalNode(string directory)
 
         return $"damaged {Path.GetRelativePath(data, file)} ({kind})";
     }
+
+    private Task<string> RunVerbAsync(string verb, string searchPath) =>
+        Tool.RunAsync("env", null, $"PATH={searchPath}", "sh", Path.Combine(Path.GetDirectoryName(directory)!, "bin", "local.sh"), verb, directory);
 
     private string[] ClientOptions()
     {

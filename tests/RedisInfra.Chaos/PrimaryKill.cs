@@ -5,16 +5,22 @@ namespace RedisInfra.Chaos;
 /// <summary>
 /// Kills a shard's primary at a chosen moment, and then repairs the deployment. It fails if two nodes are ever writable together, or if the promoted
 /// replica lacks a write that a surviving replica has confirmed. It needs two replicas, and a deployment without TLS.
+/// After combined faults, each lost primary must have had only one successor, and the shard must return to its planned shape without an update.
 /// </summary>
 /// <param name="shard">The primary, followed by its replicas.</param>
-internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<LocalNode> shard, ShardWatch watch, Random random)
+internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<LocalNode> shard, ShardWatch watch, ExtraFaultInjector extraFaults, Random random)
 {
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(60);
+    /// <summary>A sentinel that was suspended starts no failover for 30 s, and a failed election takes as long again.</summary>
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(120);
 
     /// <summary>Long enough for a failover by timeout.</summary>
     private static readonly TimeSpan s_secondPromotionTimeout = TimeSpan.FromSeconds(15);
 
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan s_recoveryPause = TimeSpan.FromMilliseconds(250);
+
+    private TimeSpan _primaryLostAt;
+    private int _allowedSuccessors = 1;
 
     private LocalNode Primary => shard[0];
 
@@ -30,13 +36,14 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
         var tag = 0;
         await WaitUntilAsync(deployment, $"{shard[0].Name} to accept a write", async () => await shard[0].AskAsync("SET", $"{{{++tag}}}", "") is "OK\n");
         await using var watch = new ShardWatch(shard, $"{{{tag}}}", deployment.Ledger);
-        var kill = new PrimaryKill(deployment, shard, watch, random);
+        var kill = new PrimaryKill(deployment, shard, watch, new(deployment.Nodes, step.Extra, random), random);
         await kill.WaitForConfirmedWriteAsync();
         var outcome = await inject(kill);
 
         // The watch continues, because a killed primary could return as a second primary.
-        var up = await deployment.UpAsync(step.Settings);
-        if (up.ExitCode != 0)
+        if (step.CombinesFaults)
+            await kill.VerifyRecoveryAsync();
+        else if (await deployment.UpAsync(step.Settings) is { ExitCode: not 0 } up)
             throw new ScenarioFailedException($"{step}: {outcome}; up: {up}");
         await watch.EnsureSingleWriterAsync();
         return outcome;
@@ -46,7 +53,7 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
     {
         var replica = await DetachReplicaAsync();
         await WaitForConfirmedWriteAsync();
-        await deployment.KillAsync(Primary);
+        await KillPrimaryAsync();
         await replica.SignalAsync("CONT");
         return $"killed {Primary.Name} while {replica.Name} lagged; {await VerifyPromotionAsync()}";
     }
@@ -65,7 +72,7 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
         await replica.SignalAsync("CONT");
         await WaitUntilAsync(deployment, $"{replica.Name} to begin a full sync", async () =>
             (await replica.InfoAsync())["master_sync_in_progress"].Contains("1", StringComparer.Ordinal));
-        await deployment.KillAsync(Primary);
+        await KillPrimaryAsync();
         return $"killed {Primary.Name} during the full sync of {replica.Name}; {await VerifyPromotionAsync()}";
     }
 
@@ -76,7 +83,7 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
         var pausesBefore = await CountPausesAsync(connection);
         var restart = Primary.RestartAsync(deployment.SearchPath);
         await WaitUntilAsync(deployment, $"{Primary.Name} to pause writes", async () => await CountPausesAsync(connection) != pausesBefore);
-        await deployment.KillAsync(Primary);
+        await KillPrimaryAsync();
         var promotion = await VerifyPromotionAsync();
         await restart;
         return $"killed {Primary.Name} during its switchover; {promotion}";
@@ -84,9 +91,10 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
 
     public async Task<string> TwiceAsync()
     {
-        await deployment.KillAsync(Primary);
+        await KillPrimaryAsync();
         var first = await VerifyPromotionAsync();
         await deployment.KillAsync(first.Node);
+        _allowedSuccessors++;
 
         // The last replica may never have replicated from the second victim, and then need not be promoted.
         var second = await FindPromotionAsync(s_secondPromotionTimeout);
@@ -97,18 +105,59 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
     {
         var sentinels = deployment.Nodes.Running().Where(node => node.IsSentinel).ToList();
         var sentinel = sentinels[random.Next(sentinels.Count)];
-        await deployment.KillAsync(Primary, sentinel);
+        await KillPrimaryAsync(sentinel);
         return $"killed {Primary.Name} and {sentinel.Name}; {await VerifyPromotionAsync()}";
     }
 
-    private static async Task WaitUntilAsync(DeploymentUnderTest deployment, string awaited, Func<Task<bool>> condition)
+    public async Task<string> ThenRestartAsync()
+    {
+        await KillPrimaryAsync();
+        await Primary.ReviveAsync(deployment.SearchPath);
+        return $"killed {Primary.Name} and started it again";
+    }
+
+    public async Task<string> ThenReplicaAsync()
+    {
+        await KillPrimaryAsync();
+        await Task.Delay(random.Next(500));
+        // Of two replicas with the same offset, the first stands. It may have been promoted already.
+        await deployment.KillAsync(shard[1]);
+        _allowedSuccessors++;
+        return $"killed {Primary.Name} and then {shard[1].Name}";
+    }
+
+    /// <summary>No sentinel can connect to the full primary to demote it, so it has to stop the writes by itself.</summary>
+    public async Task<string> SuspendWhileFullAsync()
+    {
+        // A loop that restarts needs a free connection, so the server fills up only after that.
+        await extraFaults.BeginAsync(shard);
+        await WaitForArmedLoopsAsync();
+        using var client = Primary.Connect();
+        Promotion? promotion = null;
+        async Task ReplaceAsync()
+        {
+            await Primary.SignalAsync("STOP");
+            _primaryLostAt = deployment.Ledger.Now;
+            promotion = await VerifyPromotionAsync(except: Primary);
+            await Primary.SignalAsync("CONT");
+            await WaitUntilAsync(deployment, $"the replaced primary {Primary.Name} to refuse writes", async () =>
+                await client.AskAsync($"SET {watch.KeyOf(Primary)}:late x") is not "OK");
+            watch.Excuse(Primary);
+        }
+
+        if (await client.AskAsync("PING") != "PONG" || !await Overload.RefuseClientsAsync(Primary, () => deployment.Ledger.AllowLossDuringAsync(ReplaceAsync)))
+            throw new ScenarioFailedException($"{Primary.Name} does not answer");
+        return $"suspended {Primary.Name} at maxclients; {promotion}";
+    }
+
+    private static async Task WaitUntilAsync(DeploymentUnderTest deployment, string awaited, Func<Task<bool>> condition, TimeSpan? pause = null)
     {
         var deadline = deployment.Ledger.Now + s_timeout;
         while (!await condition())
         {
             if (deployment.Ledger.Now > deadline)
                 throw new ScenarioFailedException($"timed out waiting for {awaited}");
-            await Task.Delay(s_pause);
+            await Task.Delay(pause ?? s_pause);
         }
     }
 
@@ -128,6 +177,39 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
             return "closed"; // on a busy host, the switchover may already have demoted the node
         }
     }
+
+    private async Task KillPrimaryAsync(params LocalNode[] others)
+    {
+        await extraFaults.BeginAsync(shard);
+        await deployment.KillAsync([Primary, .. others]);
+        _primaryLostAt = deployment.Ledger.Now;
+    }
+
+    /// <summary>Starts the killed nodes, waits for the planned shape, and counts the nodes that have taken the primary's place.</summary>
+    private async Task VerifyRecoveryAsync()
+    {
+        await Task.WhenAll(shard.Select(node => node.ReviveAsync(deployment.SearchPath)));
+        await extraFaults.WaitForEndAsync();
+        var faultsEndedAt = deployment.Ledger.Now;
+        await WaitUntilAsync(deployment, "the shard to return to its planned shape", () => HasPlannedShapeAsync(faultsEndedAt), s_recoveryPause);
+        await WaitForArmedLoopsAsync();
+        var successors = await watch.WritersSinceAsync(_primaryLostAt);
+        if (successors.Count > _allowedSuccessors)
+            throw new ScenarioFailedException($"{string.Join(" and ", successors)} each accepted writes after {Primary.Name} was lost");
+    }
+
+    /// <summary>Whether one node has all the others as replicas, has accepted a write since that time, and is named by every sentinel.</summary>
+    private async Task<bool> HasPlannedShapeAsync(TimeSpan since)
+    {
+        var current = (await deployment.Nodes.ShardsAsync()).FirstOrDefault(nodes => nodes.Any(node => node.Name == Primary.Name));
+        if (current?.Count != shard.Count || watch.LastConfirmedBy(current[0]) < since.Ticks)
+            return false;
+        var views = await Task.WhenAll(deployment.Nodes.Running().Where(node => node.IsSentinel).Select(node => node.AskAsync("INFO", "sentinel")));
+        return views.All(view => view.Contains($"status=ok,address={current[0].Address},", StringComparison.Ordinal));
+    }
+
+    private Task WaitForArmedLoopsAsync() => Task.WhenAll(
+        shard.Select(node => WaitUntilAsync(deployment, $"the monitor loop of {node.Name} to be armed", node.HasArmedMonitorLoopAsync, s_recoveryPause)));
 
     private Task WaitForConfirmedWriteAsync()
     {
@@ -149,9 +231,9 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
     }
 
     /// <summary>Waits for a new primary, and checks that it is not behind the replica that confirmed the killed primary's last write.</summary>
-    private async Task<Promotion> VerifyPromotionAsync()
+    private async Task<Promotion> VerifyPromotionAsync(LocalNode? except = null)
     {
-        var promotion = await FindPromotionAsync(s_timeout) ?? throw new ScenarioFailedException($"no replica took over from {Primary.Name}");
+        var promotion = await FindPromotionAsync(s_timeout, except) ?? throw new ScenarioFailedException($"no replica took over from {Primary.Name}");
         var confirmed = watch.LastConfirmedBy(Primary);
         var found = 0L;
         await WaitUntilAsync(deployment, $"{promotion.Node.Name} to serve {watch.KeyOf(Primary)}", async () =>
@@ -162,12 +244,12 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
     }
 
     /// <returns>The shard's running primary, or null if there is none in time.</returns>
-    private async Task<Promotion?> FindPromotionAsync(TimeSpan timeout)
+    private async Task<Promotion?> FindPromotionAsync(TimeSpan timeout, LocalNode? except = null)
     {
         var began = deployment.Ledger.Now;
         while (deployment.Ledger.Now - began < timeout)
         {
-            foreach (var node in shard.Where(node => node.Pid is not null))
+            foreach (var node in shard.Where(node => node != except && node.Pid is not null))
             {
                 if ((await node.InfoAsync())["role"].Contains("master", StringComparer.Ordinal))
                     return new(node, deployment.Ledger.Now - began);

@@ -33,16 +33,36 @@ internal sealed record Scenario(int Seed, DeploymentSettings InitialSettings, Im
             20_000_002, "cluster",
             StepKind.PrimaryKilledWhileReplicaLags, StepKind.PrimaryKilledDuringFullSync, StepKind.PrimaryKilledDuringSwitchover,
             StepKind.PrimaryKilledTwice),
+        Combine(
+            20_000_003, "sentinel",
+            (StepKind.FullPrimaryReplaced, ExtraFaults.KilledLoops),
+            (StepKind.PrimaryKilledWhileReplicaLags, ExtraFaults.SilentSentinel),
+            (StepKind.PrimaryRestartedDuringElection, ExtraFaults.SilentSentinel)),
+        Combine(
+            20_000_004, "sentinel",
+            (StepKind.ReplicaKilledDuringElection, ExtraFaults.CpuLoad),
+            (StepKind.PrimaryKilledWhileReplicaLags, ExtraFaults.SilentMajority | ExtraFaults.CpuLoad),
+            (StepKind.PrimaryRestartedDuringElection, ExtraFaults.SilentMajority | ExtraFaults.KilledLoops),
+            (StepKind.PrimaryKilledTwice, ExtraFaults.SilentSentinel)),
+        Combine(
+            20_000_005, "cluster",
+            (StepKind.PrimaryRestartedDuringElection, ExtraFaults.CpuLoad),
+            (StepKind.PrimaryKilledWhileReplicaLags, ExtraFaults.KilledLoops),
+            (StepKind.ReplicaKilledDuringElection, ExtraFaults.CpuLoad),
+            (StepKind.FullPrimaryReplaced, ExtraFaults.KilledLoops)),
     ];
 
     public static Scenario Of(int seed) => Scripted.FirstOrDefault(scenario => scenario.Seed == seed) ?? Draw(seed);
 
+    private static Scenario Script(int seed, string topology, params StepKind[] kinds) =>
+        Combine(seed, topology, [.. kinds.Select(kind => (kind, ExtraFaults.None))]);
+
     /// <summary>Runs the steps on shards with two replicas and the default failover timeout.</summary>
-    private static Scenario Script(int seed, string topology, params StepKind[] kinds)
+    private static Scenario Combine(int seed, string topology, params (StepKind Kind, ExtraFaults Extra)[] steps)
     {
         var random = new Random(seed);
         var settings = new DeploymentSettings { Kind = topology, Persistence = "aof", FailoverSeconds = 5 };
-        return new(seed, settings, [.. kinds.Select(kind => new Step(kind, settings, random.Next(), Damage: null))]);
+        return new(seed, settings, [.. steps.Select(step => new Step(step.Kind, settings, random.Next(), Damage: null, step.Extra))]);
     }
 
     private static Scenario Draw(int seed)

@@ -14,6 +14,7 @@ internal sealed class ShardWatch : IAsyncDisposable
     private readonly ConcurrentQueue<WritablePeriod> _periods = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
+    private (string Node, TimeSpan Until) _excused;
 
     /// <param name="hashTag">A hash tag whose slot belongs to the shard.</param>
     public ShardWatch(IEnumerable<LocalNode> nodes, string hashTag, WriteLedger ledger)
@@ -28,13 +29,23 @@ internal sealed class ShardWatch : IAsyncDisposable
     /// <summary>The last number written to that node that a replica has confirmed, or 0.</summary>
     public long LastConfirmedBy(LocalNode node) => _confirmed.GetValueOrDefault(node.Name);
 
+    /// <summary>Excuses the writes that this node has accepted so far, because it could not know of its replacement.</summary>
+    public void Excuse(LocalNode node) => _excused = (node.Name, _ledger.Now);
+
+    /// <summary>Stops writing, and returns the nodes that have accepted a write since that time.</summary>
+    public async Task<IReadOnlyList<string>> WritersSinceAsync(TimeSpan time)
+    {
+        await StopAsync();
+        return [.. JudgedPeriods().Where(period => period.To > time).Select(period => period.Node).Distinct(StringComparer.Ordinal)];
+    }
+
     /// <summary>Stops writing, and fails if two nodes were writable at the same time.</summary>
     public async Task EnsureSingleWriterAsync()
     {
         await StopAsync();
         var overlaps =
-            from one in _periods
-            from other in _periods
+            from one in JudgedPeriods()
+            from other in JudgedPeriods()
             where one.Node != other.Node && one.From <= other.From && other.From < one.To
             select string.Create(CultureInfo.InvariantCulture, $"{one.Node} and {other.Node} both accepted writes at {other.From.TotalSeconds:0.00} s");
         if (overlaps.FirstOrDefault() is { } overlap)
@@ -46,6 +57,8 @@ internal sealed class ShardWatch : IAsyncDisposable
         await StopAsync();
         _stop.Dispose();
     }
+
+    private IEnumerable<WritablePeriod> JudgedPeriods() => _periods.Where(period => period.Node != _excused.Node || period.To > _excused.Until);
 
     private async Task StopAsync()
     {

@@ -5,11 +5,19 @@ namespace RedisInfra.Chaos;
 /// <param name="Settings">The deployment's settings from this step on.</param>
 /// <param name="RandomSeed">The seed for choices that are made while the step runs: the nodes, the file and the moment.</param>
 /// <param name="Damage">The damage that a damage step does to the primary. Null for a random choice.</param>
-internal sealed record Step(StepKind Kind, DeploymentSettings Settings, int RandomSeed, FileDamage? Damage)
+/// <param name="Extra">The faults that accompany the loss of a primary.</param>
+internal sealed record Step(StepKind Kind, DeploymentSettings Settings, int RandomSeed, FileDamage? Damage, ExtraFaults Extra = ExtraFaults.None)
 {
     /// <summary>Whether the step applies its settings with <c>redisinfra up</c>.</summary>
     public bool ChangesSettings => Kind is StepKind.Up or StepKind.UpKilled or StepKind.UpWhileNodesAreKilled or StepKind.UpWhileBusy
         or StepKind.UpAtMaxClients or StepKind.MigrationSourceKilled or StepKind.MigrationTargetKilled;
 
-    public override string ToString() => ChangesSettings ? $"{Kind} ({Settings})" : $"{Kind}";
+    public bool CombinesFaults => Extra != ExtraFaults.None;
+
+    public override string ToString() => this switch
+    {
+        { ChangesSettings: true } => $"{Kind} ({Settings})",
+        { CombinesFaults: true } => $"{Kind} with {Extra}",
+        _ => $"{Kind}",
+    };
 }

@@ -50,4 +50,13 @@ internal enum StepKind
 
     /// <summary>A primary is killed while one of its replicas lacks writes that the other has confirmed.</summary>
     PrimaryKilledWhileReplicaLags,
+
+    /// <summary>A primary is killed, and starts again while its replacement is being elected.</summary>
+    PrimaryRestartedDuringElection,
+
+    /// <summary>A primary is killed, and then a replica that may be standing for election.</summary>
+    ReplicaKilledDuringElection,
+
+    /// <summary>A primary at <c>maxclients</c> is suspended until it has been replaced.</summary>
+    FullPrimaryReplaced,
 }
