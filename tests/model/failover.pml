@@ -2,10 +2,10 @@
  * The fast failover beside the sentinels' own election. The primary OLD has died, and three sentinels watch it. The replica A stands for election, while a
  * sentinel tries to promote the replica B. Any request may be lost, late or unanswered, any process may pause between two steps, and any sentinel may restart.
  *
- * The model checks that at most one of the three nodes ever takes writes. Shell functions are in `backticks`. Names that begin with "sentinel" are from Redis'
+ * The model checks that at most one of the three nodes ever takes writes. Shell functions are in backticks. Names that begin with "sentinel" are from Redis'
  * sentinel.c. ModelTests.cs lists the -D switches and their results. To see a counterexample, run this on a copy in an empty directory:
  *
- *   spin -DWITHOUT=vote_majority -run failover.pml && spin -DWITHOUT=vote_majority -t -p failover.pml
+ *   spin -DWITHOUT=vote_majority -run -E failover.pml && spin -DWITHOUT=vote_majority -t -p failover.pml
  *
  * The model has no clock and no data, so it assumes or leaves out the following:
  * - Only one sentinel stands. Sentinel keeps its own leaders apart by time alone, with twice the failover-timeout.
