@@ -11,7 +11,8 @@
  * - Only one sentinel stands. Sentinel keeps its own leaders apart by time alone, with twice the failover-timeout.
  * - CUT_OFF and PRIMARY_DOUBTED never object, because a sentinel can take a live primary for lost, and a dead one for connected.
  * - The leader counts no vote that is cast after the old primary has started. -DLATE_LEADER shows that this limit is real.
- * - The timeouts after which `is_confirmed` opens the gate, and `decide_named_but_lacking` forces a promotion, do not expire.
+ * - The timeouts after which `judge_role` opens the gate, and `decide_named_but_lacking` forces a promotion, do not expire.
+ * - An old primary that runs answers `is_still_vacant` in time, and its gate opens only through `is_confirmed`.
  * - A restarted sentinel still has its file, and REPLICAOF does not arrive after its sender has given up.
  * - A script reads the sentinels in any order, but finishes with one before it reads the next. No epoch is higher than LAST_EPOCH.
  * - The choice by offset, switchovers, later failovers, clusters and progress are left to the tests on real servers.
@@ -58,7 +59,7 @@ inline take_writes(node) {
 
 /* ---- The sentinels ---- */
 
-/* sentinelVoteLeader. A sentinel votes only on the primary that it monitors, but also if that primary is up. */
+/* sentinelVoteLeader, without current_epoch, which only refuses more votes. A sentinel votes only on the primary that it monitors, but also if that primary is up. */
 inline request_vote(s, who, in_epoch) {
   if
   :: names[s] == OLD && vote_epoch[s] < in_epoch -> vote[s] = who; vote_epoch[s] = in_epoch
@@ -166,7 +167,7 @@ proctype stand(mtype candidate) {
     }
   od;
 
-  /* The data nodes are asked again, now that the votes are cast. */
+  /* `is_still_vacant` */
   safeguard(peer_recheck, ballot == 1 || writer != B);
   safeguard(primary_recheck, !old_runs);
 
@@ -174,6 +175,8 @@ proctype stand(mtype candidate) {
   do
   :: atomic { ask_next(); hello(s, candidate, ballot) };
     d_step { votes = votes + (names[s] == candidate && safeguard(last_vote, vote_epoch[s] == ballot)); s = 0 }
+  /* If replies are missing, `win_election` observes again. */
+  :: d_step { asked -> asked = 0; votes = 0 }
   /* `make_primary` */
   :: atomic { votes >= MAJORITY -> take_writes(candidate); asked = 0; votes = 0; ballot = 0; break }
   od;
@@ -189,9 +192,9 @@ proctype restart_primary() {
   d_step { writer == NOBODY -> old_runs = true };
   do
   :: atomic { answering < MAJORITY -> ask_next() };
+    /* `describe_sentinel` reads the flags, the vote and the name. A sentinel that has switched to another primary reports no vote on this one. */
     !failing_over(s) && names[s] == OLD;
-    /* A sentinel that has switched to another primary reports no vote on this one. */
-    names[s] != OLD || (WITHOUT == open_election -> vote[s] != A : vote_epoch[s] <= config_epoch[s]);
+    names[s] != OLD || safeguard(open_election, vote_epoch[s] <= config_epoch[s]);
     d_step { safeguard(name_read_last, names[s] == OLD) -> answering++; s = 0 }
   /* `set_write_gate` */
   :: atomic { answering == MAJORITY -> take_writes(OLD); asked = 0; break }
@@ -201,7 +204,7 @@ proctype restart_primary() {
 #endif
 }
 
-/* Two writers are a violation, so each run has two contenders. That keeps the search short. */
+/* A violation needs only two contenders, which keeps the search short. The thorough run has all three. */
 init {
   atomic {
 #if defined(RIVAL)
