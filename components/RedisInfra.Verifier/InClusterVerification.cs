@@ -28,7 +28,7 @@ internal static class InClusterVerification
         var verifier = new Verification.Verifier(TimeProvider.System, commands: commands);
         var failed = false;
         foreach (var check in await CheckAsync(verifier, deployment, stop))
-            failed |= Report(deployment, check.Name, check.Status, check.Detail);
+            failed |= Report(deployment, check.Name, check.Status, check.Warning is null ? check.Detail : $"{check.Detail}; warning: {check.Warning}");
         var census = await verifier.CountAsync(deployment, settles: false, stop);
         if (census is not null && new KeyLoss(deployment, census).Judge(before: null, recorded: null).Warning is { } warning)
             Console.WriteLine($"{deployment.Name}: {KeyLoss.Name}: warning: {warning}");

@@ -23,11 +23,26 @@ public sealed class DockerUpgradeTests
         var keys = Enumerable.Range(0, 200).Select(key => $"key-{key}").ToList();
         stack.Redis(Node, keys.Select(key => $"SET {key} {key}"));
         var outputs = await project.Outputs();
+        var started = stack.StartedAt(Node);
 
         project.Cli = TestProject.DefaultCli;
         await project.Up();
 
         ClientOutputs.AssertUnchanged(outputs, await project.Outputs());
         Assert.Equal(keys, stack.Redis(Node, keys.Select(key => $"GET {key}")));
+        await UntilOnlyTheNewLoopRuns(stack);
+
+        stack.Exec(Node, "sh", "-c", """for p in /proc/[0-9]*; do if grep -qs 'supervis[e]' "$p/cmdline"; then kill -KILL "${p##*/}" || :; fi; done""");
+        await project.Up();
+        await UntilOnlyTheNewLoopRuns(stack);
+        await project.Succeeds("preview", "--detailed-exitcode");
+        Assert.Equal(started, stack.StartedAt(Node));
     }
+
+    private static Task UntilOnlyTheNewLoopRuns(DockerStack stack) => Eventually.Equal((Armed: 1, Samplers: 1), () =>
+    {
+        var clients = stack.Redis(Node, ["CLIENT LIST"]);
+        int Count(string text) => clients.Count(client => client.Contains(text, StringComparison.Ordinal));
+        return (Count(":armed "), Count(" cmd=info "));
+    });
 }

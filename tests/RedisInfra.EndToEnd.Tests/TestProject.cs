@@ -129,6 +129,9 @@ internal sealed class TestProject : IAsyncDisposable
     public IReadOnlyList<int> DataServerIds() =>
         [.. Processes().Where(p => IsServer(p.Value) && !p.Value.Contains("[sentinel]", StringComparison.Ordinal)).Select(p => p.Key).Order()];
 
+    /// <summary>Returns the ids of the processes that run a verb of node.sh, with their subshells.</summary>
+    public IReadOnlyList<int> ScriptIds(string verb) => [.. Processes().Where(p => p.Value.Contains($"node.sh {verb} ", StringComparison.Ordinal)).Select(p => p.Key)];
+
     private static bool IsServer(string line) => line.Contains("redis-server 127.0.0.1:", StringComparison.Ordinal);
 
     /// <summary>Reads a file in a process's /proc directory.</summary>

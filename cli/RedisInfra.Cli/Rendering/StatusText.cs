@@ -25,7 +25,7 @@ internal static class StatusText
             ]);
         }
 
-        var problems = deployments.SelectMany(d => d.Problems.Select(problem => new Markup($"[red]{Markup.Escape($"{d.Name}: {problem}")}[/]")));
+        var problems = deployments.SelectMany(ProblemLines);
         var healthy = deployments.Where(d => d.Problems.IsEmpty).Select(HealthyLine);
         var services = deployments.SelectMany(d => ServiceLines(d.Service).Select(line => new Text($"{d.Name}: {line}")));
         var backups = deployments.Where(d => d.LastBackup is not null || d.BackupNote is not null).Select(d => BackupLine(d, now));
@@ -49,6 +49,12 @@ internal static class StatusText
         string?[] parts = [deployment.LastBackup is { } at ? DisplayText.Age(now - at) : null, deployment.BackupNote];
         return new($"{deployment.Name}: age of the last good backup: {string.Join("; ", parts.OfType<string>())}");
     }
+
+    private static IEnumerable<Markup> ProblemLines(DeploymentStatus deployment) =>
+    [
+        .. deployment.Warnings.Select(warning => new Markup($"[yellow]{Markup.Escape($"warning: {deployment.Name}: {warning}")}[/]")),
+        .. deployment.Problems.Select(problem => new Markup($"[red]{Markup.Escape($"{deployment.Name}: {problem}")}[/]")),
+    ];
 
     private static Markup HealthyLine(DeploymentStatus deployment)
     {

@@ -12,6 +12,9 @@ namespace RedisInfra.Topology;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class AlertRules
 {
+    /// <summary>The command that a data node's monitor loop sends with each sample while it is armed, as the server's statistics name it.</summary>
+    internal const string HeartbeatCommand = "client|getredir";
+
     private const long DefaultMaxClients = 10_000;
 
     // In the expressions, `d` is the deployment, and `d["metric"]` is the PromQL selector for that metric of its nodes.
@@ -95,6 +98,13 @@ public static class AlertRules
             Summary: "{{ humanize $value }} sentinels are healthy, fewer than configured")
         {
             Applies = d => d.Shape.Sentinels > 0,
+        },
+        new(
+            "RedisProtectionOff", Warning, Minutes: 5,
+            Expression: (d, _) => LoadedWithoutHeartbeat(d),
+            Summary: "the monitor loop of {{ $labels.node }} is not armed, or is from an earlier release; run `up`, or `restart` on Kubernetes")
+        {
+            Applies = d => d.Replicas > 0,
         },
         new(
             "RedisMemoryHigh", Warning, Minutes: 10,
@@ -242,6 +252,13 @@ public static class AlertRules
     private static string AnyNodeUp(WatchedDeployment d) => $"count({d["redis_up"]} == 1) > 0";
 
     private static string Primaries(WatchedDeployment d) => d["redis_instance_info", "role=\"master\""];
+
+    // Only data nodes have these metrics.
+    private static string LoadedWithoutHeartbeat(WatchedDeployment d)
+    {
+        var heartbeats = d["redis_commands_total", $"cmd=\"{HeartbeatCommand}\""];
+        return $"{d["redis_loading_dump_file"]} == 0 unless on (node) rate({heartbeats}[5m]) > 0";
+    }
 
     private static string MaxMemoryUsageAbove(WatchedDeployment d, int threshold) =>
         $"100 * {d["redis_memory_used_bytes"]} / ({d["redis_memory_max_bytes"]} > 0) > {threshold}";

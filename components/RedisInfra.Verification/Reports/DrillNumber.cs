@@ -48,7 +48,7 @@ public sealed record DrillNumber(string Name, string Title, string Meaning, bool
         new("directLost", "Direct, lost", "Writes accepted on a raw connection that could not be read back", IsTime: false, d => d.DirectLost);
 
     public static DrillNumber Confirmed { get; } =
-        new("confirmed", "Confirmed", "Writes that a replica confirmed", IsTime: false, d => d.Confirmed);
+        new("confirmed", "Confirmed", "Writes that all replicas confirmed", IsTime: false, d => d.Confirmed);
 
     public static DrillNumber ConfirmedLost { get; } =
         new("confirmedLost", "Confirmed, lost", "Confirmed writes that could not be read back", IsTime: false, d => d.ConfirmedLost);

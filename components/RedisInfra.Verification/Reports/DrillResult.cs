@@ -48,7 +48,7 @@ public sealed record DrillResult
     /// <summary>Writes acknowledged on a raw connection that could not be read back. These are the writes that a replaced primary loses.</summary>
     public long? DirectLost { get; init; }
 
-    /// <summary>Writes on raw connections that a replica confirmed (<c>WAIT 1</c>).</summary>
+    /// <summary>Writes on raw connections that all planned replicas confirmed with <c>WAIT</c>.</summary>
     public long? Confirmed { get; init; }
 
     /// <summary>Confirmed writes that could not be read back.</summary>

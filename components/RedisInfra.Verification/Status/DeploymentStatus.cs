@@ -28,6 +28,9 @@ public sealed record DeploymentStatus
     /// <summary>The differences from the plan, one sentence each.</summary>
     public ImmutableArray<string> Problems { get; init; } = [];
 
+    /// <summary>Findings that do not make the deployment unhealthy, such as a monitor loop from an earlier release.</summary>
+    public ImmutableArray<string> Warnings { get; init; } = [];
+
     /// <summary>The <see cref="Problems"/> that affect applications but leave the deployment redundant, such as a primary that is out of memory.</summary>
     [JsonIgnore]
     public ImmutableArray<string> ServiceProblems { get; init; } = [];

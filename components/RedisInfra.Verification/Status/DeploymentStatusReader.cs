@@ -3,9 +3,12 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Reads the current status of each node. Unlike the checks, it writes nothing and does not wait for the deployment to settle.</summary>
+/// <summary>Reads the current status of each node. Unlike the checks, it writes nothing and waits only for monitor loops that do not report.</summary>
 internal static class DeploymentStatusReader
 {
+    // A monitor loop reconnects after each change of role, which takes seconds on a slow host.
+    private static readonly TimeSpan s_reconnectTimeout = TimeSpan.FromSeconds(12);
+
     public static async Task<DeploymentStatus> ReadAsync(VerificationContext context)
     {
         var deployment = context.Deployment;
@@ -14,7 +17,7 @@ internal static class DeploymentStatusReader
             return await WithStateAsync(WithPrimariesAsync(status, context), context);
         if (!deployment.ReachableFromHere)
             return status with { Problems = ["its nodes can't be queried from here"] };
-        var readings = await NodeReading.OfAllAsync(context);
+        var (readings, protection) = await ReadNodesAsync(context);
         var problems = new StatusProblems(context, readings);
         var nodeProblems = problems.OfNodesAsync();
         var serviceProblems = problems.OfServiceAsync();
@@ -25,8 +28,9 @@ internal static class DeploymentStatusReader
         {
             Nodes = WithReplicationLag(deployment, [.. readings.Select(StatusOf)]),
             Failovers = sentinels.Max(s => s.Failovers),
-            Problems = [.. allProblems.Distinct(StringComparer.Ordinal)],
-            ServiceProblems = await serviceProblems,
+            Problems = [.. allProblems.Concat(protection.Problems).Distinct(StringComparer.Ordinal)],
+            ServiceProblems = [.. await serviceProblems, .. protection.Problems], // a restart repairs a loop, and so must not wait for one
+            Warnings = protection.Warnings,
         };
     }
 
@@ -66,6 +70,19 @@ internal static class DeploymentStatusReader
             },
             Problems = [.. new StatusProblems(context, readings).OfManagedPrimaries(), .. unfinished],
         };
+    }
+
+    private static async Task<(NodeReading[] Readings, ProtectionReport Protection)> ReadNodesAsync(VerificationContext context)
+    {
+        static bool IsSettled(ProtectionReport report) => !report.Has(MonitorState.Stopped) && !report.Has(MonitorState.Absent);
+
+        var readings = await NodeReading.OfAllAsync(context);
+        var answering = readings.Where(r => r.Info is not null).Select(r => r.Node).ToList();
+        var protection = await ProtectionReport.ReadAsync(context, answering, IsSettled, TimeSpan.Zero);
+        if (IsSettled(protection))
+            return (readings, protection);
+        protection = await ProtectionReport.ReadAsync(context, answering, IsSettled, s_reconnectTimeout);
+        return (await NodeReading.OfAllAsync(context), protection); // the roles may have changed during the wait
     }
 
     private static NodeStatus StatusOf(NodeReading reading) => reading switch

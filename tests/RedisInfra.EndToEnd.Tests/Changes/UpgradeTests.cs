@@ -52,7 +52,7 @@ public sealed class UpgradeTests
         await VerifyRunsEveryReleasedCheck(project);
         await ThePlanOpens(project);
         await GuardsHold(project, hasRecord: release != Release.First);
-        await project.Up();
+        await TheUpdateReplacesTheMonitorLoops(project);
 
         await AssertClientsNoticeNothing(project, outputs);
         await ForEachDeployment(outputs, async database => Assert.True(await database.KeyExistsAsync(WrittenAfterBackup)));
@@ -162,6 +162,20 @@ public sealed class UpgradeTests
         Assert.Superset(released, Checks(Read(project, "report.json")).ToHashSet());
     }
 
+    private static async Task TheUpdateReplacesTheMonitorLoops(TestProject project)
+    {
+        var loops = project.ScriptIds("monitor-server").Concat(project.ScriptIds("attend")).ToList();
+        Assert.NotEmpty(loops);
+        var before = await project.Run("status");
+        Assert.True(before.ExitCode == 0 && before.Output.Contains("[protection-outdated]", StringComparison.Ordinal), before.ToString());
+
+        await project.Up();
+
+        await Eventually.TrueAsync(() => !project.Processes().Keys.Intersect(loops).Any());
+        var after = await project.Run("status");
+        Assert.True(after.ExitCode == 0 && !after.Output.Contains("[protection-", StringComparison.Ordinal), after.ToString());
+    }
+
     /// <summary>The first release wrote no deployment record, and a preview must not write one.</summary>
     private static async Task GuardsHold(TestProject project, bool hasRecord)
     {
@@ -199,7 +213,7 @@ public sealed class UpgradeTests
             promotion["differences"]!.AsArray().Select(d => $"{d!["deployment"]} {d["path"]} {d["from"]} {d["to"]}").Order());
     }
 
-    /// <summary>Until their restart, the servers and their monitor loops are still those that the released scripts started.</summary>
+    /// <summary>Until their restart, the servers are still those that the released scripts started.</summary>
     private static async Task NewScriptsChangeAndRestartOldServers(TestProject project, JsonNode outputs, IReadOnlyList<int> oldServers)
     {
         await project.Succeeds("up", "--skip-drills", "-c", "redisinfra:defaults.redis.hz=20");

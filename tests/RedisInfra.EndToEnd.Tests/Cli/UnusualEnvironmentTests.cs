@@ -170,7 +170,7 @@ public sealed class UnusualEnvironmentTests
     {
         await using var project = new TestProject(LocalStacks.Standalone);
         await project.Succeeds("up");
-        var before = project.Processes().Keys.Order().ToList();
+        var before = project.ServerIds();
         var state = await File.ReadAllBytesAsync(project.StateFile);
         foreach (var length in new[] { 0, state.Length / 2, state.Length - 2 })
         {
@@ -185,7 +185,7 @@ public sealed class UnusualEnvironmentTests
 
         File.Copy(project.StateFile + ".bak", project.StateFile, overwrite: true);
         await project.Succeeds("up");
-        Assert.Equal(before, project.Processes().Keys.Order());
+        Assert.Equal(before, project.ServerIds());
     }
 
     [RedisFact(Effort.Ci)]

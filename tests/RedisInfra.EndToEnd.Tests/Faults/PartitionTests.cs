@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.EndToEnd.Tests;
 
@@ -60,6 +62,9 @@ public sealed class PartitionTests
             """);
         await project.Up();
         await RequirePartitions(project, node);
+        // The loops that an update starts are outside their server's session, and must still be on its side of the partition.
+        await Host.Signal("KILL", project.ScriptIds("supervise"));
+        await project.Up();
 
         var report = Path.Combine(project.Root, "report.json");
         await project.Succeeds("verify", "--drill", "partition", "--json", report, "--json-schema", "2");
@@ -81,13 +86,15 @@ public sealed class PartitionTests
             """);
         await project.Up();
         await RequirePartitions(project);
-        foreach (var (pid, _) in project.Processes().Where(process => process.Value.Contains("monitor-server", StringComparison.Ordinal)))
-            await Host.Run("kill", "-STOP", $"{pid}");
+        var deployment = RunningDeployment.FromJson((await project.Outputs())["targets"]!["sessions"]!.ToString());
+        await Host.Signal("STOP", project.ScriptIds("supervise"));
+        await Host.Signal("STOP", project.ScriptIds("monitor-server"));
 
-        var verified = await project.Run("verify", "--drill", "partition");
+        // `verify` might not reach the drill, because its protection check notices the stopped loops.
+        var drill = await new Verification.Verifier(TimeProvider.System).DrillAsync(deployment, DrillKind.Partition, CancellationToken.None);
 
-        Assert.Equal(1, verified.ExitCode);
-        Assert.Contains("two nodes accepted writes", verified.ToString(), StringComparison.Ordinal);
+        Assert.Equal(VerificationStatus.Failed, drill.Status);
+        Assert.Contains("two nodes accepted writes", drill.Detail, StringComparison.Ordinal);
     }
 
     [RedisFact(Effort.Thorough)]

@@ -40,6 +40,8 @@ public sealed class AlertTests
             .Set("up", First, "1x40 0")),
         ("RedisNoQuorum", s => s.Set("redis_sentinel_master_ckquorum_status", "orders-sentinel-0", "1x40 0")),
         ("RedisSentinelMissing", s => s.Set("redis_sentinel_master_ok_sentinels", "orders-sentinel-0", "3x40 2")),
+        ("RedisProtectionOff", s => s.Set("redis_commands_total", Second, "0+30x40 1200", Series.Heartbeat)),
+        ("RedisProtectionOff", s => s.Set("redis_commands_total", Second, "_", Series.Heartbeat)), // a loop of an earlier release
         ("RedisMemoryHigh", s => s.Set("redis_memory_used_bytes", First, "10000000x40 51000000")),
         ("RedisMemoryFull", s => s.Set("redis_memory_used_bytes", First, "10000000x40 55000000")),
         ("RedisMemoryLimit", s => s.Set("redis_memory_used_rss_bytes", First, "10000000x40 130000000")),
@@ -159,6 +161,8 @@ public sealed class AlertTests
                     var switchover = new Series(plan)
                         .SetPrimary(First, until: 40)
                         .SetPrimary(Second, from: 40)
+                        .Set("redis_loading_dump_file", First, "0x40 1x30 0")
+                        .Set("redis_commands_total", First, "0+30x40 stale _x30 0+30", Series.Heartbeat)
                         .Set("redis_uptime_in_seconds", First, "100000x40 0+30");
                     tests.Add(Test(switchover, alert: null));
                 }

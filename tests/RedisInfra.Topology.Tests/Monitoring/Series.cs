@@ -6,6 +6,8 @@ namespace RedisInfra.Topology.Tests.Monitoring;
 /// <summary>Builds a deployment's exporter metrics in promtool's series notation, with a sample every 30 s for 90 minutes.</summary>
 internal sealed class Series
 {
+    public const string Heartbeat = "cmd=\"client|getredir\"";
+
     private const int Samples = 180;
 
     private readonly SortedDictionary<string, string> _values = new(StringComparer.Ordinal);
@@ -98,6 +100,7 @@ internal sealed class Series
             Set(metric, node.Name, values);
         }
 
+        Set("redis_commands_total", node.Name, "0+30", Heartbeat);
         Set("redis_db_keys", node.Name, "1000", "db=\"db0\"");
         foreach (var (metric, values) in new[]
         {

@@ -129,7 +129,7 @@ public sealed class StatusTests
         Assert.Equal(status.Problems[0], Assert.Single(status.ServiceProblems));
     }
 
-    private static FakeNodes Healthy() => Deployments.Healthy()
+    internal static FakeNodes Healthy() => Deployments.Healthy()
         .Answer("* INFO", Deployments.ReplicaInfo).Answer("d-0 INFO", Deployments.PrimaryInfo).Answer("d-2 INFO", Deployments.PrimaryInfo)
         .Answer($"* EVAL {WriteHealth.Probe} 0", "1");
 

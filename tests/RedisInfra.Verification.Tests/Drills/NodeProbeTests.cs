@@ -4,15 +4,16 @@ namespace RedisInfra.Verification.Tests;
 public sealed class NodeProbeTests
 {
     [Theory]
-    [InlineData("+OK", ":1", true)]
+    [InlineData("+OK", ":2", true)]
+    [InlineData("+OK", ":1", false)]
     [InlineData("+OK", ":0", false)]
     [InlineData("+OK", "-ERR WAIT cannot be used with replica instances", false)]
-    [InlineData("-READONLY You can't write against a read only replica.", ":1", false)]
-    [InlineData("-MOVED 1 127.0.0.1:7000", ":1", false)]
-    public async Task A_write_counts_when_the_node_took_it_and_a_replica_has_it(string set, string wait, bool counts)
+    [InlineData("-READONLY You can't write against a read only replica.", ":2", false)]
+    [InlineData("-MOVED 1 127.0.0.1:7000", ":2", false)]
+    public async Task A_write_counts_when_the_node_took_it_and_all_replicas_have_it(string set, string wait, bool counts)
     {
-        var connection = new Connection(words => words[0] is "SET" ? set : wait);
-        var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", confirms: true, TimeProvider.System), connection);
+        var connection = new Connection(words => words is ["WAIT", "2", _] ? wait : set);
+        var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 2, TimeProvider.System), connection);
         Assert.Equal(counts, writes.Any(w => w.Outcome == WriteOutcome.Acknowledged));
         Assert.Equal(set is "+OK", writes.Count > 0); // a write that may have been applied is logged for deletion
     }
@@ -28,7 +29,7 @@ public sealed class NodeProbeTests
             dropped = true;
             throw new IOException("the connection was closed");
         });
-        var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", confirms: false, TimeProvider.System), connection);
+        var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 0, TimeProvider.System), connection);
         Assert.Equal(WriteOutcome.Failed, writes.Single(w => w.Key == "keys:d-0:0").Outcome);
         Assert.Contains(writes, w => w.Outcome == WriteOutcome.Acknowledged);
         Assert.Equal(2, connection.Dialled);
@@ -39,7 +40,7 @@ public sealed class NodeProbeTests
     {
         var answers = new Queue<string?>(["+OK", null, "-NOREPLICAS Not enough good replicas to write."]);
         var connection = new Connection(_ => (answers.Count > 1 ? answers.Dequeue() : answers.Peek()) ?? throw new TimeoutException());
-        var probe = new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", confirms: false, TimeProvider.System);
+        var probe = new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 0, TimeProvider.System);
         var writes = await RunAsync(probe, connection);
         Assert.Equal([WriteOutcome.Acknowledged, WriteOutcome.Failed], writes.Select(w => w.Outcome));
         Assert.True(probe.Log.RefusedAt > writes[1].Ended);

@@ -7,6 +7,8 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Sample deployments, and fake nodes that reply as healthy nodes do.</summary>
 internal static class Deployments
 {
+    public const string ArmedMonitor = "id=7 name=redisinfra-monitor:1:armed age=90 idle=1 cmd=client|setname user=operator\n";
+
     public static string PrimaryInfo { get; } = RecordedReplies.Info("primary", "offset=90 lag=1 master_repl_offset:100");
 
     public static string ReplicaInfo { get; } = RecordedReplies.Info("replica", "slave_repl_offset:90");
@@ -71,6 +73,7 @@ internal static class Deployments
     public static FakeNodes Healthy() => Clustered(new FakeNodes()
         .Answer("* PING", "PONG")
         .Answer("* ECHO there", "there")
+        .Answer("* CLIENT LIST TYPE normal", ArmedMonitor)
         .Answer("* INFO replication", ReplicaInfo)
         .Answer("d-0 INFO replication", PrimaryInfo)
         .Answer("d-2 INFO replication", PrimaryInfo)

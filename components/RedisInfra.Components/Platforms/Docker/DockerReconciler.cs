@@ -30,14 +30,16 @@ internal sealed class DockerReconciler(PlatformRequest request, RedisPlan plan, 
     /// <returns>The Command's <see cref="CommandRevision"/>.</returns>
     public Output<string> Extend(DockerCommand form, string onFailure, IEnumerable<Container> containers)
     {
+        var protection = new DockerProtection(plan, platform);
         var script = Script(
+            ("protect_nodes", protection.Repair),
             ("nodes", string.Join('\n', plan.Nodes.Select(node => $"{_names.Node(node.Name)} {(platform.UsesLoopback ? "" : platform.EndpointOf(plan, node))}"))),
             ("helpers", $"{(plan.Exporter is null ? "" : _names.Exporter)} {(plan.UiPort is null ? "" : _names.Ui)}"));
         var isPublished = platform.LoopbackOf(plan) is { } loopback ? $"{loopback.Probe} && " : "";
 
         // The stored revision need not be deleted first: a revert uploads the files again, with a container that has a new id.
         var inputs = Output.All(containers.Select(container => container.Id)).Apply(ids => $"{script} {string.Join(' ', ids)}");
-        var revision = CommandRevision.Of(inputs, Run(script, "revision"), isPublished + Run(script, "reconciled"));
+        var revision = CommandRevision.Of(inputs, Run(script, "revision"), $"{isPublished}{Run(script, "reconciled")} && {protection.Probe}");
         form.Apply = $"{Run(script, "reconcile")} {onFailure}";
         form.Environment.Add(CommandRevision.Variable, revision);
         return revision;

@@ -188,14 +188,16 @@ internal sealed class DockerResources
         var first = _names.Node(_plan.Nodes[0].Name);
         string Verb(string verb) => _platform.Command($"exec --env NODE_HOME={DockerNames.FormHome} {first} sh {DockerNames.Script} {verb}");
         var onFailure = $"|| {{ {Diagnose()} >&2; exit 1; }}";
-        var args = new DockerCommand($"{Verb("form")} {onFailure}")
+        var protection = new DockerProtection(_plan, _platform);
+        var probe = $"{Verb("formed")} && {protection.Probe}";
+        var args = new DockerCommand($"{protection.Repair}\n{Verb("form")} {onFailure}")
         {
             // This runs before the nodes are deleted. Docker would kill a node that cannot save, and its retained volume would lack the unsaved data.
             Delete = $"[ \"${{{EngineHints.DeletesData}-}}\" = true ] || ({_checks.AllSavable}) "
                 + $"|| {{ echo 'fix the error above, or discard the data with --delete-data (with Pulumi {EngineHints.DeletesData}=true)' >&2; exit 1; }}",
             Environment =
             {
-                [EngineHints.Probe] = _loopback is null ? Verb("formed") : $"{_loopback.Probe} && {Verb("formed")}",
+                [EngineHints.Probe] = _loopback is null ? probe : $"{_loopback.Probe} && {probe}",
                 // A change to any node runs this Command again, which reconciles the whole deployment.
                 [PlanVariable] = PlanText(),
             },

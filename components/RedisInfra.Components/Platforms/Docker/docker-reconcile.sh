@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154
 # What an update and a destroy need under the Pulumi engine. DockerReconciler puts the variables, and a docker function for the right daemon, before this.
 #
-#   reconcile    bring the planned containers back, form the deployment, stop the dropped nodes, and store $REDISINFRA_REVISION
+#   reconcile    bring the planned containers and their supervisors back, form the deployment, stop the dropped nodes, and store $REDISINFRA_REVISION
 #   reconciled   exit 0 if reconcile has nothing to do, else say why
 #   revision     print the stored revision
 #   claim        store and print an id that entitles this Command to sweep
@@ -69,6 +69,7 @@ stopped_helpers() {
 reconcile() {
   local dropped name state
   recover_nodes
+  eval "$protect_nodes"
   in_first_node form
   # Pulumi deletes dropped nodes only after the program's checks, and the checks must see the final deployment. A dropped node leaves as it stops.
   dropped=$(dropped_nodes)

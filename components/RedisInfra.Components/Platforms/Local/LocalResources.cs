@@ -1,3 +1,4 @@
+using System.Globalization;
 using Pulumi;
 using Pulumi.Command.Local;
 using RedisInfra.Topology;
@@ -48,8 +49,8 @@ internal sealed class LocalResources(
             UpdateVerb = verb,
             Delete = layout.Script("dissolve", LocalLayout.Form),
             Probe = layout.Script(probe, LocalLayout.Form),
-            // A change to any node runs this Command again, which reconciles the whole deployment.
-            Environment = [("REDISINFRA_PLAN", fingerprint)],
+            // A change to any node runs this Command again, which reconciles the whole deployment. So does a new revision of the monitor loop.
+            Environment = [("REDISINFRA_PLAN", fingerprint), ("REDISINFRA_MONITOR", NodeScripts.MonitorRevision.ToString(CultureInfo.InvariantCulture))],
             RunsAgainAfter = [.. nodes.SelectMany(node => node.Revision is null ? [] : new[] { node.Revision, node.Resource.Stdout })],
         };
         return _commands.Register(form, [scripts, .. nodes.Select(node => node.Resource)]);

@@ -9,8 +9,8 @@
 #   probe       trim the log, and fail unless the process is running and its configuration files are complete
 #
 # The whole deployment, with its `form` directory as HOME:
-#   form        start the nodes that have exited, then bootstrap or reconcile the deployment
-#   formed      fail unless the deployment matches the plan
+#   form        start the supervisors and nodes that have exited, then bootstrap or reconcile the deployment
+#   formed      fail unless the deployment matches the plan, and every node has a supervisor
 #   reconcile   `form` for the Pulumi engine: also recover every node first, and retire the unplanned nodes afterwards
 #   reconciled  `formed` for the Pulumi engine: also fail if a node still has to be retired
 #   dissolve    mark the deployment as being destroyed, and delete HOME and the deployment record
@@ -60,6 +60,8 @@ DEPLOYMENT_DIR=${NODE_HOME%/*}
 . "$BIN_DIR/dropped.sh"
 # shellcheck source-path=SCRIPTDIR source=reconcile.sh
 . "$BIN_DIR/reconcile.sh"
+# shellcheck source-path=SCRIPTDIR source=protection.sh
+. "$BIN_DIR/protection.sh"
 
 # exporter: replaces this shell with the Prometheus exporter that conf/exporter.env describes.
 exporter() {
@@ -203,9 +205,10 @@ update() {
   esac
 }
 
-# form: starts the nodes that the deployment needs, then bootstraps or reconciles it.
+# form: starts the supervisors and nodes that the deployment needs, then bootstraps or reconciles it.
 form() {
   rm -f "$DEPLOYMENT_DIR/dissolved"
+  protect_nodes
   revive_planned
   start_dropped_slot_owners
   sh "$BIN_DIR/node.sh" form
@@ -256,8 +259,8 @@ case $VERB in
   retire) retire ;;
   form) form ;;
   reconcile) recover_nodes; form; retire_dropped ;;
-  reconciled) none_dropped; exec sh "$BIN_DIR/node.sh" formed ;;
-  formed) exec sh "$BIN_DIR/node.sh" formed ;;
+  reconciled) none_dropped; sh "$BIN_DIR/node.sh" formed; all_protected ;;
+  formed) sh "$BIN_DIR/node.sh" formed; all_protected ;;
   dissolve) touch "$DEPLOYMENT_DIR/dissolved"; rm -rf "$NODE_HOME" "$DEPLOYMENT_DIR/record.json" ;;
   *) log "unknown verb $VERB"; exit 2 ;;
 esac

@@ -75,9 +75,10 @@ delete_cgroup() {
   done
 }
 
-# processes: prints the IDs of the node's processes. Its server is their session leader.
+# processes: prints the IDs of the node's processes. Its server is their session leader, unless an update started them (protection.sh).
 processes() {
   local stat line
+  grep -lszxF "REDISINFRA_SERVER=$PID" /proc/[0-9]*/environ | sed 's/[^0-9]//g'
   for stat in /proc/[0-9]*/stat; do
     { read -r line <"$stat"; } 2>/dev/null || continue
     # shellcheck disable=SC2086

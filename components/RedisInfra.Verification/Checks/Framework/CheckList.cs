@@ -20,6 +20,7 @@ internal static class CheckList
         new UsersCheck(),
         new ConfigurationCheck(),
         new PersistenceCheck(),
+        new ProtectionCheck(),
         new ReadWriteCheck(),
         new ExporterCheck(),
     ];

@@ -8,8 +8,8 @@ namespace RedisInfra.Verification;
 /// library.
 /// </summary>
 /// <param name="connect">Opens the connection.</param>
-/// <param name="confirms">Whether a write counts as acknowledged only after a replica confirms it (<c>WAIT 1</c>).</param>
-internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> connect, string keyPrefix, bool confirms, TimeProvider time)
+/// <param name="replicas">How many replicas must confirm a write (<c>WAIT</c>) before it counts as acknowledged.</param>
+internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> connect, string keyPrefix, int replicas, TimeProvider time)
 {
     /// <summary>A write without a reply in this time counts as failed.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(500);
@@ -53,7 +53,7 @@ internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> con
         try
         {
             answer = await connection.AskAsync("SET", key, key, "EX", s_expiry).WaitAsync(Timeout, time);
-            if (answer is "+OK" && (!confirms || await IsConfirmedByReplicaAsync(connection)))
+            if (answer is "+OK" && (replicas == 0 || await IsConfirmedAsync(connection)))
                 outcome = WriteOutcome.Acknowledged;
         }
         finally
@@ -66,9 +66,9 @@ internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> con
         }
     }
 
-    private async Task<bool> IsConfirmedByReplicaAsync(IRawConnection connection)
+    private async Task<bool> IsConfirmedAsync(IRawConnection connection)
     {
-        var replicaCount = await connection.AskAsync("WAIT", "1", "400").WaitAsync(Timeout, time);
-        return replicaCount is [':', not '0', ..]; // a RESP integer other than zero
+        var reply = await connection.AskAsync("WAIT", replicas.ToString(CultureInfo.InvariantCulture), "400").WaitAsync(Timeout, time);
+        return reply is [':', .. var count] && int.Parse(count, CultureInfo.InvariantCulture) >= replicas;
     }
 }

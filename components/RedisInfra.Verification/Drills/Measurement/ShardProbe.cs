@@ -21,13 +21,15 @@ internal sealed class ShardProbe : IAsyncDisposable
     {
         (_context, _primary, _time) = (context, shard.Primary, time);
         KeyPrefix = $"redisinfra:drill:{{{application.TagOf(shard)}}}:{application.Run}";
-        ImmutableArray<NodeProbe> Probes(string kind, bool confirms) =>
+        ImmutableArray<NodeProbe> Probes(string kind, int replicas) =>
         [
             .. shard.Members.Select(node =>
-                new NodeProbe(node, () => context.Nodes.DialAsync(node, NodeProbe.Timeout), $"{KeyPrefix}:{kind}", confirms, time)),
+                new NodeProbe(node, () => context.Nodes.DialAsync(node, NodeProbe.Timeout), $"{KeyPrefix}:{kind}", replicas, time)),
         ];
-        _plain = Probes("node", confirms: false);
-        _confirming = shard.Replicas.IsEmpty ? [] : Probes("confirmed", confirms: true);
+        _plain = Probes("node", replicas: 0);
+        // A lower count is not safe, because the replica that confirms may not be the one that is promoted. Nothing is confirmed while a node is down, so
+        // the gaps come from the plain probes alone.
+        _confirming = shard.Replicas.IsEmpty ? [] : Probes("confirmed", context.Shape.ReplicasPerPrimary);
         _running = new(_plain.Concat(_confirming).Select(p => (Func<CancellationToken, Task>)p.RunAsync));
     }
 
@@ -40,7 +42,7 @@ internal sealed class ShardProbe : IAsyncDisposable
     /// <summary>The writes of the client that is isolated with the primary; null until that client starts.</summary>
     public WriteLog? IsolatedWrites => _isolated?.Probe.Log;
 
-    /// <summary>The writes of the probes that wait for a replica's confirmation.</summary>
+    /// <summary>The writes of the probes that wait until all planned replicas confirm.</summary>
     public IEnumerable<Write> Confirmed => _confirming.SelectMany(p => p.Log.Snapshot());
 
     /// <summary>Returns the longest time in which no node acknowledged a write. The isolated client's writes do not count.</summary>
@@ -63,7 +65,7 @@ internal sealed class ShardProbe : IAsyncDisposable
     {
         var partition = _primary.Control!.Partition!;
         Task<IRawConnection> ConnectAsync() => IsolatedNodeConnection.OpenAsync(partition.Aside, _context.Deployment.Password);
-        var probe = new NodeProbe(_primary, ConnectAsync, $"{KeyPrefix}:aside", confirms: false, _time);
+        var probe = new NodeProbe(_primary, ConnectAsync, $"{KeyPrefix}:aside", replicas: 0, _time);
         _isolated = (probe, new([probe.RunAsync]));
     }
 

@@ -19,6 +19,9 @@ internal sealed class InfoReply
     /// <summary>Parses a field's value that is itself a list of fields, such as <c>keys=10,expires=4</c>.</summary>
     public static InfoReply ParseNested(string value) => Parse(value.Replace(',', '\n').Replace('=', ':'));
 
+    /// <summary>Parses one line of <c>CLIENT LIST</c>.</summary>
+    public static InfoReply ParseClient(string line) => Parse(line.Replace(' ', '\n').Replace('=', ':'));
+
     public static InfoReply Parse(string text)
     {
         var reply = new InfoReply();

@@ -1,0 +1,20 @@
+namespace RedisInfra.Verification;
+
+/// <summary>Checks that a supervised monitor loop is armed beside every server. A loop of an earlier release is only a warning.</summary>
+internal sealed class ProtectionCheck() : Check("protection")
+{
+    // A check is retried only for its problems. But a loop that an update has just started or replaced must not cause a warning either.
+    private static readonly TimeSpan s_warningDelay = TimeSpan.FromSeconds(8);
+
+    protected override async Task<Finding> ExamineAsync(VerificationContext context)
+    {
+        var report = await ProtectionReport.ReadAsync(context, context.Deployment.Nodes, read => read.Warnings.IsEmpty, s_warningDelay);
+        var readings = report.Readings;
+        var loading = readings.Where(r => r.State == MonitorState.Loading).Select(r => $"{r.Node.Name} is still loading its data [loading]");
+        var summary = $"{Count(readings.Count(r => r.State == MonitorState.Armed), "monitor loop")} armed on {Count(readings.Count, "node")}";
+        return new Finding([.. report.Problems, .. loading], summary)
+        {
+            Warning = report.Warnings.IsEmpty ? null : string.Join("; ", report.Warnings),
+        };
+    }
+}
