@@ -43,6 +43,6 @@ public sealed class DockerUpgradeTests
     {
         var clients = stack.Redis(Node, ["CLIENT LIST"]);
         int Count(string text) => clients.Count(client => client.Contains(text, StringComparison.Ordinal));
-        return (Count(":armed "), Count(" cmd=info "));
+        return (Armed: Count(":armed "), Samplers: Count(" cmd=info "));
     });
 }

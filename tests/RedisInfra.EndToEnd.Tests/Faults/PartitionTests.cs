@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Topology;
-using RedisInfra.Verification;
 
 namespace RedisInfra.EndToEnd.Tests;
 
@@ -86,15 +84,16 @@ public sealed class PartitionTests
             """);
         await project.Up();
         await RequirePartitions(project);
-        var deployment = RunningDeployment.FromJson((await project.Outputs())["targets"]!["sessions"]!.ToString());
         await Host.Signal("STOP", project.ScriptIds("supervise"));
         await Host.Signal("STOP", project.ScriptIds("monitor-server"));
+        // These clients report in place of the loops, or the protection check could fail before the drill runs. They exit with their servers.
+        foreach (var node in new[] { "node-0", "node-1", "sentinel-0", "sentinel-1", "sentinel-2" })
+            _ = project.RedisCli($"sessions-{node}", "sessions", "-r", "-1", "-i", "1", "CLIENT", "SETNAME", "redisinfra-monitor:1:armed");
 
-        // `verify` might not reach the drill, because its protection check notices the stopped loops.
-        var drill = await new Verification.Verifier(TimeProvider.System).DrillAsync(deployment, DrillKind.Partition, CancellationToken.None);
+        var verified = await project.Run("verify", "--drill", "partition");
 
-        Assert.Equal(VerificationStatus.Failed, drill.Status);
-        Assert.Contains("two nodes accepted writes", drill.Detail, StringComparison.Ordinal);
+        Assert.Equal(1, verified.ExitCode);
+        Assert.Contains("two nodes accepted writes", verified.ToString(), StringComparison.Ordinal);
     }
 
     [RedisFact(Effort.Thorough)]
