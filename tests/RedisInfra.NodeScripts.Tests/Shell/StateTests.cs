@@ -8,7 +8,7 @@ public sealed partial class StateTests
 {
     /// <summary>Functions that appear in conditions but are not predicates. They act or fetch something, and may fail.</summary>
     private const string Actions = """
-        add_claims announce_primary apply_acl apply_persistence_mode await_candidates await_first_aof await_sentinels await_server call change_role
+        add_claims aof_offset_of apply_acl apply_persistence_mode await_candidates await_first_aof await_sentinels await_server call change_role
         check_configuration check_facts check_moves close_slot configure connect_as_started copy_functions data_files diagnose exchange_roles hand_over info log
         make_primary move_keys needs_restart not_ready observe_sentinels prepare_stop promote_replicas_of_dropped quarantine query_nodes read_complete
         read_move_limits read_operator read_peer_view rebalance repair_around_primary repair_sentinel_disagreement replace_unreachable_primary report_alive

@@ -33,7 +33,7 @@ may_be_replaced() {
   [ -z "$CLOSED_FOR" ] || return 0
   within "$FAILOVER" 'sentinel cluster' && ticks || return 1
   if [ $((TICKS - SAMPLED_AT)) -ge 200 ] && [ "$MOST_ACKNOWLEDGED" -gt 0 ]; then return 0; fi
-  [ "$INFO_ACKNOWLEDGED" -lt "$MOST_ACKNOWLEDGED" ] && { [ "$SHORT_SAMPLES" -le 15 ] || [ $((SHORT_SAMPLES % 10)) -eq 0 ]; }
+  [ "$INFO_ACKNOWLEDGED" -lt "$MOST_ACKNOWLEDGED" ] && { [ "$SHORT_SAMPLES" -le 30 ] || [ $((SHORT_SAMPLES % 10)) -eq 0 ]; }
 }
 
 # review_role: sets the gate by the verdict of judge_role, and only then explains it. Updates CLOSED_FOR and MOST_ACKNOWLEDGED.
@@ -52,7 +52,7 @@ review_role() {
   # A command that times out may still take effect, and the next review repeats it. A start's gate is closed already, unless `form` has confirmed the role.
   [ "$verdict" = unconfirmed ] || set_write_gate "$LOOPBACK:$PORT" "$verdict" || :
   [ -n "$CLOSED_FOR" ] || log "refusing writes, because this primary is $verdict, and another node may be taking its role [fenced]"
-  CLOSED_FOR=${CLOSED_FOR:-$verdict}
+  CLOSED_FOR=$verdict
   [ "$verdict" != superseded ] || (load node && follow_successor)
 }
 
@@ -66,6 +66,9 @@ judge_role() {
   observe_sentinels "$ME"
   if [ "${NAMED:-$ME}" != "$ME" ] || [ "$FAILING_OVER" = yes ]; then
     echo superseded
+  elif [ -n "$CLOSED_FOR" ] && [ "$VOTE_EPOCH" -gt "$EPOCH" ] && ! waited $((10 * REQUEST_TIMEOUT)); then
+    # An election that began while this node was down may still promote another.
+    echo "$CLOSED_FOR"
   elif [ "$CLOSED_FOR" = unconfirmed ]; then
     if is_confirmed; then echo confirmed; else echo unconfirmed; fi
   elif [ "$heard" = full ] && [ "$FAILOVER" = sentinel ] && [ "$WITNESSES" -lt "$MAJORITY" ]; then
@@ -83,8 +86,6 @@ is_confirmed() {
   if [ "$FAILOVER" = cluster ]; then cluster_confirms_self || waited $((10 * REQUEST_TIMEOUT)); return; fi
   # Sentinels that still resolve this node's old address may replace it.
   if waited $((10 * REQUEST_TIMEOUT + ${DNS_SECONDS:-0})); then return 0; fi
-  # A vote for an address, and not for a sentinel's ID, shows that a replica is standing in an election.
-  case $VOTES in *:*) return 1 ;; esac
   [ "$AGREED" = "$ME" ] && [ "$PRIMARY_DOUBTED" = no ]
 }
 
