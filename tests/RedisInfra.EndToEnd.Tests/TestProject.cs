@@ -129,6 +129,9 @@ internal sealed class TestProject : IAsyncDisposable
     public IReadOnlyList<int> DataServerIds() =>
         [.. ServerProcesses().Where(p => !p.Value.Contains("[sentinel]", StringComparison.Ordinal)).Select(p => p.Key).Order()];
 
+    /// <summary>Returns the ids of the processes that run a verb of node.sh, with their subshells.</summary>
+    public IReadOnlyList<int> ScriptIds(string verb) => [.. Processes().Where(p => p.Value.Contains($"node.sh {verb} ", StringComparison.Ordinal)).Select(p => p.Key)];
+
     // A child that a server forks to save its data has the server's title at first.
     private List<KeyValuePair<int, string>> ServerProcesses()
     {

@@ -60,6 +60,9 @@ public sealed class PartitionTests
             """);
         await project.Up();
         await RequirePartitions(project, node);
+        // The loops that an update starts are outside their server's session, and must still be on its side of the partition.
+        await Host.Signal("KILL", project.ScriptIds("supervise"));
+        await project.Up();
 
         var report = Path.Combine(project.Root, "report.json");
         await project.Succeeds("verify", "--drill", "partition", "--json", report, "--json-schema", "2");
@@ -81,8 +84,11 @@ public sealed class PartitionTests
             """);
         await project.Up();
         await RequirePartitions(project);
-        foreach (var (pid, _) in project.Processes().Where(process => process.Value.Contains("monitor-server", StringComparison.Ordinal)))
-            await Host.Run("kill", "-STOP", $"{pid}");
+        await Host.Signal("STOP", project.ScriptIds("supervise"));
+        await Host.Signal("STOP", project.ScriptIds("monitor-server"));
+        // These clients report in place of the loops, or the protection check could fail before the drill runs. They exit with their servers.
+        foreach (var node in new[] { "node-0", "node-1", "sentinel-0", "sentinel-1", "sentinel-2" })
+            _ = project.RedisCli($"sessions-{node}", "sessions", "-r", "-1", "-i", "1", "CLIENT", "SETNAME", "redisinfra-monitor:1:armed");
 
         var verified = await project.Run("verify", "--drill", "partition");
 
