@@ -40,10 +40,12 @@ supervise() {
 
 # start_loops PID: ends that server's loops and their clients, also those of an earlier release, and starts new ones. Sets LOOPS to their process IDs.
 start_loops() {
-  local shell
+  local shell processes=''
+  # List them all first, because a client whose shell was killed gets another parent.
   for shell in $(processes_of 'monitor-server attend monitor-pod tend' "$1"); do
-    kill -KILL $(grep -ls "^PPid:.$shell\$" /proc/[0-9]*/status | cut -d / -f 3) "$shell" 2>/dev/null || :
+    processes="$processes $shell $(grep -ls "^PPid:.$shell\$" /proc/[0-9]*/status | cut -d / -f 3)"
   done
+  kill -KILL $processes 2>/dev/null || :
   SUPERVISOR=$$ EARLIER_LOOPS=${LOOPS-} sh "$SCRIPTS/node.sh" monitor-server "$1" &
   LOOPS=$! SILENT_ROUNDS=0 HOLDS_WRITES=''
   if [ -n "$IN_POD" ]; then sh "$SCRIPTS/node.sh" monitor-pod "$1" & LOOPS="$LOOPS $!"; fi
