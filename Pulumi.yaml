@@ -25,7 +25,7 @@ main: stacks/RedisInfra.Stacks
 #     monitoring:   { enabled: false, port, prometheus: { enabled: false } }   docs/how-to/monitoring.md
 #   redisinfra:cluster         { kubeconfig } or { context } or { stack, output } or { aks }    the Kubernetes cluster to deploy to
 #   redisinfra:environment     development, staging or production (stricter rules); default: inferred from the stack's name
-#   redisinfra:verification    { drills: [graceful, crash, restart, freeze, rebirth, partition, restore], budgets, workloads }
+#   redisinfra:verification    { drills: [graceful, crash, restart, freeze, rebirth, partition, restore, zone], budgets, workloads }
 #                              run after an update that changed something; default: none
 #
 # docs/reference/settings.md gives the meaning, limits and default of every setting.

@@ -65,6 +65,15 @@ rules:
   - { apiGroups: [""], resources: [pods/ephemeralcontainers], verbs: [patch] }
   - { apiGroups: [""], resources: [configmaps], verbs: [update] }
 ---
+# repair --replace-volume
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: redisinfra-replace }
+rules:
+  - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update, delete] }
+  - { apiGroups: [""], resources: [pods], verbs: [delete] }
+  - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, delete] }
+---
 # rotate
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -16,6 +16,9 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     private readonly SharedNodes _shared = new(time);
     private readonly VotePause _pause = new(time);
 
+    /// <summary>Locates the nodes of a deployment that has no gateway.</summary>
+    internal INodeLocator? Locator { get; init; }
+
     /// <summary>Shares connections among the deployment's key counts, checks and facts until the result is disposed.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public IDisposable StayConnected(RunningDeployment deployment) => _shared.Use(deployment);
@@ -28,6 +31,8 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
             return await new ServiceChecks(CreateContext(deployment, lease.Nodes), time).RunAsync(s_settleTimeout, cancellation);
         var context = CreateContext(deployment, lease.Nodes);
         var results = await new CheckRun(context, time).RunAsync(CheckList.All, s_settleTimeout, cancellation);
+        if (context.Locator is { } locator)
+            results = results.Add(await PlacementCheck.RunAsync(context, locator, cancellation));
         return await Diagnosis.ExplainAsync(context, results);
     }
 
@@ -162,5 +167,6 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
         Journal = journal ?? new NullDrillJournal(),
         Commands = CommandsOf(deployment),
         Time = time,
+        Locator = Locator ?? deployment.Gateway as INodeLocator,
     };
 }

@@ -19,13 +19,16 @@ internal static class InClusterVerification
         // Without a service account token, the only fault is the switchover of the mounted node script.
         Environment.SetEnvironmentVariable("PATH", $"{Environment.GetEnvironmentVariable("PATH")}:{KubernetesLayout.ClientPath}");
         PodControls? commands = null;
+        PodLocator? locator = null;
         if (KubernetesCluster.FromServiceAccount() is { } cluster)
         {
-            commands = new(KubernetesAccess.Of(cluster, deployment).Pods, TimeProvider.System);
+            var access = KubernetesAccess.Of(cluster, deployment);
+            commands = new(access.Pods, TimeProvider.System);
+            locator = drills.Contains(DrillKind.Zone) ? new(access) : null; // only that drill gives the Job the rights
             deployment = deployment with { Nodes = [.. deployment.Nodes.Select(node => node with { Control = PodControls.Of(node), HandOver = null })] };
         }
 
-        var verifier = new Verification.Verifier(TimeProvider.System, commands: commands);
+        var verifier = new Verification.Verifier(TimeProvider.System, commands: commands) { Locator = locator };
         var failed = false;
         foreach (var check in await CheckAsync(verifier, deployment, stop))
             failed |= Report(deployment, check.Name, check.Status, check.Detail);

@@ -23,6 +23,7 @@
 #
 # REDISINFRA_TEST_CLUSTER names the cluster (default: default). Clusters with different names can run side by side.
 # REDISINFRA_TEST_CLUSTER_IPV6=true gives a new cluster IPv6 addresses only.
+# REDISINFRA_TEST_CLUSTER_FOURTH_NODE=true, for every command, adds node-4 in the zone of node-1.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/cluster/common.sh
@@ -43,7 +44,7 @@ require_up() { is_up || fail "the cluster '$name' is not up; start it with: test
 
 require_node() {
   require_up
-  case ${1:-} in node-[123]) ;; *) fail "'${1:-}' is not a node; use one of: $NODES" ;; esac
+  case " $NODES " in *" ${1:-} "*) ;; *) fail "'${1:-}' is not a node; use one of: $NODES" ;; esac
 }
 
 # Serialises the commands that change one cluster.

@@ -2,7 +2,7 @@
 # Names, addresses and small functions that all of the cluster's scripts share.
 
 KUBERNETES_VERSION=1.34.3
-NODES='node-1 node-2 node-3'
+NODES="node-1 node-2 node-3${REDISINFRA_TEST_CLUSTER_FOURTH_NODE:+ node-4}"
 PAUSE_IMAGE=redisinfra-test/pause:1
 
 fail() { echo "cluster: $*" >&2; exit 1; }

@@ -109,7 +109,7 @@ volumeStatsAggPeriod: -1s
 syncFrequency: 10s
 YAML
   in_background "$node-kubelet" kubelet --config "$home/kubelet.yaml" --kubeconfig "$state/kubeconfig" --node-ip "$address" \
-    --node-labels "topology.kubernetes.io/zone=zone-${node#node-}" --housekeeping-interval 60s
+    --node-labels "topology.kubernetes.io/zone=zone-$(((${node#node-} - 1) % 3 + 1))" --housekeeping-interval 60s
 }
 
 boot() {

@@ -15,6 +15,8 @@ internal sealed class NodeChoice
         command.Options.Add(_node);
     }
 
+    public bool NamesNode(ParseResult parsed) => parsed.GetValue(_node) is not null;
+
     /// <summary>Returns each selected deployment with its selected nodes.</summary>
     /// <exception cref="CommandException">There is no deployment or node of that name.</exception>
     public IReadOnlyList<(RunningDeployment Deployment, IReadOnlyList<RunningNode> Nodes)> Read(ParseResult parsed, DeployedStack stack)

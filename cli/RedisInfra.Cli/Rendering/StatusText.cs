@@ -29,8 +29,15 @@ internal static class StatusText
         var healthy = deployments.Where(d => d.Problems.IsEmpty).Select(HealthyLine);
         var services = deployments.SelectMany(d => ServiceLines(d.Service).Select(line => new Text($"{d.Name}: {line}")));
         var backups = deployments.Where(d => d.LastBackup is not null || d.BackupNote is not null).Select(d => BackupLine(d, now));
-        return new Rows([table, .. services, .. backups, .. problems, .. healthy]);
+        return new Rows([table, .. deployments.SelectMany(ZoneLines), .. services, .. backups, .. problems, .. healthy]);
     }
+
+    // The table has no room for names such as swedencentral-1.
+    private static IEnumerable<Text> ZoneLines(DeploymentStatus deployment) => deployment.Nodes
+        .Where(node => node.Zone is not null)
+        .GroupBy(node => node.Zone, node => node.Role == NodeRole.Primary ? $"{node.Name} (primary)" : node.Name, StringComparer.Ordinal)
+        .OrderBy(zone => zone.Key, StringComparer.Ordinal)
+        .Select(zone => new Text($"{deployment.Name}: zone {zone.Key}: {string.Join(", ", zone)}"));
 
     /// <summary>Describes a managed service. Each line names where its values come from.</summary>
     private static IEnumerable<string> ServiceLines(ManagedServiceStatus? service)

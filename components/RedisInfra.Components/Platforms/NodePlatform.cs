@@ -146,6 +146,7 @@ public abstract record NodePlatform : RedisPlatform
         Nodes = nodes,
         SentinelMaster = plan.SentinelMaster,
         Password = secrets.Passwords.GetValueOrDefault(AclUsers.Application),
+        AnonymousDiscovery = plan.SentinelMaster is not null && secrets.Auth is { Enabled: true, AnonymousDiscovery: true },
         OperatorPassword = secrets.Passwords.GetValueOrDefault(AclUsers.Operator),
         Users = UsersOf(settings.Auth, secrets.Passwords),
         Tls = settings.Tls.Enabled,

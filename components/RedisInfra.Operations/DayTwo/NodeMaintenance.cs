@@ -23,6 +23,10 @@ internal class NodeMaintenance(RunningDeployment deployment, TimeProvider time)
     public virtual BackupCronJob GetBackupSchedule() =>
         throw CommandException.Usage("unsupported-on-platform", $"{deployment.Name}: only Kubernetes has a backup CronJob. Remove --in-cluster");
 
+    /// <exception cref="CommandException">The platform does not tie a node to a volume that can be lost with a machine.</exception>
+    public virtual PodVolumes GetVolumes() =>
+        throw CommandException.Usage("unsupported-on-platform", $"{deployment.Name}: --replace-volume needs Kubernetes. Run the update, which recreates a missing volume");
+
     protected RunningDeployment Deployment => deployment;
 
     protected TimeProvider Time => time;

@@ -82,6 +82,8 @@ public static class AclUsers
         (Application, NodeKind.Data) => string.Join(' ', [ApplicationRules, .. AclRules.Disabled(auth.DisabledCommands)]),
         (_, NodeKind.Data) when auth.Users.TryGetValue(user, out var application) =>
             new AclRules(application, auth.DisabledCommands).ToString(),
+        // The rule `nopass` also drops the hashes before it.
+        (Application, NodeKind.Sentinel) when auth.AnonymousDiscovery => $"nopass {SentinelApplicationRules}",
         // On a sentinel, all application users have the same rules for discovering the primary. Sentinels have no keys, and no commands such as EVAL to disable.
         (_, NodeKind.Sentinel) when auth.Users.ContainsKey(user) => SentinelApplicationRules,
         _ => BuiltInRulesOf(user, kind),

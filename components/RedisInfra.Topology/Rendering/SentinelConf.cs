@@ -14,7 +14,8 @@ internal static class SentinelConf
     [
         new("bind", addressing.Bind),
         .. TlsConf.Directives(settings.Tls, address),
-        RedisConf.ProtectedMode(settings, addressing.Bind),
+        // Protected mode rejects other hosts while the default user has no password.
+        settings.Auth is { Enabled: true, AnonymousDiscovery: true } ? new("protected-mode", "no") : RedisConf.ProtectedMode(settings, addressing.Bind),
         new("daemonize", "no"),
         new("proc-title-template", "{title} {listen-addr} {server-mode} {config-file}"),
         .. addressing.ByName

@@ -53,6 +53,10 @@ public sealed record RunningDeployment
     /// <summary>The password of the user <c>operator</c>; null with auth off.</summary>
     public string? OperatorPassword { get; init; }
 
+    /// <summary>Whether the sentinels answer the discovery commands without a password.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AnonymousDiscovery { get; init; }
+
     /// <summary>The applications' ACL users, by name. Null if there are none.</summary>
     public ImmutableSortedDictionary<string, RunningUser>? Users { get; init; }
 

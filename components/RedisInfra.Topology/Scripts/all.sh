@@ -47,6 +47,7 @@
 . "$SCRIPTS/sync-backoff.sh"
 . "$SCRIPTS/monitor-sentinel.sh"
 . "$SCRIPTS/monitor-pod.sh"
+. "$SCRIPTS/spread.sh"
 . "$SCRIPTS/ready.sh"
 
 # Apply

@@ -17,12 +17,24 @@ internal sealed class PasswordCheck() : Check("password")
 
     protected override async Task<Finding> ExamineAsync(VerificationContext context)
     {
-        var nodes = context.Deployment.Nodes;
-        var problems = await EachAsync(nodes, node => CheckNodeAsync(context, node));
+        RunningNode[] open = context.Deployment.AnonymousDiscovery ? [.. context.Deployment.Sentinels] : [];
+        var nodes = context.Deployment.Nodes.RemoveRange(open);
+        var problems = await EachAsync(context.Deployment.Nodes, node => open.Contains(node) ? CheckDiscoveryAsync(context, node) : CheckNodeAsync(context, node));
         var summary = context.Deployment.Service is null
             ? $"{Count(nodes.Length, "node")} rejected missing and wrong passwords, and denied admin commands to the default user"
             : $"{Count(nodes.Length, "endpoint")} rejected missing and wrong passwords";
+        if (open.Length > 0)
+            summary += $"; {Count(open.Length, "sentinel")} allowed discovery without a password, but no admin commands";
         return new Finding(problems, summary) { Warning = PasswordFiles.FindNewlines(context.Deployment) };
+    }
+
+    private static async Task<IEnumerable<string>> CheckDiscoveryAsync(VerificationContext context, RunningNode sentinel)
+    {
+        var discovery = await context.Nodes.SendUnauthenticatedAsync(sentinel, $"SENTINEL GET-MASTER-ADDR-BY-NAME {context.Deployment.SentinelMaster}");
+        if (discovery.StartsWith('-'))
+            return [$"{sentinel.Name} refuses discovery without a password: {discovery} [discovery-refused]"];
+        var change = await context.Nodes.SendUnauthenticatedAsync(sentinel, string.Join(' ', s_forbiddenOnSentinels[0]));
+        return change.StartsWith("-NOPERM", StringComparison.Ordinal) ? [] : [$"{sentinel.Name} allows SENTINEL SET without a password [no-password-required]"];
     }
 
     private static async Task<IEnumerable<string>> CheckNodeAsync(VerificationContext context, RunningNode node)

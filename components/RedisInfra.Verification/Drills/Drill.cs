@@ -19,12 +19,16 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         if (!applicability.Applies)
             return Result(VerificationStatus.NotApplicable, applicability.Reason);
 
-        var before = await _checks.RunAsync(CheckList.Shape, s_settleTimeout, cancellation);
-        if (before.FirstOrDefault(c => c.Status == VerificationStatus.Failed) is { } broken)
-            return Result(VerificationStatus.Failed, $"not started because the deployment is not healthy: {broken.Name}: {broken.Detail} [deployment-unhealthy]");
         try
         {
+            await RequireHealthyAsync(cancellation);
+            if (await _script.WaitForSwitchoversAsync(context, cancellation))
+                await RequireHealthyAsync(cancellation);
             return await MeasureAsync(cancellation);
+        }
+        catch (DrillStepException e)
+        {
+            return Result(VerificationStatus.Failed, e.Message);
         }
         catch (Exception e) when (RedisFailure.Is(e, cancellation))
         {
@@ -32,16 +36,24 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         }
     }
 
+    private async Task RequireHealthyAsync(CancellationToken cancellation)
+    {
+        var results = await _checks.RunAsync(CheckList.Shape, s_settleTimeout, cancellation);
+        if (results.FirstOrDefault(c => c.Status == VerificationStatus.Failed) is { } broken)
+            throw new DrillStepException($"not started because the deployment is not healthy: {broken.Name}: {broken.Detail} [deployment-unhealthy]");
+    }
+
     private async Task<DrillResult> MeasureAsync(CancellationToken cancellation)
     {
         var shards = await Shard.FindAsync(context.Deployment, context.Nodes);
-        // In a cluster, target the shard whose last failover is the oldest.
-        var targetShard = shards.MinBy(s => s.Epoch)!;
-        await pause.WaitAsync(context.Shape, targetShard.Primary, cancellation);
+        var target = await _script.ChooseTargetAsync(context, shards, cancellation);
+        var targetShard = target.Shards[0];
+        foreach (var shard in target.Shards)
+            await pause.WaitAsync(context.Shape, shard.Primary, cancellation);
         var before = await CountAsync(cancellation);
         await using var application = await DrillApplication.StartAsync(context, shards, time);
         await using var probe = new ShardProbe(context, targetShard, application, time);
-        await using var run = new DrillRun(context, _checks, targetShard, application, probe, time, cancellation);
+        await using var run = new DrillRun(context, _checks, target, application, probe, time, cancellation);
         using var held = new HeldConnection(context, targetShard.Primary, $"{probe.KeyPrefix}:held", time);
 
         await run.StepAsync(run.WaitForWritesOnAllShardsAsync);
@@ -49,7 +61,8 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         await Task.Delay(s_baseline, time, cancellation);
         await _script.RunAsync(run);
         await run.StepAsync(() => held.RequireNotStrandedAsync(cancellation));
-        pause.RecordReplacement(targetShard.Primary);
+        foreach (var shard in target.Shards)
+            pause.RecordReplacement(shard.Primary);
         await run.UndoFaultsAsync();
         await application.StopAsync();
         await probe.StopAsync();

@@ -10,7 +10,7 @@ namespace RedisInfra.Verification;
 internal sealed class DrillRun(
     VerificationContext context,
     CheckRun checks,
-    Shard targetShard,
+    DrillTarget target,
     DrillApplication application,
     ShardProbe probe,
     TimeProvider time,
@@ -31,8 +31,10 @@ internal sealed class DrillRun(
 
     public NodeFaults Faults { get; } = new(context, StepTimeoutFor(context.Shape), cancellation);
 
+    public DrillTarget Target => target;
+
     /// <summary>The node that the fault targets, which is the primary before the fault.</summary>
-    public RunningNode TargetNode => targetShard.Primary;
+    public RunningNode TargetNode => target.Shards[0].Primary;
 
     public IsolatedPrimaryMonitor IsolatedPrimary { get; } = new(context.Deployment, probe, time);
 
@@ -59,9 +61,12 @@ internal sealed class DrillRun(
     public long? PromotedAt => _watch?.Promoted?.At;
 
     /// <summary>Records the primary in the journal, and starts the clock just before the fault is injected.</summary>
-    public async Task BeginAsync()
+    public Task BeginAsync() => BeginAsync([TargetNode]);
+
+    /// <summary>Begins a fault that disturbs these nodes, which include the primary.</summary>
+    public async Task BeginAsync(ImmutableArray<RunningNode> disturbed)
     {
-        await StepAsync(() => Faults.RecordInJournalAsync(TargetNode));
+        await StepAsync(() => Faults.RecordInJournalAsync(disturbed));
         var detectors = await FailureDetectionQueries.ForAsync(context, TargetNode);
         var hasRestarted = await FailureDetectionQueries.CreateRestartQueryAsync(context, TargetNode);
         Begin(detectors, hasRestarted);
@@ -74,7 +79,7 @@ internal sealed class DrillRun(
     {
         if (HasFailed)
             return;
-        _watch = new FailoverWatch(context, targetShard, detectors, hasRestarted, time);
+        _watch = new FailoverWatch(context, target.Shards[0], detectors, hasRestarted, time);
         Begin();
     }
 
@@ -107,12 +112,12 @@ internal sealed class DrillRun(
         // If the platform restarts the primary by itself, a manual promotion would create a second primary.
         if (context.Shape.Failover != FailoverMode.Manual || RestartsAutomatically)
             return;
-        await WaitUntilAsync(() => DetectedAt is not null, $"{targetShard.Primary.Name} still answers after its crash");
-        await ReplicaPromotion.PromoteAsync(context.Nodes, targetShard);
+        await WaitUntilAsync(() => DetectedAt is not null, $"{TargetNode.Name} still answers after its crash");
+        await ReplicaPromotion.PromoteAsync(context.Nodes, target.Shards[0]);
     }
 
     public Task WaitForPromotionAsync() =>
-        WaitUntilAsync(() => _watch?.Promoted is not null, $"no replica took over from {targetShard.Primary.Name} [no-promotion]");
+        WaitUntilAsync(() => _watch?.Promoted is not null, $"no replica took over from {TargetNode.Name} [no-promotion]");
 
     /// <summary>
     /// Waits until a sentinel names the promoted replica, which takes up to a second. If the old primary answered again before that, another sentinel could
@@ -136,7 +141,7 @@ internal sealed class DrillRun(
         }
 
         await WaitUntilAsync(
-            async () => (await Task.WhenAll(context.Deployment.Sentinels.Select(NamesPromotedAsync))).Contains(true),
+            async () => (await Task.WhenAll(context.Deployment.Sentinels.Except(target.NodesInZone).Select(NamesPromotedAsync))).Contains(true),
             $"no sentinel names {promoted.Name} as the primary [no-promotion]");
     }
 

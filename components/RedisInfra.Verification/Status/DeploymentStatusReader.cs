@@ -23,11 +23,19 @@ internal static class DeploymentStatusReader
         var allProblems = (await nodeProblems).Concat(sentinels.SelectMany(s => s.Problems)).Concat(await serviceProblems);
         return status with
         {
-            Nodes = WithReplicationLag(deployment, [.. readings.Select(StatusOf)]),
+            Nodes = WithReplicationLag(deployment, [.. await WithZonesAsync(context, readings.Select(StatusOf))]),
             Failovers = sentinels.Max(s => s.Failovers),
             Problems = [.. allProblems.Distinct(StringComparer.Ordinal)],
             ServiceProblems = await serviceProblems,
         };
+    }
+
+    private static async Task<IEnumerable<NodeStatus>> WithZonesAsync(VerificationContext context, IEnumerable<NodeStatus> nodes)
+    {
+        if (context.Locator is null)
+            return nodes;
+        var locations = await context.Locator.LocateAsync(CancellationToken.None);
+        return nodes.Select(node => node with { Zone = locations.ByNode.GetValueOrDefault(node.Name)?.Zone ?? "unknown" });
     }
 
     /// <summary>Adds what a managed service's management API reports, which needs no route to the endpoint.</summary>

@@ -113,6 +113,8 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
             var failure = e is RedisNodeException ? e.InnerException ?? e : e;
             if (failure is AuthenticationException && failure.Message.Contains(nameof(X509ChainStatusFlags.NotTimeValid), StringComparison.Ordinal))
                 return (false, $"{node.Name} has a certificate that has expired or is not valid yet. Renew the certificate, and run the update {ExpiredCertificate}");
+            if (failure is GatewayException && await FindOwnReasonAsync(node) is { } reason)
+                return (false, $"{node.Name} doesn't answer, and its last message is: {reason} [no-answer]");
             var cause = failure switch
             {
                 _ when RedisFailure.IsTimedOut(failure) => "The node is frozen, overloaded or cut off, or a long command blocks it",
@@ -153,7 +155,7 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
     private async Task<string[]> FindCausesInLogAsync(RunningNode node, bool isFailing)
     {
         if (node.Control?.Log is not { } log)
-            return await FindFullVolumeAsync(node) is { } full ? [full] : [];
+            return FullDisk.FindInLog(node, await ReadLogAsync(node)) is { } full ? [full] : [];
         var readLog = string.Create(CultureInfo.InvariantCulture, $"(LINES={LogLines} FOLLOW=; {log}) 2>&1");
         var script = NodeScripts.All[NodeScripts.Diagnosis];
         var command = $"{readLog} | sh -c {ShellWord.Of(script)} sh {ShellWord.Of(node.Name)} {(isFailing ? "failing" : "")}";
@@ -161,11 +163,20 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
         return result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 
-    private async Task<string?> FindFullVolumeAsync(RunningNode node)
+    /// <summary>Returns the node script's last message, unless the server has logged since.</summary>
+    private async Task<string?> FindOwnReasonAsync(RunningNode node)
+    {
+        var prefix = $"{node.Name}: ";
+        return Enumerable.Reverse((await ReadLogAsync(node)).Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            .TakeWhile(line => line.StartsWith(prefix, StringComparison.Ordinal))
+            .FirstOrDefault(line => !line.Contains("[dns-outage", StringComparison.Ordinal))?[prefix.Length..];
+    }
+
+    private async Task<string> ReadLogAsync(RunningNode node)
     {
         if (context.Deployment.Gateway is not INodeLogs logs)
-            return null;
+            return "";
         using var timeout = new CancellationTokenSource(s_logTimeout, context.Time);
-        return FullDisk.FindInLog(node, await logs.ReadLogAsync(node, LogLines, timeout.Token));
+        return await logs.ReadLogAsync(node, LogLines, timeout.Token);
     }
 }

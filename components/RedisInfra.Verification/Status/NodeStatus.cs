@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
@@ -9,6 +10,10 @@ public sealed record NodeStatus
 
     /// <summary>The current role, which may differ from the planned role; null if the node does not answer.</summary>
     public NodeRole? Role { get; init; }
+
+    /// <summary>The zone of the node's Kubernetes node, or <c>unknown</c>. Null on other platforms.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Zone { get; init; }
 
     /// <summary>For a replica, whether its link to the primary is up.</summary>
     public bool? Linked { get; init; }

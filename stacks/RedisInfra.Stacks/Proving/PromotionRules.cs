@@ -27,6 +27,7 @@ internal static class PromotionRules
         ("persistence.mode", (from, to) => IsAtLeast(from, to, "none", "rdb", "aof", "both"), "persists less than the verified stack"),
         ("persistence.fsync", (from, to) => IsAtLeast(from, to, "no", "everysec", "always"), "may lose more writes than the verified stack"),
         ("auth.enabled", (from, to) => IsAtLeast(from, to, "false", "true"), "requires no password, but the verified stack did"),
+        ("auth.anonymousDiscovery", (from, to) => to != "true" || from == "true", "allows discovery without a password, which the verified stack did not"),
         ("auth.disabledCommands", (from, to) => !Items(from).Except(Items(to), StringComparer.Ordinal).Any(), "allows commands that the verified stack disabled"),
         (Users, (_, _) => false, "this user's permissions were not verified"),
         ("tls.enabled", (from, to) => IsAtLeast(from, to, "false", "true"), "disables TLS, which the verified stack used"),

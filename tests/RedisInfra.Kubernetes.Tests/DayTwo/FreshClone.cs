@@ -54,6 +54,13 @@ internal sealed class FreshClone : IAsyncDisposable
         Assert.True(result.ExitCode == exitCode && printsAllParts, $"{string.Join(' ', arguments)}: {result}");
     }
 
+    /// <summary>Runs <c>verify</c>, which must succeed, and returns its JSON report.</summary>
+    public async Task<string> VerifyAsync(string role, params string[] options)
+    {
+        await RunAsync(role, ["verify", "--json", "report.json", .. options]);
+        return await File.ReadAllTextAsync(Path.Combine(Root, "report.json"));
+    }
+
     public Task<string> RedisAsync(params string[] words) => RunAsync(BaseRole, ["connect", "--user", "operator", "--", .. words]);
 
     public async Task<JsonNode> OutputsAsync() =>

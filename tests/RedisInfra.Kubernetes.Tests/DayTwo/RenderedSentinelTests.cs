@@ -7,7 +7,11 @@ public sealed class RenderedSentinelTests
 {
     private const string Fill = "for i = 1, 500 do redis.call('SET', 'key:' .. i, i) end";
 
-    private static readonly string s_stack = Stacks.Of(Stacks.Sentinel, $"{Stacks.Small}, {Stacks.Tls}, backup: {{ to: {{ directory: backups }} }}");
+    private static readonly string s_stack = Stacks.Of(
+        Stacks.Sentinel,
+        $"{Stacks.Small}, {Stacks.Tls}, auth: {{ anonymousDiscovery: true }}, backup: {{ to: {{ directory: backups }} }}",
+        "zoneSpread: required",
+        "{ budgets: { zone: { writeGap: 2m } } }");
 
     [ClusterFact]
     public async Task An_operator_with_a_fresh_clone_and_the_documented_roles_runs_every_command()
@@ -28,6 +32,7 @@ public sealed class RenderedSentinelTests
             await Render_keeps_the_secrets_of_the_cluster(data, clone);
             await Restart_respects_a_colleagues_lease_and_loses_no_write(data, clone, primary);
             await Rotate_works_without_the_state_that_generated_the_passwords(data, clone);
+            await The_loss_of_a_zone_is_checked_and_drilled(clone);
         });
     }
 
@@ -152,6 +157,14 @@ public sealed class RenderedSentinelTests
         Assert.True(outdated.ExitCode == 2 && outdated.Error.Contains("[rotation-behind]", StringComparison.Ordinal), outdated.ToString());
         Assert.Equal(0, (await data.RenderAsync(clone.StackFile, "--with-secrets")).ExitCode);
         Assert.Contains(SecretsIn(data.Project.Root), secret => secret.Contains(after, StringComparison.Ordinal));
+    }
+
+    private static async Task The_loss_of_a_zone_is_checked_and_drilled(FreshClone clone)
+    {
+        await clone.AssertExitsAsync("connect", ["status"], 0, "zone-1: data-node-", "zone-2: data-node-", "zone-3: data-node-");
+        var report = await clone.VerifyAsync("repair", "--drill", "zone");
+        foreach (var part in new[] { "any one of 3 zones", "was silent (data-node-", "3 sentinels allowed discovery" })
+            Assert.Contains(part, report, StringComparison.Ordinal);
     }
 
     private static List<string> SecretsIn(string project) =>

@@ -20,6 +20,9 @@ public sealed class StoppedPodTests
             await DamageAsync(data);
             await data.Namespace.UntilAsync(() => data.Namespace.LogAsync(Pod), log => log.Contains("accept-loss", StringComparison.Ordinal));
 
+            await clone.AssertExitsAsync("connect", ["status", "--json"], 1, "accept-loss");
+            Assert.Contains("[aof-damaged]", (await data.Namespace.ExecAsync(Pod, "sh", "/opt/redis-node/node.sh", "ready")).Output, StringComparison.Ordinal);
+            await clone.AssertExitsAsync("replace", ["repair", "--replace-volume", "--node", Pod], 1, "[only-copy]");
             await clone.AssertExitsAsync("repair", ["repair"], 1, $"{Pod}: ", "--accept-loss");
             await clone.RunAsync("repair", "repair", "--accept-loss");
             await data.Namespace.UntilAsync(() => data.Namespace.RedisCliAsync(Pod, "GET", "kept"), value => value == "yes");

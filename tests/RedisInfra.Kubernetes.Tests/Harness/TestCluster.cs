@@ -45,8 +45,13 @@ internal sealed class TestCluster : IAsyncDisposable
     public static Task<TestCluster> JoinAsync() => UseAsync([]);
 
     /// <summary>Starts a new cluster for a test that cordons, drains or stops nodes, or that needs IPv6.</summary>
-    public static Task<TestCluster> StartOwnAsync(bool ipv6 = false) =>
-        UseAsync(new() { [NameVariable] = $"own-{Guid.NewGuid():N}"[..12], ["REDISINFRA_TEST_CLUSTER_IPV6"] = ipv6 ? "true" : "" });
+    /// <param name="fourthNode">Whether to add <c>node-4</c> in the zone of <c>node-1</c>.</param>
+    public static Task<TestCluster> StartOwnAsync(bool ipv6 = false, bool fourthNode = false) => UseAsync(new()
+    {
+        [NameVariable] = $"own-{Guid.NewGuid():N}"[..12],
+        ["REDISINFRA_TEST_CLUSTER_IPV6"] = ipv6 ? "true" : "",
+        ["REDISINFRA_TEST_CLUSTER_FOURTH_NODE"] = fourthNode ? "true" : "",
+    });
 
     public Task<ProcessResult> TryKubectlAsync(params string[] arguments) => TryKubectlAsync(arguments, "");
 

@@ -422,6 +422,23 @@ spec:
                     redisinfra.io/shard: "0"
                 topologyKey: kubernetes.io/hostname
               weight: 100
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/component: data
+                    app.kubernetes.io/instance: data
+                    app.kubernetes.io/name: redis
+                    redisinfra.io/shard: "0"
+                topologyKey: topology.kubernetes.io/zone
+              weight: 100
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/component: data
+                    app.kubernetes.io/instance: data
+                    app.kubernetes.io/name: redis
+                topologyKey: topology.kubernetes.io/zone
+              weight: 20
       automountServiceAccountToken: false
       containers:
         - name: redis
@@ -443,6 +460,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: spec.nodeName
+            - name: POD_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
             - name: NODE_HOME
               value: "/run/redis-node"
             - name: DATA_DIR
@@ -736,6 +757,23 @@ spec:
                     redisinfra.io/shard: "1"
                 topologyKey: kubernetes.io/hostname
               weight: 100
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/component: data
+                    app.kubernetes.io/instance: data
+                    app.kubernetes.io/name: redis
+                    redisinfra.io/shard: "1"
+                topologyKey: topology.kubernetes.io/zone
+              weight: 100
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/component: data
+                    app.kubernetes.io/instance: data
+                    app.kubernetes.io/name: redis
+                topologyKey: topology.kubernetes.io/zone
+              weight: 20
       automountServiceAccountToken: false
       containers:
         - name: redis
@@ -757,6 +795,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: spec.nodeName
+            - name: POD_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
             - name: NODE_HOME
               value: "/run/redis-node"
             - name: DATA_DIR
@@ -1050,6 +1092,23 @@ spec:
                     redisinfra.io/shard: "2"
                 topologyKey: kubernetes.io/hostname
               weight: 100
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/component: data
+                    app.kubernetes.io/instance: data
+                    app.kubernetes.io/name: redis
+                    redisinfra.io/shard: "2"
+                topologyKey: topology.kubernetes.io/zone
+              weight: 100
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/component: data
+                    app.kubernetes.io/instance: data
+                    app.kubernetes.io/name: redis
+                topologyKey: topology.kubernetes.io/zone
+              weight: 20
       automountServiceAccountToken: false
       containers:
         - name: redis
@@ -1071,6 +1130,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: spec.nodeName
+            - name: POD_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
             - name: NODE_HOME
               value: "/run/redis-node"
             - name: DATA_DIR

@@ -68,18 +68,19 @@ public sealed class MonitorLoopTests
 
     [RedisTheory(Effort.Everyday, "busybox")]
     [MemberData(nameof(Shells))]
-    public async Task A_replica_on_another_host_is_promoted_if_one_host_has_half_of_the_primaries(string shell)
+    public async Task A_replica_is_promoted_if_one_zone_or_host_has_half_of_the_primaries(string shell)
     {
         const string hosts = """
-            hosts_of() { case $1 in failsafe-shard-[01]-0:*) echo one ;; *) echo two ;; esac; }
-            call() { case $* in *'CLUSTER NODES') echo "$nodes" ;; *title-template) printf 'proc-title-template\n{title} on %s\n' "$(hosts_of "$1")" ;; *) echo "asks $*" >&2 ;; esac; }
-            date() { echo "$SECONDS_NOW"; }
-            SECONDS_NOW=0 ROUND=$SPREAD_ROUNDS NODE_HOST=two
+            setting() { case $1 in *-0-0:*) echo "{title} on $A" ;; *-1-0:*) echo "{title} on $B" ;; *) echo "{title} on $NODE_HOST" ;; esac; }
+            ROUND=$SPREAD_ROUNDS A=one B=one NODE_HOST=two
 
             """;
-        Assert.Equal("log\nasks 10.0.0.9:6379 CLUSTER FAILOVER", await RepairLinksAsync(shell, hosts));
-        Assert.Equal("", await RepairLinksAsync(shell, hosts + "SECONDS_NOW=$((SPREAD_ROUNDS * 2))\n")); // another node's turn
+        const string promoted = "log\nasks 10.0.0.9:6379 CLUSTER FAILOVER";
+        Assert.Equal(promoted, await RepairLinksAsync(shell, hosts));
+        Assert.Equal(promoted, await RepairLinksAsync(shell, hosts + "A=a/1 B=a/2 NODE_HOST=b/3\n"));
         Assert.Equal("", await RepairLinksAsync(shell, hosts + "NODE_HOST=one\n"));
+        // Another replica has a lower id, and goes first.
+        Assert.Equal("", await RepairLinksAsync(shell, hosts + "me=$me$NL$(echo \"$me\" | sed 's/^cccc/0000/; s/myself,//')\n"));
     }
 
     [RedisTheory(Effort.Everyday, "busybox")]

@@ -9,7 +9,7 @@ public sealed partial class StateTests
     /// <summary>Functions that appear in conditions but are not predicates. They act or fetch something, and may fail.</summary>
     private const string Actions = """
         add_claims apply_acl apply_persistence_mode ask_for_failover await_first_aof await_server begin_switchover call check_configuration check_facts
-        check_moves cli client close_slot connect_as_started copy_functions correct_dissenting_sentinels data_files demote diagnose fail_over forget_preference
+        check_moves cli client close_slot connect_as_started copy_functions correct_dissenting_sentinels data_files demote diagnose explain_silence fail_over forget_preference
         info log make_primary make_replica move_keys needs_restart not_ready prefer prepare_stop promote_replica_directly promote_replicas_of_dropped quarantine
         query_nodes read_complete read_move_limits read_operator read_peer_view rebalance repair_around_primary repair_sentinel_disagreement
         replace_unreachable_primary report_condition report_incomplete report_unmet require_server restore_identity restore_priority rewrite_aof_privately

@@ -23,6 +23,15 @@ public sealed class KubernetesClusterTests : IDisposable
         Assert.Equal(2, server.Received.Count(line => line == "Authorization: Bearer secret-token"));
     }
 
+    [Fact]
+    public async Task A_tunnel_to_a_missing_pod_says_that_the_pod_is_missing()
+    {
+        using var server = new StubApiServer(404, """{"message":"not found"}""");
+        var pods = AccessTo(KubernetesCluster.FromText(server.Kubeconfig(), context: null)).Pods;
+
+        Assert.Equal("pod-missing", (await Assert.ThrowsAsync<CommandException>(() => pods.ForwardAsync("cache-node-0", 6379, CancellationToken.None))).Code);
+    }
+
     [Theory]
     [InlineData(401, "{}", "cluster-unauthorized")]
     [InlineData(502, "<html>bad gateway</html>", "cluster-refused")]

@@ -108,6 +108,17 @@ public sealed class StatusTests
         MessageAssert.Contains(expected, Assert.Single(problems, problem => !problem.Contains("[link-down]", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("7:M * Ready to accept connections\n", false)]
+    public async Task A_waiting_pod_gives_its_own_reason_until_its_server_has_started(string laterLines, bool isWaiting)
+    {
+        var failure = new RedisNodeException("d-0", "can't be reached", refused: false, new GatewayException("connection refused"));
+        var deployment = Deployments.Standalone with { OperatorPassword = null, Gateway = new LogGateway("d-0", $"d-0: go back [data-too-new]\n{laterLines}") };
+        var problem = (await ReadAsync(deployment, Healthy().Answer("d-0", failure))).Problems[0];
+        Assert.Equal(isWaiting, problem.Contains("[data-too-new]", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_node_that_the_gateway_cannot_reach_is_not_said_to_be_at_maxclients()
     {

@@ -14,12 +14,24 @@ internal static class RepairCommand
         var common = new DayTwoOptions();
         var choice = new NodeChoice();
         var accept = new Option<bool>("--accept-loss") { Description = "Start the nodes with the data that is still readable. The damaged files are quarantined" };
-        var command = new Command("repair", "Show nodes with damaged data files that no other node can repair, and what would be lost") { accept };
+        var replace = new Option<bool>("--replace-volume")
+        {
+            Description = "On Kubernetes, delete the volume and the pod of --node, which then syncs from its primary. Refused if it may have the only copy",
+        };
+        var command = new Command("repair", "Show nodes with damaged data files that no other node can repair, and what would be lost") { accept, replace };
         choice.AddTo(command);
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
+            if (parsed.GetValue(replace) && !choice.NamesNode(parsed))
+                throw CommandException.Usage("missing-option", "--replace-volume needs --node. The `status` command lists the names");
             var (session, stack) = await common.FindAsync(parsed, services, stop);
+            if (parsed.GetValue(replace))
+            {
+                var (deployment, node) = choice.ReadOne(parsed, stack, DayTwoOperation.Repair);
+                return await ReplaceVolumeAsync(session, stack, deployment, node, parsed.GetValue(accept), stop);
+            }
+
             return await RunAsync(session, stack, choice.Read(parsed, stack), parsed.GetValue(accept), stop);
         });
         return command;
@@ -70,6 +82,16 @@ internal static class RepairCommand
         else if (!hasOtherProblems)
             output.WriteLine("Nothing is damaged [nothing-damaged]");
         return hasOtherProblems ? ExitCodes.Failed : ExitCodes.Done;
+    }
+
+    private static async Task<int> ReplaceVolumeAsync(
+        Session session, DeployedStack stack, RunningDeployment deployment, RunningNode node, bool acceptLoss, CancellationToken stop)
+    {
+        await using var held = await stack.LockAsync([deployment], stop);
+        var recorded = await KeyRecords.ReadAsync(session.FoundState, [deployment]);
+        await VolumeReplacement.RunAsync(deployment, node, recorded.GetValueOrDefault(deployment.Name), acceptLoss, session.Services.Time, held.Stop);
+        session.Services.Terminal.Out.WriteLine($"{node.Name} is ready on a new volume");
+        return ExitCodes.Done;
     }
 
     private static void WriteReport(TextWriter output, string deployment, DamageReport report, KeyCensus? lastCount)

@@ -28,7 +28,7 @@ public sealed record KubernetesPlatform : NodePlatform
     public bool CreateNamespace { get; init; } = true;
 
     /// <summary>
-    /// The cluster's DNS domain. It is part of the host names by which nodes know each other, so it cannot be changed later. Default
+    /// The cluster's DNS domain. It is part of the host names by which nodes know each other, so it cannot change once a node has started. Default
     /// <c>cluster.local</c>.
     /// </summary>
     public string ClusterDomain { get; init; } = "cluster.local";
@@ -71,14 +71,14 @@ public sealed record KubernetesPlatform : NodePlatform
     public bool DrillHandover { get; init; }
 
     /// <summary>
-    /// Whether the verification pod, and no other pod, may delete this deployment's pods. If the <c>crash</c>, <c>restart</c> or <c>freeze</c> drill is
+    /// Whether the verification pod, and no other pod, may delete this deployment's pods. If the <c>crash</c>, <c>restart</c>, <c>freeze</c> or <c>zone</c> drill is
     /// listed, it may also run commands in them. It applies only with <see cref="VerificationImage"/>. Default: no, because it grants RBAC permissions.
     /// </summary>
     /// <remarks>
     /// <para>
     /// Production refuses it. Without it, the Job has no rights and runs only the <c>graceful</c> drill, through the switchover script. With it, the Job
     /// gets its own ServiceAccount, whose Role names only this deployment's pods. Your credentials must be allowed to grant those rights, and anyone who
-    /// can run a pod under that account has them too.
+    /// can run a pod under that account has them too. The <c>zone</c> drill also lists the namespace's pods and EndpointSlices.
     /// </para>
     /// <para>
     /// A NetworkPolicy cannot select the API server, so the pod may connect to any address on ports 443 and 6443. For another port, add a policy for pods

@@ -3,6 +3,8 @@
 # because applications get the new one at different times.
 
 PASSWORD_OVERLAP_SECONDS=3600
+# By then each peer has applied any password that was replaced before this pod saw it.
+PASSWORD_RECHECK_SECONDS=30
 
 # password_of USER: prints the path of the user's password file, or logs a warning and fails. A missing file must not lock out the other users: the kubelet
 # mounts a new file only after a delay, and a Secret that someone else wrote may lack the key.
@@ -15,8 +17,8 @@ password_of() {
   return 1
 }
 
-# watch_passwords: starts no process until a mounted password changes or the overlap ends. Keeps the passwords that it has applied in APPLIED_PASSWORDS, and the
-# end of the overlap in OVERLAP_ENDS.
+# watch_passwords: starts no process until a mounted password changes or the overlap ends. Keeps the passwords that it has applied in APPLIED_PASSWORDS, the
+# end of the overlap in OVERLAP_ENDS, and the time to ask the peers again in RECHECK_AT.
 watch_passwords() {
   local file password mounted=''
   for file in "$PASSWORDS/default" "${APPLICATIONS-}"/redis-password-*; do
@@ -28,16 +30,20 @@ watch_passwords() {
   if [ "$mounted" != "${APPLIED_PASSWORDS-}" ]; then
     (set_external_passwords overlap) || return 0
     [ -z "${APPLIED_PASSWORDS-}" ] || log "the mounted passwords have changed [passwords-changed]"
+    RECHECK_AT=${APPLIED_PASSWORDS:+$((TICKS + PASSWORD_RECHECK_SECONDS * 100))}
     APPLIED_PASSWORDS=$mounted OVERLAP_ENDS=$((TICKS + PASSWORD_OVERLAP_SECONDS * 100))
+  elif [ -n "$RECHECK_AT" ] && [ "$TICKS" -ge "$RECHECK_AT" ]; then
+    ! (set_external_passwords overlap) || RECHECK_AT=''
   elif [ -n "$OVERLAP_ENDS" ] && [ "$TICKS" -ge "$OVERLAP_ENDS" ]; then
     ! (set_external_passwords alone) || OVERLAP_ENDS=''
   fi
 }
 
 # set_external_passwords overlap|alone: gives each user whose password is not rotated by an update its mounted password, and with "overlap" also its latest
-# other one. A pod that has just started learns that one from a peer. Fails if the server does not confirm it.
+# other one. That is a peer's password if this pod has never seen it, because the pod has just started or has missed a change.
+# Fails if the server does not confirm it.
 set_external_passwords() {
-  local users user file acl peer others='' current previous hash
+  local users user file acl peer others='' current previous hash seen="$NODE_HOME/seen-passwords"
   users=$(cut -d ' ' -f 1 "$CONFIG/users" | while read -r user; do
     [ "$user" != default ] && within "$user" "$BUILT_IN_USERS" || grep -qs "^$user " "$ACCEPTED" || echo "$user"
   done)
@@ -45,14 +51,20 @@ set_external_passwords() {
   load node
   acl=$(call "$LOOPBACK:$PORT" ACL LIST) || return 1
   if [ -z "${APPLIED_PASSWORDS-}" ]; then
+    : >"$seen"
     for peer in $PEERS; do ! others=$(call "$peer" ACL LIST) || break; done
+  elif [ "$1" = overlap ]; then
+    others=$(for peer in $PEERS $SENTINELS; do call "$peer" ACL LIST || :; done)
   fi
   for user in $(among "$users" "$(echo "$acl" | user_names_in)"); do
     file=$(password_of "$user") || continue
     # An empty password would let anyone in.
     [ -n "$(cat "$file")" ] || continue
+    ! echo "$acl" | is_anonymous "$user" || continue
     current=$(hashes_of "$user" "$file") previous=''
-    for hash in $(printf '%s\n' "$acl" "$others" | hashes_in "$user"); do [ "$1" = alone ] || within "$hash" "$current" || previous=$hash; done
+    for hash in $(echo "$acl" | hashes_in "$user"); do [ "$1" = alone ] || within "$hash" "$current" || previous=$hash; done
+    for hash in $(echo "$others" | hashes_in "$user"); do within "$hash" "$current" || grep -q "^$user .*$hash" "$seen" || previous=$hash; done
     [ "$(echo "ACL SETUSER $user resetpass $previous $current" | call "$LOOPBACK:$PORT")" = OK ] || return 1
+    echo "$user $current $(printf '%s\n' "$acl" "$others" | hashes_in "$user")" >>"$seen"
   done
 }

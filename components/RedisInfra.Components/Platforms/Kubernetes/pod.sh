@@ -18,6 +18,9 @@ check_facts "$CONFIG/node.env"
 export LATEST_CONF="$CONFIG/redis.conf"
 # For hashes_of.
 ACCEPTED=$PASSWORDS/accepted
+# For spread.sh.
+NODE_HOST=${POD_ZONE:+$POD_ZONE/}$NODE_HOST
+END_OF_LOG='the server has exited'
 
 # watch_cluster_inputs: follows what Kubernetes changes under a running pod, until the container ends.
 watch_cluster_inputs() {
@@ -32,10 +35,36 @@ watch_cluster_inputs() {
   done
 }
 
+# relay_log: copies the scripts' log to standard error, and keeps the last message for the probes.
+relay_log() {
+  local line
+  while IFS= read -r line; do
+    case $line in
+      *"$END_OF_LOG") return ;;
+      "$POD_NAME: "*) printf '%s\n' "${line#*: }" >"$NODE_HOME/last-message" || : ;;
+    esac
+    printf '%s\n' "$line" >&2
+  done
+}
+
+# other_cluster_domain DOMAIN SERVICE: reads resolv.conf, and prints the cluster's domain if DNS answers for that one but not for DOMAIN. Fails otherwise.
+other_cluster_domain() {
+  local actual
+  actual=$(sed -n 's/^search [^ ]* svc\.\([^ ]*\).*/\1/p')
+  actual=${actual%.}
+  [ "${actual:-$1}" != "$1" ] || return 1
+  { getent hosts "kubernetes.default.svc.$actual." && ! getent hosts "kubernetes.default.svc.$1." && ! getent hosts "$2."; } >/dev/null 2>&1 && echo "$actual"
+}
+
 # run_node: runs the server as a child, and exits with its status. As process 1 it would ignore the SIGKILL and SIGSTOP of drills, which read server.pid.
 run_node() {
-  local server status
-  sh "$SCRIPTS/node.sh" start &
+  local server relay status
+  rm -f "$NODE_HOME/log" "$NODE_HOME/last-message"
+  mkfifo "$NODE_HOME/log"
+  exec 3<>"$NODE_HOME/log"
+  relay_log <&3 &
+  relay=$!
+  sh "$SCRIPTS/node.sh" start 2>&3 3>&- &
   server=$!
   watch_cluster_inputs &
   trap 'kill "$server" 2>/dev/null || :' TERM INT
@@ -44,8 +73,12 @@ run_node() {
   while :; do
     status=0
     wait "$server" || status=$?
-    kill -0 "$server" 2>/dev/null || exit "$status"
+    kill -0 "$server" 2>/dev/null || break
   done
+  # The background loops keep the pipe open, and the last lines must not end with the container.
+  echo "$END_OF_LOG" >&3
+  wait "$relay" || :
+  exit "$status"
 }
 
 # After a change of the pod's user, some volume types keep the files' old owner. Files that cannot be read would pass for missing or damaged ones.
@@ -67,8 +100,20 @@ began=$NODE_HOME/conf/began.env
 # shellcheck disable=SC1090
 transport_of() { (TLS='' && . "$1" && echo "$PORT $FIRST $AUTH $TLS"); }
 [ ! -f "$began" ] || [ "$(transport_of "$began")" = "$(transport_of "$CONFIG/node.env")" ] || run_node
+
+# The cluster's domain comes from the mounted file, because a rollout does not replace the pods that a wrong domain keeps from starting.
+# shellcheck disable=SC1091
+domain=$(. "$CONFIG/node.env" && echo "${FIRST%:*}" | cut -d . -f 5-)
+service=$(echo "$POD_DOMAIN" | cut -d . -f 1-3).$domain
+# Only a volume that no server has used is checked. The guards rely on that when they let the domain change.
+if [ -z "$(last_conf_has port)" ] && actual=$(other_cluster_domain "$domain" "$service" </etc/resolv.conf); then
+  reason="platform.clusterDomain is $domain, which DNS does not resolve. Set it to $actual, and run the update [cluster-domain-wrong]"
+  log "$reason"
+  echo "$reason" >/dev/termination-log
+  exit 1
+fi
 cp "$CONFIG/node.env" "$began"
-host=$POD_NAME.$POD_DOMAIN
+host=$POD_NAME.$service
 
 for conf in "$CONFIG"/*.conf; do
   sed "s/@HOST@/$host/" "$conf" >"$NODE_HOME/conf/${conf##*/}"

@@ -37,11 +37,12 @@ if [ -f "$SECRETS_DIR/operator" ]; then
   for sentinel in $SENTINELS; do
     # A user's first password is the one in use. If the sentinel already has it, the sentinel need not reconnect. The ACL changes are sent last, so that this
     # test stays valid after an interruption.
-    has=$(call "$sentinel" ACL LIST | hashes_in replication | cut -d ' ' -f 1)
+    users=$(call "$sentinel" ACL LIST) || { log "cannot list the ACL users of $sentinel" && exit 1; }
+    has=$(echo "$users" | hashes_in replication | cut -d ' ' -f 1)
     {
       [ "$has" = "$used" ] ||
         printf 'SENTINEL SET %s auth-pass "%s"\nSENTINEL CONFIG SET sentinel-pass "%s"\n' "$MASTER_NAME" "$replication" "$replication"
-      printf '%s\n' "$passwords"
+      if echo "$users" | is_anonymous default; then echo "$passwords" | grep -v '^ACL SETUSER default '; else echo "$passwords"; fi
     } | send_or_exit "$sentinel"
   done
 fi

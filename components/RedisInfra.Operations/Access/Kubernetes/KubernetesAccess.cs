@@ -113,6 +113,8 @@ internal sealed class KubernetesAccess : PlatformAccess
             running = running with { Exporter = new NodeAddress($"{exporter.Name()}.{namespaceDomain}", metrics.Port).ToString() };
         }
 
+        if (running.SentinelMaster is not null && (await Objects.ReadConfigMapAsync($"{Name}-sentinel"))?.GetValueOrDefault("users") is { } users)
+            running = running with { AnonymousDiscovery = users.StartsWith($"{AclUsers.Application} nopass ", StringComparison.Ordinal) };
         return Routed(await MountedSecrets.CompleteAsync(this, running, configuration.UsesAuth));
     }
 

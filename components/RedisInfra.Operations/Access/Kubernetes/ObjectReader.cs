@@ -37,6 +37,16 @@ internal sealed class ObjectReader(KubernetesCluster cluster, string ns, string 
         return list.Items;
     }
 
+    /// <summary>Lists the endpoints of the EndpointSlices with these labels. A slice has the labels of its Service.</summary>
+    public async Task<IEnumerable<V1Endpoint>> ListEndpointsAsync(string labels, CancellationToken stop)
+    {
+        var slices = await cluster.CallAsync(
+            new("list", "endpointslices", ns) { Group = "discovery.k8s.io" },
+            (api, limited) => api.DiscoveryV1.ListNamespacedEndpointSliceAsync(ns, labelSelector: labels, cancellationToken: limited),
+            stop);
+        return slices.Items.SelectMany(slice => slice.Endpoints ?? []);
+    }
+
     public Task<V1ConfigMap?> FindConfigMapAsync(string name) =>
         cluster.FindAsync(
             new("get", "configmaps", ns),

@@ -15,6 +15,8 @@ internal sealed class PodMaintenance(KubernetesAccess access, RunningDeployment 
 
     public override BackupCronJob GetBackupSchedule() => new(access, Time);
 
+    public override PodVolumes GetVolumes() => new(access, TimeSpan.FromMinutes(10) + Deployment.Shape.Stop, Time);
+
     public override async Task<ClusterLease?> TakeLeaseAsync(CancellationToken stop) => await ClusterLease.TakeAsync(access, Time, stop);
 
     public override async Task RequireSteadyAsync(CancellationToken stop)

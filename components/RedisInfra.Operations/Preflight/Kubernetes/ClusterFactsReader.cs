@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using k8s.Models;
 
 namespace RedisInfra.Operations;
 
@@ -24,7 +25,11 @@ internal sealed class ClusterFactsReader(KubernetesAccess access)
             .Concat(saved)
             .Concat(live.Where(ClusterObjects.IsBeingDeleted))
             .Select(StatefulSetFacts.Of)
-            .DistinctBy(set => set.Name, StringComparer.Ordinal);
+            .DistinctBy(set => set.Name, StringComparer.Ordinal)
+            .ToList();
+        var domain = StatefulSetFacts.Of(next)[0].ClusterDomain;
+        if (sets.Exists(set => set.ClusterDomain != domain) && await UnlessForbiddenAsync(access.Pods.ListAsync()) is { } pods)
+            sets = sets.ConvertAll(set => set with { HasNeverStarted = HasNeverStarted(set, pods) });
         var isMissing = await checkingKinds;
         return new([.. sets.OrderBy(set => set.Name, StringComparer.Ordinal)])
         {
@@ -34,6 +39,11 @@ internal sealed class ClusterFactsReader(KubernetesAccess access)
             Jobs = await listingJobs,
         };
     }
+
+    // pod.sh exits with this message only on a volume that no server has used.
+    private bool HasNeverStarted(StatefulSetFacts set, IList<V1Pod> pods) => set.Replicas > 0 && Enumerable.Range(0, set.Replicas).All(ordinal =>
+        access.Pods.ServerOf(pods.FirstOrDefault(pod => pod.Name() == $"{set.Name}-{ordinal}")) is { Started: not true } server
+        && (server.State?.Terminated ?? server.LastState?.Terminated)?.Message?.Contains("[cluster-domain-wrong]", StringComparison.Ordinal) == true);
 
     private async Task<ImmutableArray<RenderedJob>> ListRenderedJobsAsync(KubernetesNeeds needs) =>
         needs.Earlier is not null && await UnlessForbiddenAsync(_objects.ListRenderedJobsAsync()) is { } jobs ? [.. jobs] : [];

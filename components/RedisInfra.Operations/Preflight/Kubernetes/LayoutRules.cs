@@ -38,7 +38,7 @@ internal static class LayoutRules
             { Code = "scale-to-one" };
         }
 
-        if (data.Find(set => set.ClusterDomain != target.ClusterDomain) is { } renamed)
+        if (data.Find(set => set.ClusterDomain != target.ClusterDomain && !set.HasNeverStarted) is { } renamed)
         {
             yield return new("platform.clusterDomain", target.ClusterDomain,
                 $"can't change, because the nodes of StatefulSet {renamed.Name} store each other's names in {renamed.ClusterDomain}. Set `platform.clusterDomain` back, or {CopyData}")

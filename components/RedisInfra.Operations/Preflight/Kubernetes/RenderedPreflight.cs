@@ -13,12 +13,14 @@ internal sealed class RenderedPreflight(PreflightRequest request, DeploymentUpda
         var notes = new List<SettingAdvice>();
         try
         {
-            if (access is not null)
+            if (access is null)
+                notes.Add(NotRun("no cluster is named, or its kubeconfig cannot be read. Pass --context or --kubeconfig"));
+            else
                 live = await new ClusterFactsReader(access).ReadAsync(update.Next, needs);
         }
         catch (CommandException e)
         {
-            notes.Add(new SettingAdvice("", $"compared with the earlier manifests only: {e.Message}", IsWarning: false));
+            notes.Add(NotRun(e.Message));
         }
 
         var isDeployed = live is { StatefulSets.IsEmpty: false };
@@ -36,5 +38,11 @@ internal sealed class RenderedPreflight(PreflightRequest request, DeploymentUpda
             Errors = [.. errors.Select(error => error with { Message = error.Message + hint })],
             Advice = [.. guards.Advice(), .. notes],
         };
+    }
+
+    private SettingAdvice NotRun(string reason)
+    {
+        var outcome = earlier.StatefulSets.IsEmpty ? "were skipped" : "compared with the earlier manifests only";
+        return new("", $"the guards on StatefulSets, volumes and shards {outcome}: {reason} [guards-not-run]", IsWarning: true);
     }
 }

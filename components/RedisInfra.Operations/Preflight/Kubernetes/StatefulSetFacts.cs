@@ -37,6 +37,9 @@ internal sealed record StatefulSetFacts(string Name, string Namespace, string Cl
 
     public bool IsDraining { get; init; }
 
+    /// <summary>Whether every pod reports that a wrong cluster domain has kept it from ever starting its server.</summary>
+    public bool HasNeverStarted { get; init; }
+
     public bool IsUnprotected { get; init; }
 
     public IEnumerable<string> ClaimNames =>

@@ -45,6 +45,9 @@ user_names_in() { sed -n 's/^user \([^ ]*\) .*/\1/p' | tr '\n' ' '; }
 # hashes_in USER: reads ACL lines, and prints that user's password hashes.
 hashes_in() { sed -n "s/^user $1 //p" | tr ' ' '\n' | grep -x '#[0-9a-f]\{64\}' | tr '\n' ' '; }
 
+# is_anonymous USER: reads ACL lines, and succeeds if that user needs no password. Setting a password would end that.
+is_anonymous() { grep -q "^user $1 .* nopass "; }
+
 # log_in_as_operator: logs in with the operator's planned password. If that is rejected, it changes OPERATOR to the password that the server last applied. Fails
 # if that is rejected too.
 log_in_as_operator() {

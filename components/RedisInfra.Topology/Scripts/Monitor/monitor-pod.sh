@@ -127,44 +127,6 @@ join_shard() {
   call "$ME" CLUSTER REPLICATE "${primary%% *}" >/dev/null || :
 }
 
-# spread_primaries TABLE: promotes this replica if its primary's Kubernetes node hosts half or more of the primaries, and its own hosts at least two fewer. If
-# that Kubernetes node failed, the rest could not elect replacements, and the scheduler does not know the roles. Acts only in a healthy cluster, for one primary
-# at a time. Sets BALANCED if there is nothing to do.
-spread_primaries() {
-  local table="$1" primary hosts there rank all on_there on_here entry
-  ! echo "$table" | grep -q ' [a-z,]*\(,fail\|handshake\|noaddr\|disconnected\)' || return 0
-  primary=$(primary_id_of "$table")
-  [ -n "$primary" ] || { BALANCED=yes && return; }
-  [ "$BALANCED" = no ] && link_is_up "$(info "$ME")" || return 0
-  hosts=$(hosts_of_primaries "$table") || return 0
-  there=$(lookup "$primary" "$hosts")
-  rank=0 all=0 on_there=0 on_here=0
-  for entry in $hosts; do
-    all=$((all + 1))
-    [ "${entry%%=*}" != "$primary" ] || rank=$on_there
-    [ "${entry#*=}" != "$there" ] || on_there=$((on_there + 1))
-    [ "${entry#*=}" != "$NODE_HOST" ] || on_here=$((on_here + 1))
-  done
-  if [ $((on_there * 2)) -lt "$all" ] || [ $((on_here + 1)) -ge "$on_there" ]; then BALANCED=yes && return; fi
-  # Clients must be able to resolve the new primary: see ready.sh.
-  [ -z "${DNS_SECONDS-}" ] || [ -e "$NODE_HOME/named" ] || return 0
-  # The primaries on that Kubernetes node take turns by the time of day, which all nodes share.
-  [ $(($(date +%s) / (SPREAD_ROUNDS * ${POD_ROUND_SECONDS:-2}) % on_there)) -eq "$rank" ] || return 0
-  log "taking over as primary to spread the primaries: Kubernetes node $there hosts $on_there of $all primaries"
-  call "$ME" CLUSTER FAILOVER >/dev/null || :
-}
-
-# hosts_of_primaries TABLE: prints ID=KUBERNETES_NODE for each slot owner in TABLE, in an order that all nodes share. Fails if one does not answer.
-hosts_of_primaries() {
-  local table="$1" id host where
-  echo "$table" | sed -n 's/^\([0-9a-f]*\) [^ ,]*,\([^ ,]*\)[^ ]* [^ ]*master - [^ ]* [^ ]* [^ ]* [^ ]* [0-9].*/\1 \2/p' | sort |
-    while read -r id host; do
-      where=$(setting "$host:$PORT" proc-title-template | sed -n 's/.* on //p')
-      [ -n "$where" ] || exit 1
-      echo "$id=$where"
-    done
-}
-
 # has_primary_service: whether a Service follows the primary. It reads the facts again, because the Service comes and goes without a restart.
 # shellcheck disable=SC1091
 has_primary_service() (unset PRIMARY_SERVICE && . "$CONF_DIR/node.env" && [ -n "${PRIMARY_SERVICE-}" ])

@@ -4,18 +4,18 @@
 
 RECHECK_SECONDS=180
 
-# check_ready: fails unless the node is ready. Asks the server, and in a pod its primary and the sentinels too. Prints the reason if a replica or a sentinel is
+# check_ready: fails unless the node is ready. Asks the server, and in a pod its primary and the sentinels too. Prints the reason if the node is
 # not ready. Sets LINK.
 check_ready() {
   local own
   LINK=''
   if [ "$NODE_KIND" = sentinel ]; then
-    [ "$(call "$ME" PING)" = PONG ] || return 1
+    [ "$(call "$ME" PING)" = PONG ] || explain_silence || return 1
     [ -z "${IN_POD-}" ] || require_dns_name
     return
   fi
-  own=$(info "$ME") || return 1
-  ! is_loading "$own" || return 1
+  own=$(info "$ME") || explain_silence || return 1
+  ! is_loading "$own" || not_ready "the server is loading its data [loading]" || return 1
   is_replica "$own" || return 0
   ! never_linked "$own" || not_ready "this replica has not synchronized since it started [not-synchronized]" || return 1
   [ -z "${IN_POD-}" ] || { require_dns_name && check_candidate "$own"; }
@@ -23,6 +23,13 @@ check_ready() {
 
 # not_ready REASON: prints it, for the kubelet's event, and fails.
 not_ready() { echo "$1" && return 1; }
+
+# explain_silence: fails. In a pod it prints the reason: the last message that pod.sh has kept, unless the server listens by now.
+explain_silence() {
+  [ -n "${IN_POD-}" ] || return 1
+  ! listens && grep -s . "$NODE_HOME/last-message" || echo "the server does not answer [no-answer]"
+  return 1
+}
 
 # check_candidate INFO: fails with the reason unless this replica could take over without losing data. Sets LINK.
 check_candidate() {

@@ -39,6 +39,19 @@ public sealed record AuthSettings
     /// <summary>Whether nodes still accept the passwords from before the last rotation. Default: true.</summary>
     public bool AcceptFormer { get; init; } = true;
 
+    /// <summary>
+    /// Whether the sentinels answer the read-only discovery commands without a password, for applications that cannot send them one. Data nodes still need
+    /// it. Default: no.
+    /// </summary>
+    /// <remarks>
+    /// <para>
+    /// The sentinels then answer <c>AUTH</c> without a user name with an error, which some libraries treat as fatal. Give those no sentinel password, or
+    /// also the user name <c>default</c>. A change restarts the sentinels. Do not turn on <c>auth.enabled</c> in the same update.
+    /// </para>
+    /// </remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AnonymousDiscovery { get; init; }
+
     /// <summary>Commands that no application may run, whatever its user's rules allow. Default: none.</summary>
     /// <remarks>
     /// <para>

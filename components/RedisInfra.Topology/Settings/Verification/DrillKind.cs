@@ -27,4 +27,7 @@ public enum DrillKind
     /// A test restore, with no fault: a backup is taken and loaded into a temporary server, and its keys are counted. The copy is then discarded.
     /// </summary>
     Restore,
+
+    /// <summary>On Kubernetes, every data node and sentinel in the zone whose loss would hurt most is paused, and resumed after the failovers.</summary>
+    Zone,
 }

@@ -16,5 +16,8 @@ internal sealed record VerificationContext(RunningDeployment Deployment, IRedisN
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>Null if the platform has one machine, or cannot be asked from here.</summary>
+    public INodeLocator? Locator { get; init; }
+
     public ExpectedShape Shape => Deployment.Shape;
 }

@@ -34,14 +34,14 @@ internal sealed class NodeFaults(VerificationContext context, TimeSpan commandTi
         await RunOnEachAsync(nodes, "crash", c => c.Crash);
     }
 
-    public async Task FreezeAsync(RunningNode node)
+    public async Task FreezeAsync(params ImmutableArray<RunningNode> nodes)
     {
-        await RecordInJournalAsync(node);
-        _frozen = [node];
+        await RecordInJournalAsync(nodes);
+        _frozen = nodes;
         await RunOnEachAsync(_frozen, "freeze", c => c.Freeze!);
     }
 
-    public Task ThawAsync(RunningNode node) => EndFaultAsync([node], "thaw", c => c.Thaw!);
+    public Task ThawAsync(params ImmutableArray<RunningNode> nodes) => EndFaultAsync(nodes, "thaw", c => c.Thaw!);
 
     public async Task IsolateAsync(RunningNode node)
     {

@@ -17,9 +17,9 @@ internal sealed class DrillMeasurements(DrillRun run, Shard targetShard, DrillAp
         {
             DetectMs = Milliseconds(Since(run.DetectedAt)),
             PromoteMs = Milliseconds(Since(run.PromotedAt)),
-            WriteGapMs = Milliseconds(application.WriteGapOf(targetShard, fault, _until)),
+            WriteGapMs = Milliseconds(run.Target.Shards.Max(shard => application.WriteGapOf(shard, fault, _until))),
             ServerGapMs = Milliseconds(probe.Gap(fault, _until)),
-            ReadGapMs = Milliseconds(application.ReadGapOf(targetShard, fault, _until)),
+            ReadGapMs = Milliseconds(run.Target.Shards.Max(shard => application.ReadGapOf(shard, fault, _until))),
             RedundancyMs = Milliseconds(Since(run.HealthyAt)),
             TwoPrimariesMs = Milliseconds(PrimaryInterval.Overlap(intervals.Select(r => r.Interval), time)),
             Reads = reads.Count(r => r.Answered),

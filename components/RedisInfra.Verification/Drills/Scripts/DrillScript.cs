@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
@@ -6,7 +7,7 @@ namespace RedisInfra.Verification;
 internal abstract class DrillScript : DrillDefinition
 {
     /// <summary>Decides whether the drill suits the deployment, and whether its faults can be injected.</summary>
-    public async Task<Applicability> CheckApplicabilityAsync(VerificationContext context, CancellationToken cancellation)
+    public virtual async Task<Applicability> CheckApplicabilityAsync(VerificationContext context, CancellationToken cancellation)
     {
         if (FailsOver && context.Shape.ReplicasPerPrimary == 0)
             return Applicability.No("there is no replica to take over [no-replica]");
@@ -14,6 +15,14 @@ internal abstract class DrillScript : DrillDefinition
             return notApplicable;
         return await FaultSupport.CheckAsync(Faults, [.. PossibleTargets(context.Deployment)], context.Commands, cancellation);
     }
+
+    /// <summary>Waits for the roles that the drill needs. Returns whether they may have changed.</summary>
+    public virtual Task<bool> WaitForSwitchoversAsync(VerificationContext context, CancellationToken cancellation) => Task.FromResult(false);
+
+    /// <summary>Chooses the shard whose last failover is the oldest.</summary>
+    /// <exception cref="DrillStepException">The drill must not start.</exception>
+    public virtual Task<DrillTarget> ChooseTargetAsync(VerificationContext context, ImmutableArray<Shard> shards, CancellationToken cancellation) =>
+        Task.FromResult(new DrillTarget([shards.MinBy(s => s.Epoch)!]));
 
     /// <summary>Runs the steps. The run records the first problem and skips the remaining steps.</summary>
     public abstract Task RunAsync(DrillRun run);

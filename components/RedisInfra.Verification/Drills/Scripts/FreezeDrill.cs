@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
@@ -19,11 +20,17 @@ internal sealed class FreezeDrill : DrillScript
     public override async Task RunAsync(DrillRun run)
     {
         await run.BeginAsync();
-        await run.StepAsync(() => run.Faults.FreezeAsync(run.TargetNode));
+        await FreezeUntilFailoverAsync(run, [run.TargetNode]);
+    }
+
+    /// <summary>Suspends the nodes until all shards accept writes again, and then waits for the recovery.</summary>
+    public static async Task FreezeUntilFailoverAsync(DrillRun run, ImmutableArray<RunningNode> nodes)
+    {
+        await run.StepAsync(() => run.Faults.FreezeAsync(nodes));
         await run.StepAsync(run.WaitForPromotionAsync);
         await run.StepAsync(run.WaitForWritesOnAllShardsAsync);
         await run.StepAsync(run.WaitForSentinelsAsync);
-        await run.StepAsync(() => run.Faults.ThawAsync(run.TargetNode));
+        await run.StepAsync(() => run.Faults.ThawAsync(nodes));
         run.EndFault();
         await run.WaitForRecoveryAsync();
     }

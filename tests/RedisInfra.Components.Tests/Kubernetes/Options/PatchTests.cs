@@ -153,6 +153,25 @@ public sealed class PatchTests
         Assert.Contains("[patch-unused]", Assert.Single(platform.Advise(new StandaloneTopology(), new())).Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(PatchKind.PodDisruptionBudget, "maxUnavailable: 0", "maxUnavailable")]
+    [InlineData(PatchKind.PodDisruptionBudget, "maxUnavailable: 100%", "maxUnavailable")]
+    [InlineData(PatchKind.PodDisruptionBudget, "maxUnavailable: 3", "maxUnavailable")]
+    [InlineData(PatchKind.PodDisruptionBudget, "maxUnavailable: 30%", null)]
+    [InlineData(PatchKind.Pod, "containers: [{ name: redis, livenessProbe: { periodSeconds: 2 } }]", "containers[0].livenessProbe")]
+    [InlineData(PatchKind.Pod, "containers: [{ name: redis, livenessProbe: { failureThreshold: 1 } }]", "containers[0].livenessProbe")]
+    [InlineData(PatchKind.Pod, "containers: [{ name: redis, livenessProbe: { periodSeconds: 30 } }]", null)]
+    [InlineData(PatchKind.Pod, "containers: [{ name: redis, securityContext: { privileged: true } }]", "containers[0]")]
+    [InlineData(PatchKind.Pod, "containers: [{ name: logs, image: logs:1 }]", "containers[0]")]
+    [InlineData(PatchKind.Pod, "containers: [{ name: logs, image: logs:1, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]", null)]
+    public void A_risky_patch_gets_a_warning(PatchKind kind, string spec, string? path)
+    {
+        var platform = new KubernetesPlatform { Patches = [Patch(PatchRole.Data, kind, $"spec: {{ {spec} }}")] };
+
+        Assert.Empty(ErrorsOf(platform.Patches[0]));
+        Assert.Equal(path is null ? [] : [$"platform.patches[0].patch.spec.{path}"], platform.Advise(new SentinelTopology(), new()).Select(advice => advice.Path));
+    }
+
     private static KubernetesPatch Patch(PatchRole? role, PatchKind kind, string patch) => new() { Role = role, Kind = kind, Patch = patch };
 
     private static Task<Deployed> DeployAsync(params KubernetesPatch[] patches) => AllPods.DeployAsync(AllPods.Platform with { Patches = [.. patches] });

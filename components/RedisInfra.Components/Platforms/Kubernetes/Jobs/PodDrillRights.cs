@@ -28,6 +28,9 @@ internal sealed class PodDrillRights(PlatformRequest request, RedisPlan plan, Ku
                 .. KubernetesDrills.Of(platform, request.Args.Settings.Verification).Any(PodDrills.NeedsExec)
                     ? [Allow("pods/exec", "get", "create")]
                     : Array.Empty<PolicyRuleArgs>(),
+                .. request.Args.Settings.Verification.Drills.Contains(DrillKind.Zone)
+                    ? [AllowListing("", "pods"), AllowListing("discovery.k8s.io", "endpointslices")]
+                    : Array.Empty<PolicyRuleArgs>(),
             ],
         }, request.Child());
         yield return new RoleBinding($"{request.Name}-{Component}", new RoleBindingArgs
@@ -50,6 +53,8 @@ internal sealed class PodDrillRights(PlatformRequest request, RedisPlan plan, Ku
             }, request.Child());
         }
     }
+
+    private static PolicyRuleArgs AllowListing(string group, string resource) => new() { ApiGroups = { group }, Resources = { resource }, Verbs = { "list" } };
 
     private PolicyRuleArgs Allow(string resource, params string[] verbs) => new()
     {

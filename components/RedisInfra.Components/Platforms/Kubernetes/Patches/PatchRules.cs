@@ -16,7 +16,7 @@ internal static class PatchRules
         return platform.Patches.SelectMany((patch, i) => Errors(patch, PathOf(i), pods));
     }
 
-    /// <summary>Warns of patches that select nothing. They are not errors, because deployments of several topologies may share them as defaults.</summary>
+    /// <summary>Warns of risky patches, and of those that select nothing. These are not errors, because deployments of several topologies may share them as defaults.</summary>
     public static IEnumerable<SettingAdvice> Advise(KubernetesPlatform platform, ExpectedShape shape, RedisSettings settings)
     {
         foreach (var (index, patch) in platform.Patches.Index())
@@ -32,6 +32,11 @@ internal static class PatchRules
             if (lacking is not null)
                 yield return new(PathOf(index), $"has no effect, because the deployment has no {lacking}; remove this patch [patch-unused]", IsWarning: true);
         }
+
+        if (Errors(platform).Any())
+            yield break;
+        foreach (var risk in PatchRisks.Of(platform, shape))
+            yield return risk;
     }
 
     /// <summary>Returns a StatefulSet's <c>revisionHistoryLimit</c> after the patches. Kubernetes uses 10 if a patch removes it.</summary>
@@ -41,7 +46,7 @@ internal static class PatchRules
         .Select(limit => limit.Removes ? 10 : limit.Value.GetInt32())
         .LastOrDefault(StatefulSetFacts.DefaultHistoryLimit);
 
-    private static string PathOf(int index) => $"platform.patches[{index}]";
+    public static string PathOf(int index) => $"platform.patches[{index}]";
 
     /// <summary>Returns the roles that have objects of a kind, and the fields of its <c>spec</c> that a patch may change.</summary>
     private static (PatchRole[] Roles, string[] Fields) Allowed(PatchKind kind) => kind switch

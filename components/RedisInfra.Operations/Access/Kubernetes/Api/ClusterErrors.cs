@@ -12,6 +12,7 @@ internal static class ClusterErrors
     public const string Unauthorized = "cluster-unauthorized";
     public const string Forbidden = "cluster-forbidden";
     public const string NotFound = "cluster-not-found";
+    public const string PodMissing = "pod-missing";
     public const string Conflict = "cluster-conflict";
     public const string Refused = "cluster-refused";
 
@@ -27,6 +28,9 @@ internal static class ClusterErrors
         HttpStatusCode.Forbidden => CommandException.Failed(
             Forbidden,
             $"{cluster} does not allow {right} ({MessageOf(status, body)}). Grant that right to the kubeconfig's user"),
+        HttpStatusCode.NotFound when right.Resource.StartsWith("pods/", StringComparison.Ordinal) => CommandException.Failed(
+            PodMissing,
+            $"the pod does not exist in namespace {right.Namespace} ({MessageOf(status, body)})"),
         _ => CommandException.Failed(
             status switch { HttpStatusCode.NotFound => NotFound, HttpStatusCode.Conflict => Conflict, _ => Refused },
             $"{cluster} answered {right} with: {MessageOf(status, body)}"),
