@@ -62,7 +62,7 @@ state_may_elect() {
 }
 
 state_win_election() {
-  may_set ANSWERING SENTINEL_IDS NAMES VOTES VOTE_EPOCH
+  may_set ELECTION_HELD_FOR ANSWERING SENTINEL_IDS NAMES VOTES VOTE_EPOCH
   announce_primary() { VOTES=$last_votes; }
   all_watch a:1 '' 0 flags master,disconnected; observe_sentinels a:1
   last_votes='/1 /1'; watches s:1 a:1 b:1 1 flags master,disconnected; fails win_election b:1 a:1

@@ -164,7 +164,8 @@ state_has_old_transport() {
   OLD_TLS=no OLD_AUTH=yes; fails has_old_transport a:1
   tells a:1 NOAUTH; holds has_old_transport a:1
   OLD_AUTH=no; fails has_old_transport a:1
-  tells a:1 PONG; holds has_old_transport a:1
+  tells a:1 NOPERM; fails has_old_transport a:1
+  tells a:1 default; holds has_old_transport a:1
   OLD_TLS=yes; fails has_old_transport a:1
   tells a:1 'Connection reset by peer'; holds has_old_transport a:1
 }

@@ -23,13 +23,14 @@ hand_over_with_sentinels() {
 }
 
 # win_election CANDIDATE DEAD_PRIMARY: stands in the sentinels' own election, in which each has one vote for each epoch. A sentinel's leader and a candidate
-# therefore never win the same epoch. Succeeds once a majority names the candidate. Sets the variables of observe_sentinels.
+# therefore never win the same epoch. Succeeds once a majority names the candidate. Sets ELECTION_HELD_FOR and the variables of observe_sentinels.
 win_election() {
   local ballot
   ballot=$(next_epoch)
   # A replica and the returning primary may both stand for this candidate.
   if [ "$VOTE_EPOCH" -gt "$EPOCH" ] && within "$1/$VOTE_EPOCH" "$VOTES"; then ballot=$VOTE_EPOCH; fi
   may_elect "$2" "$ballot" || return 1
+  ELECTION_HELD_FOR=$1
   observe_sentinels "$2" vote_request "$2" "$1" "$ballot"
   has_majority "$1/$ballot" "$VOTES" && may_elect "$2" "$ballot" && is_still_vacant "$2" "$ballot" || return 1
   # A sentinel that names the candidate votes on the old primary no more, and keeps only the epoch of its last vote. If that is still the ballot, it has

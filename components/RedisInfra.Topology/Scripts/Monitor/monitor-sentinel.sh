@@ -8,11 +8,11 @@ on_sentinel_sample() {
   SENTINEL_SAMPLES=$((SENTINEL_SAMPLES + 1))
   publish_sample 0 sentinel no
   if has_attribute "$1" status=odown; then DOWN_SAMPLES=$((DOWN_SAMPLES + 1)); else DOWN_SAMPLES=0; fi
-  [ "$DOWN_SAMPLES" -ne 2 ] || measure_request_timeout
+  if [ "$DOWN_SAMPLES" = 1 ]; then measure_request_timeout; REPEAT_AT=$((TICKS + 100 + 200 * REQUEST_TIMEOUT)); fi
   if [ "$DOWN_SAMPLES" -ge 2 ] && (load node && must_repeat_election); then TIED_SAMPLES=$((TIED_SAMPLES + 1)); else TIED_SAMPLES=0; fi
-  # Long enough for a winner to have gone ahead, and for the shortened delay to have passed.
-  if [ "$TIED_SAMPLES" -gt $((2 * REQUEST_TIMEOUT)) ]; then
-    TIED_SAMPLES=0
+  # Long enough for a winner to have gone ahead, and for the shortened delay to have passed. Silent sentinels slow the samples down.
+  if [ "$TIED_SAMPLES" -ge 2 ] && ticks && [ "$TICKS" -ge "$REPEAT_AT" ]; then
+    DOWN_SAMPLES=0
     read_operator && repeat_election
   fi
   [ -z "${IN_POD-}" ] || [ $((SENTINEL_SAMPLES % ADDRESS_CHECK_SAMPLES)) -ne 0 ] || check_addresses

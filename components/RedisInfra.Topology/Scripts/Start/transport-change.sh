@@ -37,17 +37,17 @@ find_old_transport_peer() {
   return 1
 }
 
-# has_old_transport HOST:PORT: whether the server has the old settings, judged by its reply to a PING without a password.
+# has_old_transport HOST:PORT: whether the server has the old settings, judged by a request without a password. An open sentinel answers PING.
 has_old_transport() {
   local answer
   if [ "$OLD_TLS/${TLS-}" = yes/ ]; then
     # This node no longer has a certificate, but a TLS server gives itself away by closing a plain connection.
     case $(plain_ping "$1") in *'reset by peer'* | *'closed the connection'*) return 0 ;; *) return 1 ;; esac
   fi
-  answer=$(TLS=$OLD_TLS AUTH=no cli -h "${1%:*}" -p "${1##*:}" PING 2>&1) || :
+  answer=$(TLS=$OLD_TLS AUTH=no cli -h "${1%:*}" -p "${1##*:}" ACL WHOAMI 2>&1) || :
   case $OLD_AUTH/$answer in
     */ | *'not connect'* | *rror:*) return 1 ;;
-    yes/NOAUTH*) ;;
-    yes/* | no/NOAUTH*) return 1 ;;
+    yes/NOAUTH* | yes/NOPERM*) ;;
+    yes/* | no/NOAUTH* | no/NOPERM*) return 1 ;;
   esac
 }

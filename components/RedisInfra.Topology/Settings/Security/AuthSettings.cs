@@ -46,7 +46,7 @@ public sealed record AuthSettings
     /// <remarks>
     /// <para>
     /// The sentinels then answer <c>AUTH</c> without a user name with an error, which some libraries treat as fatal. Give those no sentinel password, or
-    /// also the user name <c>default</c>. A change restarts the sentinels. Do not turn on <c>auth.enabled</c> in the same update.
+    /// also the user name <c>default</c>. A change restarts the sentinels.
     /// </para>
     /// </remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
