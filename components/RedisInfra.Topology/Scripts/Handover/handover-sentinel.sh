@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2046,SC2086
+# shellcheck shell=sh disable=SC2030,SC2031,SC2046,SC2086
 # The hand-over with sentinels. It never sends SENTINEL FAILOVER, which needs no votes, chooses by offsets that are seconds old, and leaves the old primary
 # writable (redis/redis#6062). tests/model/failover.pml checks the election.
 
