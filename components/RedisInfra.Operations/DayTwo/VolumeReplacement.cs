@@ -17,9 +17,13 @@ internal static class VolumeReplacement
         // Count the other nodes apart, so that a second primary cannot hide behind the first.
         var others = deployment with { Nodes = [.. deployment.DataNodes.Where(other => other.Shard == node.Shard && other.Name != node.Name)] };
         var verifier = new Verifier(time);
-        var role = (await verifier.StatusAsync(deployment)).Nodes.Single(status => status.Name == node.Name).Role;
         var census = (await verifier.CountAsync(others, settles: false, stop))!;
-        if (node.Kind == NodeKind.Data && FindRisk(others, role, census, recorded, acceptLoss) is { } risk)
+        // The role is read last, because the node may be promoted meanwhile.
+        var role = (await verifier.StatusAsync(deployment)).Nodes.Single(status => status.Name == node.Name).Role;
+        var risk = role is null && await volumes.IsReadyAsync(node, stop)
+            ? "its pod is ready, but does not say whether it is a primary. Try again when it answers, or when Kubernetes has noticed its loss"
+            : FindRisk(others, role, census, recorded, acceptLoss);
+        if (node.Kind == NodeKind.Data && risk is not null)
             throw CommandException.Failed("only-copy", $"{node.Name}: nothing was changed, because its volume may hold the only copy of its data: {risk}");
         await volumes.ReplaceAsync(node, isRunning: role is not null, stop);
     }
@@ -36,8 +40,9 @@ internal static class VolumeReplacement
         if (census.Shards.Values.SingleOrDefault() is not { IsPrimary: true, Slots: not 0 } primary)
             return "no other node of its shard answers as the primary. Wait for the failover, or see docs/runbooks.md#manual-failover";
         var cameBackEmpty = recorded is null ? EmptyShard.DescribeWithoutHistory(census, others).Any() : EmptyShard.Since(recorded, census, others).Any();
-        return acceptLoss || (primary.Keys > 0 && !cameBackEmpty)
+        var keysBefore = recorded?.Shards.GetValueOrDefault(others.Nodes[0].Shard ?? 0)?.Keys ?? 0;
+        return acceptLoss || (primary.Keys * 2 > keysBefore && !cameBackEmpty)
             ? null
-            : $"the primary {primary.Node} {(cameBackEmpty ? "has started without its data" : "has no keys")}. If that is expected, add --accept-loss";
+            : $"the primary {primary.Node} {(cameBackEmpty ? "has started without its data" : "has no keys, or half as many as when last counted")}. If that is expected, add --accept-loss";
     }
 }

@@ -33,5 +33,7 @@ public sealed class VolumeReplacementTests
 
         Assert.Equal(isRefused, VolumeReplacement.FindRisk(others, role, census, recorded: null, acceptLoss: false) is not null);
         Assert.Equal(isRefusedDespiteConsent, VolumeReplacement.FindRisk(others, role, census, recorded: null, acceptLoss: true) is not null);
+        var fuller = census with { Shards = census.Shards.SetItem(0, census.Shards[0] with { Keys = 2 * keys }) };
+        Assert.NotNull(VolumeReplacement.FindRisk(others, role, census, fuller, acceptLoss: false));
     }
 }

@@ -13,7 +13,10 @@ internal static class RepairCommand
     {
         var common = new DayTwoOptions();
         var choice = new NodeChoice();
-        var accept = new Option<bool>("--accept-loss") { Description = "Start the nodes with the data that is still readable. The damaged files are quarantined" };
+        var accept = new Option<bool>("--accept-loss")
+        {
+            Description = "Start the nodes with the data that is still readable. Damaged files are quarantined, but a replaced volume is deleted",
+        };
         var replace = new Option<bool>("--replace-volume")
         {
             Description = "On Kubernetes, delete the volume and the pod of --node, which then syncs from its primary. Refused if it may have the only copy",

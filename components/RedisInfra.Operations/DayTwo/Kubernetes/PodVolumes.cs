@@ -22,6 +22,8 @@ internal sealed class PodVolumes(KubernetesAccess access, TimeSpan timeout, Time
         }
     }
 
+    public async Task<bool> IsReadyAsync(RunningNode node, CancellationToken stop) => PodClient.IsReady(await access.Pods.FindAsync(node.Name, stop));
+
     /// <param name="isRunning">Whether the server answers. Otherwise its pod is removed at once, because a lost kubelet never confirms a deletion.</param>
     /// <exception cref="CommandException">The new pod does not become ready.</exception>
     public async Task ReplaceAsync(RunningNode node, bool isRunning, CancellationToken stop)
