@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2034,SC2317
+# shellcheck shell=sh disable=SC2034,SC2153,SC2317
 # Tests of the predicates that decide whether a replica may take over.
 
 # replica_entry HOST:PORT RUN_ID FLAGS PRIORITY: one entry of a SENTINEL REPLICAS reply.

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2034,SC2317
+# shellcheck shell=sh disable=SC2034,SC2153,SC2317
 # Tests of the predicates of the fast failover and of the fence.
 
 # orphan NODE OFFSET [FIELD]: makes the node a replica that has lost its primary.
