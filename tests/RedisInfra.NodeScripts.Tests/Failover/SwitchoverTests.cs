@@ -53,6 +53,23 @@ public sealed class SwitchoverTests
         Assert.Contains(lab.FirstShard, node => node.Role is "master");
     }
 
+    [RedisFact(Effort.Ci)]
+    public async Task A_replica_takes_over_although_its_connection_from_a_lost_host_is_still_listed()
+    {
+        using var lab = await Lab.Sentinel(nodes: 2).Up();
+        var (old, replica) = (lab.First, lab.Nodes[1]);
+        using var dead = old.Connect();
+        dead.Send("REPLCONF", "listening-port", replica.Address.Split(':')[1]);
+        Assert.StartsWith("CONTINUE", dead.Send("PSYNC", old.Info("master_replid")!, old.Info("repl_backlog_first_byte_offset")!), StringComparison.Ordinal);
+        replica.Ask("CLIENT", "KILL", "TYPE", "master");
+        old.Ask("SET", "key", "1");
+        await Eventually.Equal(("1", "2"), () => (replica.Ask("GET", "key"), old.Info("connected_slaves")));
+
+        var (_, output) = await old.Run("stop");
+        Assert.DoesNotContain(Codes.SwitchoverFailed, output, StringComparison.Ordinal);
+        Assert.Equal("master", replica.Role);
+    }
+
     [RedisFact(Effort.Thorough)]
     public async Task The_up_to_date_replica_is_promoted_whichever_Sentinel_would_choose()
     {

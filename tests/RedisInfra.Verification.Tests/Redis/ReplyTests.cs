@@ -52,6 +52,15 @@ public sealed class ReplyTests
     });
 
     [Fact]
+    public void Only_the_newest_connection_of_a_replica_counts()
+    {
+        var reply = RecordedReplies.Text("primary");
+        var dead = reply.Split('\n').Single(line => line.StartsWith("slave0:", StringComparison.Ordinal)).Replace("lag=0", "lag=50", StringComparison.Ordinal);
+        var info = ReplicationInfo.Parse(reply.Replace("slave0:", $"{dead}\nslave1:", StringComparison.Ordinal));
+        Assert.Equal(0, Assert.Single(info.Replicas).LagSeconds);
+    }
+
+    [Fact]
     public void The_offset_and_replicas_of_a_primary_are_parsed()
     {
         var info = ReplicationInfo.Parse(

@@ -59,6 +59,8 @@ find_streaming_replicas() {
   local replica
   REPLICAS=''
   for replica in $(among "$(online_replicas "$1")" "${PROMOTABLE-$PEERS}"); do
+    # One that has returned from a lost host is listed twice, and FAILOVER would wait for the dead connection. The live ones reconnect at once.
+    if within "$replica" "$REPLICAS"; then REPLICAS='' && call "$ME" CLIENT KILL TYPE replica >/dev/null; break; fi
     if [ -n "${IN_POD-}" ]; then confirms_name "$replica"; else call "$replica" PING >/dev/null; fi || continue
     # Clients could not reach it either.
     if [ -n "${IN_POD-}" ] && [ "$FAILOVER" = sentinel ] && ! sentinels_reach "$replica"; then continue; fi

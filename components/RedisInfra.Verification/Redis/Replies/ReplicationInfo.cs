@@ -31,7 +31,8 @@ internal sealed record ReplicationInfo
                 && info.Number("master_sync_in_progress") is not 1,
             Offset = info.Number(primary ? "master_repl_offset" : "slave_repl_offset") ?? 0,
             RequiresReplicas = info["min_slaves_good_slaves"].Length > 0,
-            Replicas = [.. ReplicasOf(info)],
+            // A replica that has returned from a lost host is listed twice, until its first connection times out.
+            Replicas = [.. ReplicasOf(info).GroupBy(replica => replica.Address, StringComparer.Ordinal).Select(connections => connections.Last())],
         };
     }
 
