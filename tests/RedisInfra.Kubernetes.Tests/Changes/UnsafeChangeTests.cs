@@ -37,7 +37,7 @@ public sealed class UnsafeChangeTests
     public Task A_component_in_a_users_program() =>
         UnderPulumiAsync(Entry.Component, PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"), "\n  redisinfra:scenario: settings");
 
-    [ClusterFact]
+    [ClusterFact(Effort.Thorough)]
     public async Task A_rendering_with_a_reachable_cluster()
     {
         const string Cluster = "\n  redisinfra:cluster: { context: redisinfra-test }";

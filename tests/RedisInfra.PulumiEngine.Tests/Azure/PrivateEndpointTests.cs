@@ -52,7 +52,7 @@ public sealed class PrivateEndpointTests
         MessageAssert.Contains("cache.platform.name ... [service-replacement]", (await stack.Fails("preview")).Output);
     }
 
-    [PulumiFact(NeedsBridge = true)]
+    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
     public Task A_stack_that_could_not_be_verified_gets_its_drills_in_the_next_update() => AssertDrillsFollowAsync(StackFile, program: null);
 
     [PulumiFact(NeedsBridge = true)]

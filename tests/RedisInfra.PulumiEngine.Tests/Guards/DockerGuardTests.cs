@@ -10,7 +10,7 @@ public sealed class DockerGuardTests
 {
     [PulumiTheory]
     [InlineData(EngineStack.Pulumi, 11310)]
-    [InlineData(EngineStack.Embedded, 11410)]
+    [ThoroughData(EngineStack.Embedded, 11410)]
     public async Task Both_engines_give_the_same_verdicts(string engine, int port)
     {
         Requires.That(DockerDaemon.Try("image", "inspect", TestImage.Name) is not null, $"Docker has no image {TestImage.Name}: run tests/images/build.sh");

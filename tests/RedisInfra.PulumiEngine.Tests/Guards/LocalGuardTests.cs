@@ -59,7 +59,7 @@ public sealed class LocalGuardTests
 
     [PulumiTheory]
     [InlineData(EngineStack.Pulumi)]
-    [InlineData(EngineStack.Embedded)]
+    [ThoroughData(EngineStack.Embedded)]
     public async Task Lost_keys_and_a_removal_need_the_consent_that_the_error_prints(string engine)
     {
         var renamed = LocalStacks.Standalone.Replace("cache:", "other:", StringComparison.Ordinal).Replace("12100", "12200", StringComparison.Ordinal);
@@ -100,7 +100,7 @@ public sealed class LocalGuardTests
 
     [PulumiTheory(Effort.Ci, "prometheus-redis-exporter")]
     [InlineData(EngineStack.Pulumi)]
-    [InlineData(EngineStack.Embedded)]
+    [ThoroughData(EngineStack.Embedded)]
     public async Task Both_engines_guard_drills_in_production_and_recover_from_a_killed_one(string engine)
     {
         var production = $"{Stack("monitoring: { enabled: true }")}\n  redisinfra:environment: production";

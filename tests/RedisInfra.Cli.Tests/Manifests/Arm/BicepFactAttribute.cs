@@ -6,8 +6,9 @@ namespace RedisInfra.Cli.Tests.Manifests;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class BicepFactAttribute : FactAttribute
 {
-    public BicepFactAttribute()
+    public BicepFactAttribute(Effort effort = Effort.Ci)
     {
+        Skip = effort.WhyNot();
         if (!OperatingSystem.IsLinux() || RuntimeInformation.ProcessArchitecture != Architecture.X64)
         {
             Skip = "needs Linux on x64";
