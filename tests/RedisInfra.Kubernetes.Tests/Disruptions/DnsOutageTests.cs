@@ -39,12 +39,6 @@ public sealed class DnsOutageTests(ITestOutputHelper output)
             {
                 await ns.SignalAsync("CONT", pod);
                 await ns.UntilAsync($"{pod} to replicate", async () => (await ns.RedisCliAsync(pod, "INFO")).Contains("master_link_status:up", StringComparison.Ordinal));
-                // A sentinel that has not seen the demotion would undo this node's next promotion. It asks for the role every ten seconds.
-                foreach (var sentinel in (string[])["data-sentinel-0", "data-sentinel-1", "data-sentinel-2"])
-                {
-                    await ns.UntilAsync($"{sentinel} to see the demotion", async () =>
-                        !(await ns.RedisCliAsync(sentinel, "SENTINEL", "REPLICAS", "mymaster")).Contains("role-reported\nmaster", StringComparison.Ordinal));
-                }
             }
 
             await ReplacePrimaryAsync("paused, with DNS", PauseAsync, ResumeAsync);

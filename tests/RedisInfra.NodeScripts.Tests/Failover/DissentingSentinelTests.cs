@@ -19,6 +19,28 @@ public sealed class DissentingSentinelTests
         Assert.Equal("master", lab.First.Role);
     }
 
+    /// <summary>A sentinel demotes a node that it has taken for a second primary for eight seconds, even if another sentinel has just promoted it.</summary>
+    [RedisFact(Effort.Ci)]
+    public async Task A_sentinel_sees_a_demotion_before_it_would_undo_the_next_promotion()
+    {
+        using var lab = await Lab.Sentinel(nodes: 2).Up();
+        var (node, takenForPrimary) = (lab.Nodes[1], 0);
+        string SeenRole()
+        {
+            var reply = lab.Sentinels[0].Ask("SENTINEL", "REPLICAS", "mymaster")!.Split('\n');
+            string Field(string name) => reply[Array.IndexOf(reply, name) + 1];
+            if (Field("role-reported") is "master")
+                takenForPrimary = int.Parse(Field("role-reported-time"), CultureInfo.InvariantCulture);
+            return Field("role-reported");
+        }
+
+        node.Ask("REPLICAOF", "NO", "ONE");
+        await Eventually.Equal("master", SeenRole);
+        node.Ask(["REPLICAOF", .. lab.First.Address.Split(':')]);
+        await Eventually.Equal("slave", SeenRole);
+        Assert.InRange(takenForPrimary, 0, 8000);
+    }
+
     [RedisTheory(Effort.Thorough)]
     [InlineData(2)]
     [InlineData(3)]

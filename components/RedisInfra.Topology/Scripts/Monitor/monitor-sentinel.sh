@@ -7,6 +7,8 @@ ADDRESS_CHECK_SAMPLES=15
 on_sentinel_sample() {
   SENTINEL_SAMPLES=$((SENTINEL_SAMPLES + 1))
   publish_sample 0 sentinel no
+  # Sentinel demotes a node that it has taken for a second primary for 8 s. At its default of 10 s, it can miss a demotion and undo the next promotion.
+  tell_server SENTINEL DEBUG info-period 3000
   if has_attribute "$1" status=odown; then DOWN_SAMPLES=$((DOWN_SAMPLES + 1)); else DOWN_SAMPLES=0; fi
   if [ "$DOWN_SAMPLES" = 1 ]; then measure_request_timeout; REPEAT_AT=$((TICKS + 100 + 200 * REQUEST_TIMEOUT)); fi
   if [ "$DOWN_SAMPLES" -ge 2 ] && (load node && must_repeat_election); then TIED_SAMPLES=$((TIED_SAMPLES + 1)); else TIED_SAMPLES=0; fi
