@@ -114,6 +114,15 @@ public sealed class PlanTests
         Assert.All(plan.Sentinels, n => Assert.DoesNotContain("STOP_SECONDS", n.Facts, StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(2, true)]
+    [InlineData(5, false)]
+    public void A_short_detection_time_makes_the_fence_earlier(int seconds, bool earlier)
+    {
+        var plan = Samples.Plan(new SentinelTopology(), new() { Failover = new() { DownAfter = TimeSpan.FromSeconds(seconds) } });
+        Assert.All(plan.DataNodes, n => Assert.Equal(earlier, n.Facts.Contains("FENCE_SECONDS='2'\n", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void A_cluster_requires_full_slot_coverage_unless_it_is_a_cache()
     {

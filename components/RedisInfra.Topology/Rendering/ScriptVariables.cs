@@ -27,6 +27,9 @@ internal sealed record ScriptVariables(string Deployment, RedisSettings Settings
     // Written only if it is off, for the same reason.
     private string FastFailover => Settings.Failover.Fast is false ? "FAST_FAILOVER='no'\n" : "";
 
+    // The default fence takes up to four seconds, and tolerates a late sentinel better.
+    private string FenceSeconds => Shape.Failover == FailoverMode.Sentinel && Shape.Detection < TimeSpan.FromSeconds(4) ? "FENCE_SECONDS='2'\n" : "";
+
     // Written only if it exceeds the scripts' default, so that the files of nodes that an earlier release started stay the same.
     private string StopSeconds(NodeKind kind) =>
         Shape.StopSecondsOf(kind) is var seconds and > NodeScripts.StopSeconds ? Render(("STOP_SECONDS", seconds.ToString(CultureInfo.InvariantCulture))) : "";
@@ -50,7 +53,7 @@ internal sealed record ScriptVariables(string Deployment, RedisSettings Settings
         ("HANDOVER_SECONDS", HandoverSeconds),
         ("LEAST_REPLICAS", Shape.LeastReplicas.ToString(CultureInfo.InvariantCulture)),
         ("KEEPS", WireName.Of(Settings.Persistence.Mode)),
-        ("AUTH", Settings.Auth.Enabled ? "yes" : "no")) + Tls + FastFailover + PrimaryServiceFact;
+        ("AUTH", Settings.Auth.Enabled ? "yes" : "no")) + Tls + FastFailover + FenceSeconds + PrimaryServiceFact;
 
     /// <summary>Returns the text of <c>deployment.env</c>.</summary>
     public string OfDeployment() => Render(

@@ -30,6 +30,9 @@ state_hears_most_sentinels() {
   holds hears_most_sentinels "$(sentinel_client a 0; sentinel_client b 2)"
   fails hears_most_sentinels "$(sentinel_client a 0; sentinel_client b 3; sentinel_client c 10)"
   fails hears_most_sentinels "$(sentinel_client a 0; sentinel_client a 1)"
+  FENCE_SECONDS=2
+  holds hears_most_sentinels "$(sentinel_client a 0; sentinel_client b 1)"
+  fails hears_most_sentinels "$(sentinel_client a 0; sentinel_client b 2)"
 }
 
 state_hears_most_primaries() {

@@ -40,7 +40,7 @@ may_be_replaced() {
 review_role() {
   local verdict
   # A subshell reads the current plan, whose port and passwords may not be this server's yet.
-  verdict=$(load node && judge_role) || return 0
+  verdict=$(unset FENCE_SECONDS; load node && judge_role) || return 0
   if [ "$verdict" = confirmed ]; then
     # Replicas that were removed from the plan are not missed.
     [ "$INFO_ACKNOWLEDGED" -lt "$(load_facts node && replicas_to_hear)" ] || MOST_ACKNOWLEDGED=$INFO_ACKNOWLEDGED
@@ -60,6 +60,8 @@ review_role() {
 judge_role() {
   local heard
   heard=$(contact) || return 1
+  # The server counts whole seconds, so a ping that is only just due can pass for a missed one.
+  if [ "$heard" = lost ] && [ -n "${FENCE_SECONDS-}" ]; then sleep 0.2; heard=$(contact) || return 1; fi
   if [ "$heard" = lost ] && [ "$CLOSED_FOR" != unconfirmed ]; then echo isolated && return; fi
   # While the gate is open, a request across a partition must not delay the next review.
   [ -n "$CLOSED_FOR" ] || REQUEST_TIMEOUT=1
@@ -114,7 +116,7 @@ require_planned_replicas() {
 # primary that is cut off together with a replica stops by itself.
 replicas_to_hear() { if [ "$FAILOVER" = sentinel ]; then count $PEERS; else echo 1; fi; }
 
-# contact: prints "replicas" if this primary has heard from those within two seconds, "voters" if from a majority of the voters within three, and otherwise
+# contact: prints "replicas" if this primary has heard from those within two seconds, "voters" if recently from a majority of the voters, and otherwise
 # "lost". It asks only its own server, because a request across the partition would wait for its timeout. Prints "full" if that server takes no connection, and
 # otherwise fails without a primary's answer.
 contact() {
@@ -131,9 +133,10 @@ contact() {
 }
 
 # hears_most_sentinels CLIENTS: whether that CLIENT LIST reply shows a recent command from a majority of the sentinels. Each pings once a second.
+# The plan lowers FENCE_SECONDS if the election could otherwise come first.
 hears_most_sentinels() {
   local heard
-  heard=$(echo "$1" | grep name=sentinel- | attributes name idle | sed -n 's/-cmd [0-2]$//p' | sort -u)
+  heard=$(echo "$1" | grep name=sentinel- | attributes name idle | sed -n "s/-cmd [0-$((${FENCE_SECONDS:-3} - 1))]\$//p" | sort -u)
   [ $(($(count $heard) * 2)) -gt "$(count $SENTINELS)" ]
 }
 
