@@ -80,8 +80,8 @@ passes_on_other_images() {
 }
 
 further_passes() {
-  # The seeds damage a primary's files, run updates on overloaded nodes, and combine the loss of a primary with other faults.
-  seeds='83003 900098 20000003'
+  # The seeds damage a primary's files, and combine the loss of a primary with other faults.
+  seeds='83003 20000003'
   [ -z "${THOROUGH:-}" ] || seeds=$(dotnet "$chaos" --list-regressions)
   for seed in $seeds; do
     job "chaos-$seed" '' "$isolate dotnet $chaos --seed $seed --sequences 1"

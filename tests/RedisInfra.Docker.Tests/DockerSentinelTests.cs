@@ -5,7 +5,7 @@ namespace RedisInfra.Docker.Tests;
 /// <summary>Changes and damage to a deployment with sentinels.</summary>
 public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
-    [DockerFact(Effort.Ci)]
+    [DockerFact(Effort.Thorough)]
     public Task Passwords_and_certificates_rotate_without_restarting_data_nodes() => WithTls(async cache =>
     {
         var running = cache.StartedAt(cache.DataNodes);

@@ -6,7 +6,7 @@ public sealed class LocalRecoveryTests
 {
     private const string Pair = "{ kind: replication, replicas: 1 }";
 
-    [PulumiFact]
+    [PulumiFact(Effort.Thorough)]
     public async Task A_reverted_change_leaves_a_node_that_restarts_after_a_crash()
     {
         var original = LocalCache.StackFile(LocalCache.Standalone);
