@@ -10,7 +10,7 @@ public sealed partial class StateTests
     private const string Actions = """
         add_claims aof_offset_of apply_acl apply_persistence_mode await_candidates await_first_aof await_sentinels await_server call change_role
         check_configuration check_facts check_moves close_slot configure connect_as_started copy_functions data_files diagnose exchange_roles explain_silence
-        hand_over info load log make_primary move_keys needs_restart not_ready observe_sentinels prepare_stop promote_replicas_of_dropped quarantine query_nodes
+        hand_over info log make_primary move_keys needs_restart not_ready observe_sentinels prepare_stop promote_replicas_of_dropped quarantine query_nodes
         read_complete read_move_limits read_operator read_peer_view rebalance repair_around_primary repair_sentinel_disagreement replace_unreachable_primary
         report_alive report_condition report_incomplete report_unmet require_planned_replicas require_server restore_identity rewrite_aof_privately save_now
         set_replication_login set_secret set_slot set_write_gate slots survey_cluster survey_replication switch_over switch_over_dropped_primaries

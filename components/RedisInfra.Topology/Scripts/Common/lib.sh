@@ -71,6 +71,8 @@ load_facts() {
   CONF_DIR=${CONF_DIR:-$NODE_HOME/conf}
   SECRETS_DIR=${SECRETS_DIR:-$NODE_HOME/secrets}
   use_data_directory "${DATA_DIR:-$NODE_HOME/data}"
+  # The file leaves these out at their defaults, and they change without a restart.
+  unset FAST_FAILOVER FENCE_SECONDS
   . "$CONF_DIR/$1.env"
   LOG_PREFIX=${NODE_NAME-${DEPLOYMENT-}}
   ME=${HOST-}:${PORT-}

@@ -39,7 +39,7 @@ announce_planned_stop() {
 }
 
 # act_on_closed_connection PRIMARY: reads the output of the watcher's client. Runs replace_dead_primary if the primary closed the connection unannounced. A
-# firewall can reset a connection, but it does not close one. Sets FAST_FAILOVER and the variables of load.
+# firewall can reset a connection, but it does not close one. Sets the variables of load.
 act_on_closed_connection() {
   local line subscriber='' state=connecting
   trap 'kill "$subscriber" 2>/dev/null || :' TERM
@@ -54,9 +54,8 @@ act_on_closed_connection() {
   trap : TERM
   [ "$state" = closed ] || return 0
   # Read the plan again, because the setting changes without a restart.
-  FAST_FAILOVER=yes
   load node
-  [ "$FAST_FAILOVER" = no ] || replace_dead_primary "$1"
+  [ "${FAST_FAILOVER-}" = no ] || replace_dead_primary "$1"
 }
 
 # replace_dead_primary PRIMARY: promotes this replica if the primary's host refuses connections, the other nodes have lost the primary too, and no replica has

@@ -40,7 +40,7 @@ may_be_replaced() {
 review_role() {
   local verdict
   # A subshell reads the current plan, whose port and passwords may not be this server's yet.
-  verdict=$(unset FENCE_SECONDS && load node && judge_role) || return 0
+  verdict=$(load node && judge_role) || return 0
   if [ "$verdict" = confirmed ]; then
     # Replicas that were removed from the plan are not missed.
     [ "$INFO_ACKNOWLEDGED" -lt "$(load_facts node && replicas_to_hear)" ] || MOST_ACKNOWLEDGED=$INFO_ACKNOWLEDGED
