@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2034,SC2153,SC2317
+# shellcheck shell=sh disable=SC2034,SC2317
 # Tests of the predicates that decide whether a replica may take over.
 
 # replica_entry HOST:PORT RUN_ID FLAGS PRIORITY: one entry of a SENTINEL REPLICAS reply.
@@ -56,6 +56,7 @@ state_lacks_writes() {
   CURRENT_INFO=$(fields role:master master_repl_offset:0 min_slaves_good_slaves:0); fails lacks_writes "$down" 400
 }
 
+# shellcheck disable=SC2153 # world.sh sets DOWN
 state_is_last_resort() {
   own=$(fields role:slave slave_repl_offset:100 "$KEYS")
   tells "$ME" "$own"

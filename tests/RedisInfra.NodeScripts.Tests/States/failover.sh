@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2034,SC2153,SC2317
+# shellcheck shell=sh disable=SC2034,SC2317
 # Tests of the predicates of the fast failover and of the fence.
 
 # orphan NODE OFFSET [FIELD]: makes the node a replica that has lost its primary.
@@ -24,6 +24,7 @@ state_most_primaries_lost() {
 }
 
 # sentinel_client ID IDLE: prints a line of CLIENT LIST.
+# shellcheck disable=SC2153 # the test runner sets REPLIES
 sentinel_client() { sed -n "s/^/ /; s/idle=[0-9]*/idle=$2/; s/name=sentinel-[0-9a-f]*-cmd/name=sentinel-$1-cmd/p" "$REPLIES/clients.txt"; }
 
 state_hears_most_sentinels() {
