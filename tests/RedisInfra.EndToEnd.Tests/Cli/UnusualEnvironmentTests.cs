@@ -5,8 +5,6 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>In an unusual environment, the CLI either works or reports the cause.</summary>
 public sealed class UnusualEnvironmentTests
 {
-    private static readonly string[] s_asUnprivilegedUser = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"];
-
     public static TheoryData<string, string> Environments { get; } = new()
     {
         { "with HOME unset", "unset HOME; exec \"$@\"" },
@@ -70,7 +68,8 @@ public sealed class UnusualEnvironmentTests
     [RootFact(Effort.Ci)]
     public async Task A_user_other_than_root_can_deploy_and_destroy()
     {
-        await using var project = new TestProject(LocalStacks.Standalone) { CommandPrefix = s_asUnprivilegedUser };
+        await using var project = new TestProject(LocalStacks.Standalone);
+        await UseUnprivilegedUser(project);
         Assert.Equal(0, await Host.Run("chown", "-R", "65534:65534", project.Root));
         await AssertDeploysAndDestroys(project);
     }
@@ -78,7 +77,8 @@ public sealed class UnusualEnvironmentTests
     [RootFact]
     public async Task An_unwritable_project_directory_is_reported()
     {
-        await using var project = new TestProject(LocalStacks.Standalone) { CommandPrefix = s_asUnprivilegedUser };
+        await using var project = new TestProject(LocalStacks.Standalone);
+        await UseUnprivilegedUser(project);
         Assert.Equal(0, await Host.Run("chmod", "-R", "a+rX", project.Root));
         var up = await project.Run("up");
         Assert.True(up.ExitCode == 1, up.ToString());
@@ -231,5 +231,14 @@ public sealed class UnusualEnvironmentTests
     {
         Assert.Empty(project.Processes());
         Assert.False(Directory.Exists(Path.Combine(project.Root, ".redisinfra")));
+    }
+
+    /// <summary>That user gets a copy of the CLI, because the checkout may be in a directory that only root can enter.</summary>
+    private static async Task UseUnprivilegedUser(TestProject project)
+    {
+        var copy = Path.Combine(project.Root, "cli");
+        Assert.Equal(0, await Host.Run("cp", "-R", Path.GetDirectoryName(project.Cli)!, copy));
+        project.Cli = Path.Combine(copy, Path.GetFileName(project.Cli));
+        project.CommandPrefix = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"];
     }
 }
