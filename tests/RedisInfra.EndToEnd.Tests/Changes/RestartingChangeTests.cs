@@ -88,7 +88,7 @@ public sealed class RestartingChangeTests
         var newPrimary = $"{nodePrefix}{primary}";
         if (topology.Contains("sentinel", StringComparison.Ordinal))
         {
-            // Sentinels promote the replica with the lowest priority value, and refresh the priorities every ten seconds.
+            // Sentinels promote the replica with the lowest priority value, and refresh the priorities every few seconds.
             for (var index = 0; index < nodes; index++)
                 await project.RedisCli($"{nodePrefix}{index}", "cache", "CONFIG", "SET", "replica-priority", index == primary ? "1" : "100");
         }
