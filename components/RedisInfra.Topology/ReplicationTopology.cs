@@ -1,6 +1,6 @@
 namespace RedisInfra.Topology;
 
-/// <summary>One primary with replicas and no automatic failover. A replica is promoted only by an operator or by a planned stop of the primary.</summary>
+/// <summary>One primary with replicas and no automatic failover. A replica is promoted only manually or during a planned stop of the primary.</summary>
 public sealed record ReplicationTopology : RedisTopology
 {
     /// <summary>The number of replicas, 1 to 10. Default 2.</summary>

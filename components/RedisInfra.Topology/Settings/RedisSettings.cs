@@ -32,14 +32,15 @@ public sealed record RedisSettings
     /// <c>notify-keyspace-events</c> cannot have both <c>n</c> and <c>A</c>, because Redis drops the <c>n</c> when it rewrites its configuration.
     /// </para>
     /// <para>
-    /// Old names such as <c>hash-max-ziplist-entries</c> work. Most directives that RedisInfra controls are accepted at the server's default, with a
-    /// warning if the nodes may use another value. So are the newer directives in the stock <c>redis.conf</c> of Redis 8.8. <c>appendonly</c>,
-    /// <c>appendfsync</c>, <c>save</c>, <c>maxmemory-policy</c>, <c>cluster-enabled</c> and the directives that turn TLS on must agree with their
-    /// settings. The editor's schema lists none of these names.
+    /// Old directive names such as <c>hash-max-ziplist-entries</c> work. So that you can copy a <c>redis.conf</c>, two kinds of directive are accepted
+    /// but ignored if their value is Redis' default: most directives that RedisInfra controls, and those in the stock <c>redis.conf</c> of
+    /// Redis 8.8 that Redis 7.0 lacks. You get a warning if the nodes may use another value. <c>appendonly</c>,
+    /// <c>appendfsync</c>, <c>save</c>, <c>maxmemory-policy</c>, <c>cluster-enabled</c> and the directives that turn TLS on must agree with the
+    /// corresponding RedisInfra settings. The JSON Schema for editors lists neither the old names nor the ignored directives.
     /// </para>
     /// <para>
-    /// On <c>local</c>, removing a directive or changing one that Redis reads only at startup causes a rolling restart. On Kubernetes, adding one does too.
-    /// On Docker, every change does.
+    /// On <c>local</c>, removing a directive or changing one that Redis reads only at startup causes a rolling restart. On Kubernetes, those changes
+    /// and adding any directive cause a rolling restart. On Docker, every change to the directives causes one.
     /// </para>
     /// </remarks>
     /// <example>{ "maxclients": 5000, "notify-keyspace-events": "Ex" }</example>
@@ -72,14 +73,17 @@ public sealed record RedisSettings
     /// <c>platform.modules</c>.
     /// </para>
     /// <para>
-    /// On Redis 8, the modules' commands are in <c>@read</c> and <c>@write</c>, so the usual presets allow them. You can also name a module's commands
-    /// and categories, such as <c>+ft.dropindex</c> and <c>+@json</c>.
+    /// On Redis 8, the modules' commands are in <c>@read</c> and <c>@write</c>, so the presets <c>read</c>, <c>write</c> and <c>readwrite</c> in a
+    /// user's <c>commands</c> allow them. That list can also name a module's commands and categories, such as <c>+ft.dropindex</c> and <c>+@json</c>.
     /// </para>
     /// </remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] // the names of Kubernetes Jobs are a hash of the settings
     public bool BundledModules { get; init; }
 
-    /// <summary>The reasons for which production rules do not apply. Reports and proofs show them. Default: none.</summary>
+    /// <summary>
+    /// Exemptions from the rules for production, such as the rule that requires TLS. To waive a rule, give your reason as its value. Verification
+    /// reports, including signed ones (proofs), show the reasons. Default: none.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public WaiverSettings? Waivers { get; init; }
 

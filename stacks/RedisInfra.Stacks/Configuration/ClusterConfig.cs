@@ -4,7 +4,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>The Kubernetes cluster to deploy to. It must be named: the current context of this machine's kubeconfig is never used implicitly.</summary>
+/// <summary>The Kubernetes cluster to deploy to. You must specify it, because your kubeconfig's current context is never used implicitly.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterConfig
 {

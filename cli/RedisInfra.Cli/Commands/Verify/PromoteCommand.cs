@@ -38,7 +38,7 @@ internal static class PromoteCommand
             },
         };
         var json = new Option<bool>("--json") { Description = "Print JSON" };
-        var command = new Command("promote", "Check that one stack's proof is valid for another before you deploy it with `up`. Exit 2 if it is not") { from, to, proof, age, json };
+        var command = new Command("promote", "Check that one stack's signed verification report (proof) also covers the stack to deploy next. Exit 2 if it does not") { from, to, proof, age, json };
         common.AddDirectoryTo(command);
         command.SetAction(async (parsed, _) =>
         {

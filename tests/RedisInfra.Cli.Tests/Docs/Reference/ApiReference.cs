@@ -29,8 +29,8 @@ internal static class ApiReference
             AddType(page, type);
 
         page.Add("## References");
-        page.Add("Each of these properties has a twin that ends in `From` and [takes another resource's output](../how-to/csharp.md#references).\n"
-            + "Those of `RedisSettings` are extension properties, which need `using RedisInfra.Components` and C# 14.");
+        page.Add("Each property below has a counterpart, such as `NamespaceFrom` for `Namespace`, that [takes another resource's output](../how-to/csharp.md#references).\n"
+            + "The `From` properties of `RedisSettings` are extension properties, which need `using RedisInfra.Components` and C# 14.");
         page.AddTable(["Type", "Properties"], s_settings.Select(type => new[] { $"`{type.Name}`", string.Join(", ", References(SettingsModel.Of(type)).Select(path => $"`{path}`")) }));
         return page;
     }
@@ -45,7 +45,7 @@ internal static class ApiReference
             .Select(member => member.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
 
         page.Add($"## `{type.Name}`");
-        page.Add($"{comments[type.FullName!].Single()} It is in `{type.Namespace}`.");
+        page.Add($"{comments[type.FullName!].Single()} The type is in the namespace `{type.Namespace}`.");
         page.AddTable(
             ["Member", "Meaning"],
             from name in members

@@ -11,7 +11,7 @@ internal static class SettingsReference
         var page = new ReferencePage("Settings", "the XML comments of the settings, and directives.txt");
         page.Add("[Configure a stack](../how-to/configure.md) explains the stack file, sizes and durations. `redisinfra explain memory.policy` prints one setting,\n"
             + "and also the platforms that support it. `NAME` stands for a name that you choose, and `[]` for an item of a list.\n"
-            + "Where several groups have the same key, such as the drills' budgets, it is described only under the first.");
+            + "A key that several groups of settings share, such as the limits of each drill, is described only under the first group.");
         page.Add("## Settings of a deployment");
         page.Add("These go under `redisinfra:deployments.NAME` or `redisinfra:defaults`.");
         foreach (var setting in StackSettings.Deployment)

@@ -4,7 +4,7 @@ using RedisInfra.Components.Azure;
 
 namespace RedisInfra.Components;
 
-/// <summary>The outputs of a deployment on Azure. An id resolves as soon as its resource exists. The address waits until Redis is ready.</summary>
+/// <summary>The outputs of a deployment on Azure. An id resolves once its resource exists, but the host and port only once Redis is ready.</summary>
 public sealed class AzureOutputs
 {
     internal AzureOutputs(Redis redis)

@@ -8,7 +8,9 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>The outputs of a deployment on Kubernetes. Names and labels do not wait until Redis is ready, but a connection Secret does.</summary>
+/// <summary>
+/// The outputs of a deployment on Kubernetes. Names and labels resolve without waiting for Redis. A connection Secret is created once Redis is ready.
+/// </summary>
 public sealed class KubernetesOutputs
 {
     private readonly Redis _redis;
