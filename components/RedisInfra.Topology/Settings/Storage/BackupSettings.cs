@@ -12,9 +12,8 @@ public sealed record BackupSettings
     /// <summary>The number of backups to keep. Older backups are deleted. Default: 7.</summary>
     /// <remarks>
     /// <para>
-    /// Empty backups are counted separately, so they never replace a backup that has keys. A backup is also kept for 30 days if it has more than twice as
-    /// many keys as every newer one, or has keys in a shard or database that is empty in every newer one. A deployment that lost data therefore keeps its
-    /// good backups.
+    /// Empty backups are counted separately, so they never replace a backup that has keys. A backup is also kept for 30 days if every newer backup has
+    /// fewer than half as many keys, in total or in a shard or database of significant size. A deployment that lost data therefore keeps its good backups.
     /// </para>
     /// </remarks>
     [Between(1, 1000, Because = "the oldest backups beyond this number are deleted")]
