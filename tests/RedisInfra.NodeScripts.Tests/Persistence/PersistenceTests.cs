@@ -15,10 +15,13 @@ public sealed class PersistenceTests
 
     public static IEnumerable<object[]> ChangesOfKeptData => Changes.Where(change => change[0] is not "none");
 
-    public static IEnumerable<object[]> ChangesWithReplicas =>
-        from failover in s_failovers
-        from change in Changes.Where(change => change[0] != change[1])
-        select new object[] { failover, change[0], change[1] };
+    public static IEnumerable<object[]> Conversions =>
+        ChangesOfKeptData.Where(change => change[0] != change[1] && change[1] is not "none");
+
+    // Each node converts its own files, so one topology for each change is enough. Each topology starts from every mode.
+    public static IEnumerable<object[]> ChangesWithReplicas => Changes
+        .Where(change => change[0] != change[1])
+        .Select((change, index) => new[] { s_failovers[(index + index / 3) % 3], change[0], change[1] });
 
     [RedisTheory]
     [InlineData("rdb", "aof")]
@@ -92,14 +95,12 @@ public sealed class PersistenceTests
     [RedisTheory(Effort.Ci)]
     [InlineData("rdb", "aof")]
     [InlineData("aof", "rdb")]
-    [ThoroughMemberData(nameof(ChangesOfKeptData))]
+    [ThoroughMemberData(nameof(Conversions))]
     public async Task A_crash_during_a_persistence_change_leaves_a_complete_AOF_or_snapshot(string from, string to)
     {
         var random = new Random(from.Length * 31 + to.Length);
         using var lab = await DeployWithKeys("none", from);
         lab.First.Ask("SAVE");
-        if (to is "none")
-            return;
         var change = Change(lab, to, mayFail: true);
         await Task.Delay(TimeSpan.FromMilliseconds(random.Next(400)), TimeProvider.System);
         lab.First.Kill();
