@@ -31,7 +31,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        slice: ${{ fromJSON((github.event_name == 'schedule' || inputs.thorough) && '[1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16]' || '[1]') }}
+        slice: >-
+          ${{ fromJSON((github.event_name == 'schedule' || inputs.thorough)
+          && '[1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,22,23,24,25,26,27,28,29,30,31,32]' || '[1]') }}
     env:
       THOROUGH: ${{ strategy.job-total > 1 && 'true' || '' }}
       SLICE: ${{ matrix.slice }}/${{ strategy.job-total }}

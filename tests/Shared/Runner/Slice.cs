@@ -6,7 +6,7 @@ namespace RedisInfra.Tests.Runner;
 /// <summary>Divides a project's cases among the slices of the thorough run.</summary>
 internal static class Slice
 {
-    /// <summary>Returns the cases of the slice that SLICE names, as in 3/16, or all cases if it is not set.</summary>
+    /// <summary>Returns the cases of the slice that SLICE names, as in 3/32, or all cases if it is not set.</summary>
     public static IEnumerable<IXunitTestCase> Select(IEnumerable<IXunitTestCase> cases)
     {
         if (Environment.GetEnvironmentVariable("SLICE")?.Split('/') is not [var numberText, var countText])
@@ -16,10 +16,14 @@ internal static class Slice
 
         // Dealing the cases out from the longest to the shortest makes the slices about equally long.
         var durations = CaseQueue.RecordedDurations();
-        return cases
+        var ordered = cases
             .OrderByDescending(testCase => durations.GetValueOrDefault(testCase.MethodName()))
             .ThenBy(testCase => testCase.DisplayName, StringComparer.Ordinal)
             .ThenBy(testCase => testCase.UniqueID, StringComparer.Ordinal)
-            .Where((_, index) => index % count == number - 1);
+            .ToList();
+
+        // Projects start at different slices, or the first slice would get the longest case of every project.
+        var start = ordered.Count;
+        return ordered.Where((_, index) => (start + index) % count == number - 1);
     }
 }
