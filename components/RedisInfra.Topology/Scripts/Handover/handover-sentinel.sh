@@ -35,14 +35,19 @@ switch_with_sentinels() {
 }
 
 # announce_exchange NEW_PRIMARY OLD_PRIMARY EPOCH: repeats the announcement until a sentinel has a primary of that epoch
-# or a later one, or DEADLINE has passed. Sets the variables of observe_sentinels.
+# or a later one, or DEADLINE has passed. Sets REQUEST_TIMEOUT and the variables of observe_sentinels.
 announce_exchange() {
+  local sentinels="$ANSWERING"
   observe_sentinels '' "$ANSWERING"
   while [ "$EPOCH" -lt "$3" ]; do
     # A leader may be promoting another node in the same epoch.
     if [ "$HAS_LEADER" = no ] && has_exchanged_roles "$1" "$2"; then announce_primary "$1" "$3"; else sleep 0.1; fi
     observe_sentinels '' "$ANSWERING"
+    [ "$EPOCH" -lt "$3" ] || break
     in_time || break
+    # The host may have slowed down, so that requests time out although the sentinels are there.
+    measure_request_timeout
+    observe_sentinels '' "$sentinels"
   done
 }
 
