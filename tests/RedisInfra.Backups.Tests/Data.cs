@@ -43,7 +43,10 @@ internal sealed class Data : IAsyncDisposable
 
     private IServer ServerOf(ClusterNode node) => _connection.GetServer(node.EndPoint!);
 
-    private IEnumerable<IServer> Primaries => _connection.GetServers().Where(s => s is { IsConnected: true, IsReplica: false });
+    // The client's view of a new cluster's roles can be outdated, so each node confirms its role.
+    private IEnumerable<IServer> Primaries => _connection.GetServers()
+        .Where(server => server is { IsConnected: true, IsReplica: false })
+        .Where(server => server.ServerType != ServerType.Cluster || server.Role() is StackExchange.Redis.Role.Master);
 
     /// <summary>Returns every key with its value and expiry time. The members of sets and hashes are sorted, because their order differs between servers.</summary>
     public async Task<SortedDictionary<string, (string Value, DateTime? Expiry)>> AllAsync()
