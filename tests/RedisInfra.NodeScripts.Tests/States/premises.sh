@@ -76,6 +76,13 @@ state_may_skip_election() {
   rival master,fail master "$A"; fails may_skip_election b:1 "$ME"
   rival master,fail master,fail "$A"; holds may_skip_election b:1 "$ME"
   rival master master d; fails may_skip_election b:1 "$ME"
+
+  without_slots() { tells b:1 "$(member "$A" "$ME" "$1" "$2"; member "$B" b:1 myself,slave "$A")"; }
+  without_slots master,fail -
+  holds may_skip_election b:1 "$ME"
+  fails may_skip_election b:1 a:1
+  without_slots slave,fail "$C"
+  fails may_skip_election b:1 "$ME"
 }
 
 state_follows_dead_primary() {

@@ -60,10 +60,15 @@ follows_dead_primary() {
 # may_skip_election CANDIDATE DEAD_PRIMARY: whether no other node of the shard can be its primary, or be about to be
 # elected. A majority that the candidate cannot reach may still exist, so every other replica must answer.
 may_skip_election() {
-  local table primary rival
+  local table primary entry rival
   table=$(call "$1" CLUSTER NODES) || return 1
   primary=$(primary_id_of "$table")
-  [ -n "$(echo "$table" | grep "^$primary " | slots)" ] || return 1
+  entry=$(echo "$table" | grep "^$primary [^ ]* master[, ]") || return 1
+  # A new shard has keys before its first slot, and Redis holds no election for a primary without slots.
+  if [ -z "$(echo "$entry" | slots)" ]; then
+    [ "$2" = "$ME" ] && follows_dead_primary "$1" "$2"
+    return
+  fi
   # The primary may have restarted on the other side of a partition.
   [ "$2" = "$ME" ] || most_primaries_lost "$primary" "$table" || return 1
   for rival in $(echo "$table" | grep " $primary " | grep -v ' myself,' | cut -d ' ' -f 2 | by_name); do
