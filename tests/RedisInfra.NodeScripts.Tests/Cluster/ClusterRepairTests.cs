@@ -64,11 +64,12 @@ public sealed class ClusterRepairTests
         using var lab = await Lab.Cluster().WithoutFastFailover().Up();
         lab.Write(Keys);
         var (primary, replica, witness) = (lab.Nodes[0], lab.Nodes[1], lab.Nodes[2]);
+        // Only the restarted replica gets the short time back, so it suspects the primary but cannot be elected.
+        lab.SetDetectionTime(120_000);
         primary.Kill();
         replica.Kill();
         lab.Move(primary, replica);
         replica.Start();
-        await Eventually.Equal("OK", () => replica.Ask("CONFIG", "SET", "cluster-replica-no-failover", "yes"));
         await Eventually.Equal(expected: true, () => Knows(witness, replica));
         primary.Start();
         await Eventually.Equal(expected: true, () => Knows(replica, primary));

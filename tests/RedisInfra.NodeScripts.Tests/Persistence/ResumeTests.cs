@@ -66,9 +66,11 @@ public sealed class ResumeTests
         WriteAlone(lab.First, "missed");
         await StartSlowly(replica, "rdb-key-save-delay", "append only file rewriting started");
         await Eventually.Equal(lab.First.Ask("DBSIZE"), () => replica.Ask("DBSIZE"));
+        // A restarted replica cannot be elected until its monitor loop has seen the link up.
+        await Eventually.Equal("100", () => replica.Info("slave_priority"), story: lab.Logs);
 
         lab.First.Kill();
-        await Eventually.Equal("master", () => replica.Role);
+        await Eventually.Equal("master", () => replica.Role, story: lab.Logs);
         replica.Kill();
         replica.Start();
         lab.First.Start();
