@@ -24,8 +24,7 @@ public sealed class AnnouncementTests
             announce_exchange {{candidate.Address}} "$ME" "$epoch"
             """);
 
-        var named = lab.Sentinels.Select(sentinel => sentinel.Ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"));
-        Assert.Contains(candidate.Address, named.Select(reply => reply?.Replace('\n', ':')));
+        Assert.Contains(candidate.Address, lab.Sentinels.Select(sentinel => sentinel.NamedPrimary));
     }
 
     [RedisTheory(Effort.Everyday, "busybox")]

@@ -42,7 +42,7 @@ public sealed class FastFailoverTests
 
         await Eventually.Equal(("master", ahead.Address), () => (ahead.Role, behind.PrimaryAddress), story: lab.Logs);
         Assert.Equal(100, lab.Count());
-        Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(ahead.Address, Named(sentinel)));
+        Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(ahead.Address, sentinel.NamedPrimary));
     }
 
     [RedisFact(Effort.Ci)]
@@ -80,7 +80,7 @@ public sealed class FastFailoverTests
 
         await Functions.Run("sh", $"NODE_HOME='{replica.Home}'\nload node\nfor _ in 1 2 3; do hand_over dead $ME {lab.First.Address} || :; done");
 
-        Assert.Equal(isLeaderSilent ? ("slave", lab.First.Address) : ("master", replica.Address), (replica.Role, Named(lab.Sentinels[0])));
+        Assert.Equal(isLeaderSilent ? ("slave", lab.First.Address) : ("master", replica.Address), (replica.Role, lab.Sentinels[0].NamedPrimary));
     }
 
     [RedisFact(Effort.Ci)]
@@ -131,6 +131,4 @@ public sealed class FastFailoverTests
         var replicas = lab.FirstShard.Count() - 1;
         return Eventually.Equal((replicas, replicas), () => (lab.Primary().Watchers, lab.FirstShard.Count(node => node.Info("master_link_status") is "up")), story: lab.Logs);
     }
-
-    private static string? Named(Node sentinel) => sentinel.Ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")?.Replace('\n', ':');
 }

@@ -110,6 +110,6 @@ public sealed class LateHandOverTests
         Assert.Equal(100, lab.Count());
     }
 
-    private static bool AllName(Lab lab, Node primary) => lab.Sentinels.TrueForAll(sentinel => string.Equals(
-        sentinel.Ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")?.Replace('\n', ':'), primary.Address, StringComparison.Ordinal));
+    private static bool AllName(Lab lab, Node primary) =>
+        lab.Sentinels.TrueForAll(sentinel => sentinel.NamedPrimary == primary.Address);
 }

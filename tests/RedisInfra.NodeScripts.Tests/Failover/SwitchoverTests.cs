@@ -130,7 +130,7 @@ public sealed class SwitchoverTests
         var (exitCode, output) = await lab.First.Run(["stop"], new() { ["PATH"] = path });
         Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
         var heir = lab.Primary();
-        Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal($"127.0.0.1\n{heir.Port}", sentinel.Ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")));
+        Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(heir.Address, sentinel.NamedPrimary));
     }
 
     [RedisFact(Effort.Thorough)]

@@ -126,6 +126,9 @@ internal sealed class Node(string name, int port, string home, string shell)
 
     public string? PrimaryAddress => Role is "slave" ? $"{Info("master_host")}:{Info("master_port")}" : null;
 
+    /// <summary>The address that this sentinel gives for the primary.</summary>
+    public string? NamedPrimary => Ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")?.Replace('\n', ':');
+
     /// <summary>The state that the monitor loop last reported, if it is connected.</summary>
     public string? LoopState => Ask("CLIENT", "LIST")?.Split(' ').FirstOrDefault(word => word.StartsWith("name=redisinfra-monitor:", StringComparison.Ordinal))?.Split(':')[^1];
 
