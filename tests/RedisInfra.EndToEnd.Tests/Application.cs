@@ -53,10 +53,7 @@ internal sealed class Application
         policy.CustomTrustStore.ImportFromPem(caPem);
         var options = new SslClientAuthenticationOptions { TargetHost = host, CertificateChainPolicy = policy };
         if ((string?)outputs["clientKey"] is { } key)
-        {
-            using var pem = X509Certificate2.CreateFromPem((string)outputs["clientCertificate"]!, key);
-            options.ClientCertificates = [X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null)];
-        }
+            options.ClientCertificates = [X509Certificate2.CreateFromPem((string)outputs["clientCertificate"]!, key)];
 
         return options;
     }
