@@ -70,9 +70,12 @@ parallel() {
       *) tests "$name" '' "$name" '' "$options" ;;
     esac
   done
-  # The build has run the analyzers and style rules, so only whitespace and the order of usings are left to check. The job waits for the verifier's image,
-  # because building that image restores projects that `dotnet format` reads.
-  job format "$verifier" 'dotnet format RedisInfra.sln --verify-no-changes --no-restore --diagnostics IMPORTS'
+  # The build has run the analyzers and style rules, so only whitespace and the order of usings are left to check.
+  # The order is checked only in CI, because it needs every project loaded, which takes most of the time.
+  format_scope="whitespace --folder --exclude artifacts '**/obj' '**/bin'"
+  [ -z "${CI:-}" ] || format_scope='RedisInfra.sln --no-restore --diagnostics IMPORTS'
+  # The job waits for the verifier's image, because building that image restores projects that `dotnet format` reads.
+  job format "$verifier" "dotnet format $format_scope --verify-no-changes"
   ! command -v shellcheck >/dev/null || job shellcheck '' "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
 }
 

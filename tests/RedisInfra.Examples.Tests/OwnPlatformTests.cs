@@ -17,7 +17,7 @@ public sealed class OwnPlatformTests
             {{extraDeployment}}
         """;
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_stack_file_can_use_a_custom_topology_and_platform()
     {
         await using var checkout = new TestProject(Stack());

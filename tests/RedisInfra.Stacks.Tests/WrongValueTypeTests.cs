@@ -16,7 +16,7 @@ public sealed class WrongValueTypeTests
         "[]", "[[]]", "[null]", "[7]", "[\"text\"]", "{}", "{\"a\":1}", "{\"kind\":[\"local\"]}", "{\"secure\":7}",
     ];
 
-    public static TheoryData<string> Paths { get; } = [.. SettingPath.All.Select(p => p.ToString())];
+    public static TheoryData<string> Paths { get; } = [.. SettingPath.ForWrongValues.Select(p => p.ToString())];
 
     [Theory]
     [MemberData(nameof(Paths))]

@@ -28,7 +28,7 @@ public sealed class WrongYamlTests : IDisposable
 
     public WrongYamlTests() => _scratch.Write("Pulumi.yaml", "name: redisinfra\nruntime: dotnet\n");
 
-    public static TheoryData<string> Paths { get; } = [.. SettingPath.All.Select(p => p.ToString())];
+    public static TheoryData<string> Paths { get; } = [.. SettingPath.ForWrongValues.Select(p => p.ToString())];
 
     public void Dispose() => _scratch.Dispose();
 

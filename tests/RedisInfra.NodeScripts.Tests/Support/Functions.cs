@@ -8,8 +8,13 @@ internal static partial class Functions
     /// <summary>The shells that server images have.</summary>
     public static TheoryData<string> Shells { get; } = ["sh", "bash --posix", "busybox ash"];
 
-    /// <summary>Each shell with the recordings of another server, which covers all of both in three runs.</summary>
-    public static IEnumerable<(string Shell, string Server)> ShellsWithServers => ((IEnumerable<string>)Shells).Zip(RecordedReplies.Servers);
+    /// <summary>
+    /// Each shell with the recordings of another server, which covers all of both in three runs. Outside CI, only the
+    /// shell and the server of the default image.
+    /// </summary>
+    public static IEnumerable<(string Shell, string Server)> ShellsWithServers => Efforts.InCi
+        ? ((IEnumerable<string>)Shells).Zip(RecordedReplies.Servers)
+        : [("sh", RecordedReplies.DefaultServer)];
 
     public static string StatesFolder { get; } = Path.Combine(AppContext.BaseDirectory, "States");
 

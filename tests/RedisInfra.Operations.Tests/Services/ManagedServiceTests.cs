@@ -19,7 +19,7 @@ public sealed class ManagedServiceTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData(ServiceKind.Cache, ServiceKind.Managed)]
     [InlineData(ServiceKind.ClusteredCache, ServiceKind.ClusteredManaged)]
     [InlineData(ServiceKind.Managed, ServiceKind.Cache)]

@@ -139,7 +139,7 @@ public sealed class AlertTests
         }),
     });
 
-    [PromtoolFact]
+    [PromtoolFact(Effort.Ci)]
     public void Every_alert_fires_on_its_failure()
     {
         AssertAlertsFire(s_sentinel, s_store, s_sentinelFailures);
@@ -149,7 +149,7 @@ public sealed class AlertTests
         AssertAlertsFire(s_sentinel, s_store, s_certificateFailures, certificatesEnd: DateTimeOffset.UnixEpoch.AddDays(30).AddMinutes(20));
     }
 
-    [PromtoolFact]
+    [PromtoolFact(Effort.Ci)]
     public void No_alert_fires_on_a_healthy_deployment_or_during_a_switchover()
     {
         foreach (var topology in new RedisTopology[] { new StandaloneTopology(), new ReplicationTopology { Replicas = 2 }, s_sentinel, new ClusterTopology() })

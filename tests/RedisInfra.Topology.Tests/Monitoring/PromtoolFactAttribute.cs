@@ -4,5 +4,6 @@ namespace RedisInfra.Topology.Tests.Monitoring;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class PromtoolFactAttribute : FactAttribute
 {
-    public PromtoolFactAttribute() => Skip = Programs.SkipReason("promtool");
+    public PromtoolFactAttribute(Effort effort = Effort.Everyday) =>
+        Skip = effort.WhyNot() ?? Programs.SkipReason("promtool");
 }

@@ -31,7 +31,7 @@ public sealed class FullStoreOnRealServers
         MessageAssert.Contains("OOM ... [writes-rejected]", results[0].Warning!);
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_drill_writes_to_a_full_store_and_is_timed_from_a_fault_that_comes_late()
     {
         await using var real = await RealDeployment.StartAsync(new StandaloneTopology(), new(), 21880);

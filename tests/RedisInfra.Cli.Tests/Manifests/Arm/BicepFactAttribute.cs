@@ -6,9 +6,9 @@ namespace RedisInfra.Cli.Tests.Manifests;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class BicepFactAttribute : FactAttribute
 {
-    public BicepFactAttribute(Effort effort = Effort.Ci)
+    public BicepFactAttribute()
     {
-        Skip = effort.WhyNot();
+        Skip = Effort.Ci.WhyNot();
         if (!OperatingSystem.IsLinux() || RuntimeInformation.ProcessArchitecture != Architecture.X64)
         {
             Skip = "needs Linux on x64";

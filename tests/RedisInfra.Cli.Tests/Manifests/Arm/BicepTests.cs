@@ -13,7 +13,7 @@ public sealed class BicepTests : IDisposable
     private readonly RenderRig _rig = new();
     private readonly Scratch _scratch = new();
 
-    [BicepFact(Effort.Everyday)]
+    [BicepFact]
     public async Task Every_sample_template_passes_the_Bicep_type_check()
     {
         var all = new JsonObject { ["parameters"] = new JsonObject(), ["resources"] = new JsonArray() };
