@@ -80,7 +80,8 @@ public sealed class FastFailoverTests
 
         await Functions.Run("sh", $"NODE_HOME='{replica.Home}'\nload node\nfor _ in 1 2 3; do hand_over dead $ME {lab.First.Address} || :; done");
 
-        Assert.Equal(isLeaderSilent ? ("slave", lab.First.Address) : ("master", replica.Address), (replica.Role, lab.Sentinels[0].NamedPrimary));
+        var expected = isLeaderSilent ? ("slave", lab.First.Address) : ("master", replica.Address);
+        Assert.Equal(expected, (replica.Role, lab.Sentinels[0].NamedPrimary));
     }
 
     [RedisFact(Effort.Ci)]

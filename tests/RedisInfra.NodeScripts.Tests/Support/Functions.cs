@@ -9,10 +9,10 @@ internal static partial class Functions
     public static TheoryData<string> Shells { get; } = ["sh", "bash --posix", "busybox ash"];
 
     /// <summary>
-    /// Each shell with the recordings of another server, which covers all of both in three runs. Outside CI, only the
-    /// shell and the server of the default image.
+    /// Each shell with the recordings of another server, which covers all of both in three runs. In a plain run, only
+    /// the shell and the server of the default image.
     /// </summary>
-    public static IEnumerable<(string Shell, string Server)> ShellsWithServers => Efforts.InCi
+    public static IEnumerable<(string Shell, string Server)> ShellsWithServers => Efforts.InCi || Efforts.Thorough
         ? ((IEnumerable<string>)Shells).Zip(RecordedReplies.Servers)
         : [("sh", RecordedReplies.DefaultServer)];
 
