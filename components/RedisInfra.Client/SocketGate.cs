@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using StackExchange.Redis;
 using StackExchange.Redis.Configuration;
 
@@ -10,7 +11,8 @@ namespace RedisInfra.Client;
 /// <param name="tunnel">The application's own tunnel, or null.</param>
 internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPolicy, TimeProvider time) : Tunnel, IReconnectRetryPolicy
 {
-    private readonly ConcurrentDictionary<(EndPoint Node, ConnectionType Type), Socket?> _sockets = new();
+    // Two threads of the library may open the same connection at once, and it may keep either socket.
+    private readonly ConditionalWeakTable<Socket, Connection> _sockets = [];
     private readonly ConcurrentDictionary<EndPoint, bool> _blocked = new();
     private long _retryRequested = time.GetTimestamp();
 
@@ -47,9 +49,13 @@ internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPoli
     }
 
     /// <summary>Closes one connection. The library opens it again at once, unless the node is blocked.</summary>
-    public void Close(EndPoint node, ConnectionType type) => SocketOf(node, type)?.Close(timeout: 0);
-
-    public Socket? SocketOf(EndPoint node, ConnectionType type) => _sockets.GetValueOrDefault((node, type));
+    public void Close(EndPoint node, ConnectionType type)
+    {
+        var connection = new Connection(node, type);
+        var entries = _sockets.Where(entry => entry.Value == connection).ToList();
+        foreach (var (socket, _) in entries)
+            socket.Close(timeout: 0);
+    }
 
     /// <summary>Makes the library repeat its failed connection attempts at its next heartbeat, whatever its backoff.</summary>
     public void RetryNow() => Volatile.Write(ref _retryRequested, time.GetTimestamp());
@@ -67,7 +73,8 @@ internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPoli
     public override ValueTask BeforeSocketConnectAsync(
         EndPoint endPoint, ConnectionType connectionType, Socket? socket, CancellationToken cancellationToken)
     {
-        _sockets[(endPoint, connectionType)] = socket;
+        if (socket is not null)
+            _sockets.AddOrUpdate(socket, new Connection(endPoint, connectionType));
         return tunnel?.BeforeSocketConnectAsync(endPoint, connectionType, socket, cancellationToken) ?? default;
     }
 
@@ -79,4 +86,6 @@ internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPoli
             throw new IOException("the node was replaced as the primary, and is not used until it is a replica");
         return tunnel?.BeforeAuthenticateAsync(endpoint, connectionType, socket, cancellationToken) ?? default;
     }
+
+    private sealed record Connection(EndPoint Node, ConnectionType Type);
 }

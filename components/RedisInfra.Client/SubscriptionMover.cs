@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using StackExchange.Redis;
 
 namespace RedisInfra.Client;
@@ -17,7 +16,7 @@ internal sealed class SubscriptionMover(IConnectionMultiplexer multiplexer, Conf
     private static readonly TimeSpan s_evictionInterval = TimeSpan.FromMilliseconds(300);
 
     private readonly HashSet<EndPoint> _successors = [];
-    private Socket? _primaryConnection;
+    private (EndPoint? Node, long SocketCount) _primaryConnection;
     private long _expected;
     private int _evictions;
     private TimeSpan _evictedAt;
@@ -60,7 +59,7 @@ internal sealed class SubscriptionMover(IConnectionMultiplexer multiplexer, Conf
     // Without a primary, the library subscribes on a replica. It then publishes there too, and such a message reaches no other node.
     private void EvictFromReplicas(IServer primary, IServer[] servers, TimeSpan now)
     {
-        var connection = gate.SocketOf(primary.EndPoint, ConnectionType.Interactive);
+        var connection = (primary.EndPoint, primary.GetCounters().Interactive.SocketCount);
         if (connection != _primaryConnection)
             (_primaryConnection, _evictions) = (connection, 0);
         if (_evictions >= MaxEvictions || now - _evictedAt < s_evictionInterval)
