@@ -96,6 +96,27 @@ public sealed class DissentingSentinelTests
     public Task Sentinels_stalled_by_a_clock_jump_are_reported_and_repaired() => FormsWithClocksSetBack(async lab =>
         Assert.Contains("[clock-set-back]", (await lab.Formed()).Output, StringComparison.Ordinal));
 
+    [RedisTheory(Effort.Ci)]
+    [InlineData("sleep 2; cat \"$SECRETS_DIR/replication\"", "repaired")]
+    [InlineData(":", "postponed")]
+    public async Task A_repaired_sentinel_keeps_its_password_if_the_primary_is_slow_or_silent(string reply, string outcome)
+    {
+        using var lab = await Lab.Sentinel(nodes: 2).Up();
+        var sentinel = lab.Sentinels[0];
+        var state = Path.Combine(sentinel.DataDirectory, "sentinel.conf");
+        var password = File.ReadLines(state).Single(line => line.StartsWith("sentinel auth-pass ", StringComparison.Ordinal));
+
+        var output = await lab.First.RunFunctions($$"""
+            setting() { {{reply}}; }
+            observe_sentinels
+            REQUEST_TIMEOUT=1 QUORUM=2
+            if monitor_again {{sentinel.Address}} "$ME" 2>/dev/null; then echo repaired; else echo postponed; fi
+            """);
+
+        Assert.Contains(password, await File.ReadAllLinesAsync(state));
+        Assert.Equal(outcome, output);
+    }
+
     private static async Task FormsWithClocksSetBack(Func<Lab, Task> then)
     {
         var directory = Directory.CreateTempSubdirectory("redisinfra-clock-");

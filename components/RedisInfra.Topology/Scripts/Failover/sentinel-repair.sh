@@ -3,10 +3,16 @@
 
 # monitor_again SENTINEL PRIMARY: makes the sentinel remove and add the primary, with the same options. Sentinel times its reconnects by the time of day, so
 # after the clock is set back it may not connect for a long time. It connects to a newly added primary at once.
+# Fails if a server does not answer.
 monitor_again() {
-  local before option
+  local before option password REQUEST_TIMEOUT="$MAX_REQUEST_TIMEOUT"
+  # The removal erases the sentinel's options and password, so they are read first.
+  before=$(call "$1" SENTINEL MASTER "$MASTER_NAME") || return 1
+  if [ "$AUTH" = yes ]; then
+    password=$(setting "$2" masterauth)
+    [ -n "$password" ] || return 1
+  fi
   log "sentinel $1 lost its connection to the primary; making it monitor $2 again"
-  before=$(call "$1" SENTINEL MASTER "$MASTER_NAME") || return 0
   {
     printf 'SENTINEL %s\n' "REMOVE $MASTER_NAME" "MONITOR $MASTER_NAME ${2%:*} ${2##*:} $QUORUM"
     for option in down-after-milliseconds failover-timeout parallel-syncs; do
@@ -15,8 +21,8 @@ monitor_again() {
     # The epoch would start at 0 again, and the sentinel gives no vote for an epoch that it has passed.
     [ "$NAMED" != "$2" ] || hello_message "$2" "$EPOCH" "$1"
     # Sentinels log in as the replication user, like replicas.
-    [ "$AUTH" != yes ] || printf 'SENTINEL SET %s auth-user replication auth-pass "%s"\n' "$MASTER_NAME" "$(setting "$2" masterauth)"
-  } | call "$1" >/dev/null || :
+    [ "$AUTH" != yes ] || printf 'SENTINEL SET %s auth-user replication auth-pass "%s"\n' "$MASTER_NAME" "$password"
+  } | call "$1" >/dev/null
 }
 
 # correct_dissenting_sentinels PRIMARY: makes every sentinel of the last observe_sentinels name that primary. Sentinels disagree forever if two failovers had the

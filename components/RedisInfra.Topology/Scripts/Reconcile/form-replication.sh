@@ -157,7 +157,7 @@ reconnect_sentinels() {
   for sentinel in $SENTINELS; do
     reply=$(last_reply "$sentinel")
     if clock_was_set_back "$(pair "$reply" last-ping-reply)"; then
-      monitor_again "$sentinel" "$PRIMARIES"
+      monitor_again "$sentinel" "$PRIMARIES" || :
       continue
     fi
     ! within "$sentinel" "${ALREADY_RESET-}" || continue
@@ -169,8 +169,8 @@ reconnect_sentinels() {
       REPORTING_DOWN="$REPORTING_DOWN $sentinel"
       within "$sentinel" "$doubted" || continue
     fi
+    monitor_again "$sentinel" "$PRIMARIES" || continue
     ALREADY_RESET="${ALREADY_RESET-} $sentinel"
-    monitor_again "$sentinel" "$PRIMARIES"
   done
 }
 
