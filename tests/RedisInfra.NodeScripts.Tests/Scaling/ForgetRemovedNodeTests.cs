@@ -6,11 +6,15 @@ namespace RedisInfra.NodeScripts.Tests;
 public sealed class ForgetRemovedNodeTests
 {
     [RedisFact(Effort.Thorough)]
-    public async Task Sentinels_that_leave_are_forgotten()
+    public async Task Sentinels_that_leave_are_forgotten_even_by_one_that_answers_late()
     {
         using var lab = await Lab.Sentinel(sentinels: 5).Up();
-        foreach (var sentinel in lab.ShrinkSentinels(2))
-            await Leaves(lab, sentinel);
+        var dropped = lab.ShrinkSentinels(2);
+        await Leaves(lab, dropped[0]);
+
+        Assert.Equal("OK", lab.Sentinels[0].Ask("CLIENT", "PAUSE", "12000"));
+        await Leaves(lab, dropped[1]);
+
         Assert.Equal((0, ""), await lab.Formed());
     }
 

@@ -35,9 +35,10 @@ correct_dissenting_sentinels() {
 
 # reset_sentinel HOST:PORT REPLICAS SENTINELS: makes the sentinel forget all other nodes, and waits up to 15 s until it has found these numbers of them again.
 reset_sentinel() {
-  local reply
+  local reply DEADLINE
   call "$1" SENTINEL RESET "$MASTER_NAME" >/dev/null || :
-  for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30; do
+  DEADLINE=$(($(now) + 15))
+  while in_time; do
     sleep 0.5
     reply=$(call "$1" SENTINEL MASTER "$MASTER_NAME") || continue
     [ "$(pair "$reply" num-slaves)" -lt "$2" ] || [ "$(pair "$reply" num-other-sentinels)" -lt "$3" ] || break

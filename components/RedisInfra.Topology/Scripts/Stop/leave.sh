@@ -16,6 +16,8 @@ leave() {
   stop
   [ ! -f "${DEPLOYMENT_HOME-}/conf/deployment.env" ] || use_deployment_settings
   DEADLINE=$(($(now) + 15))
+  # No later step of the update makes the other nodes forget this one.
+  local REQUEST_TIMEOUT="$MAX_REQUEST_TIMEOUT"
   case $FAILOVER in
     sentinel) forget_this_node ;;
     cluster) [ -z "${ID-}" ] || for peer in $PEERS; do call "$peer" CLUSTER FORGET "$ID" >/dev/null || :; done ;;
