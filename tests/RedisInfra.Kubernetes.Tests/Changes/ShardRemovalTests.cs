@@ -22,9 +22,16 @@ public sealed class ShardRemovalTests
             Assert.InRange(await ns.SlotsOfShardAsync(4), 3000, 3500);
 
             await InterruptMoveAsync(data, Stack(3));
-            (await data.UpAsync(Stack(3))).AssertPrints("[shard-draining]");
-            Assert.Equal(5, (await ns.StatefulSetsAsync()).Length);
-            (await data.UpAsync(Stack(3))).AssertPrints("[shard-deleted]");
+            var update = await data.UpAsync(Stack(3));
+            // The Job of the interrupted update may have moved every slot already.
+            var hasKeptShards = (await ns.StatefulSetsAsync()).Length == 5;
+            if (hasKeptShards)
+            {
+                update.AssertPrints("[shard-draining]");
+                update = await data.UpAsync(Stack(3));
+            }
+
+            update.AssertPrints("[shard-deleted]");
             Assert.Equal(3, (await ns.StatefulSetsAsync()).Length);
             await client.AssertNoWriteLostAsync();
 
