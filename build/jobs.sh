@@ -38,6 +38,7 @@ prepare() {
   job cli '' 'sh build/cli.sh'
   [ -n "${CI:-}" ] || return 0
   job images '' 'sh tests/images/build.sh redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42 haproxy:3.0'
+  [ -z "${THOROUGH:-}" ] || job commander-image images 'sh tests/images/build.sh commander:0.9'
   [ "$(id -u)" -ne 0 ] || job kubernetes-programs '' 'sh tests/cluster/cluster.sh install'
   job released '' "sh build/released.sh ${THOROUGH:+all}"
   job windows build 'sh build/windows.sh'

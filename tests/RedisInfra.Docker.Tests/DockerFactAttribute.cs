@@ -20,16 +20,13 @@ internal sealed class DockerFactAttribute : FactAttribute
     /// <param name="image">The only image that the test needs.</param>
     public DockerFactAttribute(string image) => (_effort, _images) = (Effort.Everyday, [image]);
 
-    /// <summary>True if CI does not build one of the images. The test is then skipped in CI too, unless the image exists.</summary>
-    public bool OptionalInCi { get; set; }
-
     public override string? Skip
     {
         get
         {
             if (_effort.WhyNot() is { } reason)
                 return reason;
-            if (Efforts.InCi && !OptionalInCi)
+            if (Efforts.InCi)
                 return null;
             if (s_current.Value is not { } current)
                 return "Docker isn't running";
