@@ -40,6 +40,8 @@ public sealed class FalseFailoverTests
         primary.Thaw();
         await AssertStillPrimaryAsync();
 
+        // On the default server, TIME stands still in a script until this threshold.
+        admin.Send("CONFIG", "SET", "busy-reply-threshold", "3000");
         admin.Send("EVAL", ThreeSecondScript, "0");
         await AssertStillPrimaryAsync();
 
