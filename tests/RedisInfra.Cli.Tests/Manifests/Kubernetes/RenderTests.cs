@@ -1,11 +1,12 @@
 using System.Text.RegularExpressions;
+using RedisInfra.Cli.Tests.Commands;
 
-namespace RedisInfra.Kubernetes.Tests;
+namespace RedisInfra.Cli.Tests.Manifests;
 
 /// <summary>The manifests that <c>redisinfra render</c> writes, and the changes that it refuses. These tests need no cluster.</summary>
 public sealed partial class RenderTests : IDisposable
 {
-    private readonly DirectoryInfo _project = Directory.CreateTempSubdirectory("redisinfra-render-");
+    private readonly ProjectRig _rig = new() { ["Pulumi.yaml"] = "name: redisinfra\nruntime: dotnet\n" };
 
     public static TheoryData<string> Kinds => ["standalone", "replication", "sentinel", "cluster"];
 
@@ -73,6 +74,7 @@ public sealed partial class RenderTests : IDisposable
     }
 
     [Fact]
+    [NeedsLinux("it checks Unix file modes")]
     public async Task Secret_files_are_readable_only_by_their_owner_and_stay_the_same()
     {
         await RenderAsync(Stack("{ kind: standalone }"), "--with-secrets");
@@ -148,19 +150,17 @@ public sealed partial class RenderTests : IDisposable
         Assert.True(code == 0, output);
     }
 
-    public void Dispose() => _project.Delete(recursive: true);
+    public void Dispose() => _rig.Dispose();
 
     private IEnumerable<string> Files() =>
-        Directory.GetFiles(Path.Combine(_project.FullName, "manifests"), "*.yaml").Order(StringComparer.Ordinal);
+        Directory.GetFiles(_rig.PathOf("manifests"), "*.yaml").Order(StringComparer.Ordinal);
 
     /// <summary>Runs <c>redisinfra render</c> on a stack file, into the directory <c>manifests</c>.</summary>
     private async Task<(int Code, string Output)> RenderAsync(string stack, params string[] options)
     {
-        await File.WriteAllTextAsync(Path.Combine(_project.FullName, "Pulumi.yaml"), "name: redisinfra\nruntime: dotnet\n");
-        await File.WriteAllTextAsync(Path.Combine(_project.FullName, "Pulumi.test.yaml"), stack);
-        var run = await ChildProcess.RunAsync(
-            ["dotnet", TestProject.DefaultCli, "render", "--stack", "test", "--out", "manifests", .. options], directory: _project.FullName);
-        return (run.ExitCode, run.Output + run.Error);
+        _rig["Pulumi.test.yaml"] = stack;
+        var code = await _rig.RunAsync(["render", "--stack", "test", "--out", "manifests", .. options]);
+        return (code, _rig.Out + _rig.Error);
     }
 
     /// <summary>Joins files into one text for a snapshot, each under its name.</summary>
