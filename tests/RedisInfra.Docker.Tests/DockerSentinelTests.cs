@@ -41,7 +41,7 @@ public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture
         Assert.All(cache.DataNodes, node => Assert.Equal("kept", cache.Ask(node, "GET key")));
     }
 
-    [DockerFact(Effort.Ci)]
+    [DockerFact(Effort.Thorough)]
     [Trait("Pass", "EveryServer")]
     public Task Sentinels_that_lost_their_state_during_a_failover_agree_on_a_primary() => WithTls(async cache =>
     {

@@ -7,13 +7,13 @@ namespace RedisInfra.Examples.Tests;
 /// <summary>Each example deploys, works with its sample application, and leaves nothing behind when destroyed.</summary>
 public sealed partial class ExampleTests
 {
-    [RedisTheory(Effort.Ci)]
-    [ThoroughData("nomad-cache", "local", "nodes", "nodes.cs")]
+    [RedisTheory(Effort.Thorough)]
+    [InlineData("nomad-cache", "local", "nodes", "nodes.cs")]
     [InlineData("novacron", "local", "jobs", "jobs.cs")]
-    [ThoroughData("novacron", "cluster", "jobs", "jobs.cs")]
-    [ThoroughData("nexus", "local", "nexus", "requests.cs")]
-    [ThoroughData("campus-forum", "local", "forum", "pictures.cs")]
-    [ThoroughData("kubernetes-block", "local", "redis", "counts.cs", "3")]
+    [InlineData("novacron", "cluster", "jobs", "jobs.cs")]
+    [InlineData("nexus", "local", "nexus", "requests.cs")]
+    [InlineData("campus-forum", "local", "forum", "pictures.cs")]
+    [InlineData("kubernetes-block", "local", "redis", "counts.cs", "3")]
     public Task An_example_is_deployed_verified_used_and_destroyed(string example, string stack, string deployment, params string[] program) =>
         DeployUseAndDestroyAsync(
             example, stack, program, $"deployments.{deployment}.networking.port=12620", $"deployments.{deployment}.networking.sentinelPort=12640");

@@ -25,8 +25,8 @@ public sealed record SettingPath(string Topology, string Platform, ImmutableArra
            select new SettingPath("cluster", kind.Kind, found.Keys, found.Type),
     ];
 
-    /// <summary>The paths at which tests try many wrong values: all in CI, and otherwise one of each type.</summary>
-    public static IEnumerable<SettingPath> ForWrongValues => Efforts.InCi ? All : All.DistinctBy(path => path.Type);
+    /// <summary>The paths at which tests try many wrong values: all in a thorough run, and otherwise one of each type.</summary>
+    public static IEnumerable<SettingPath> ForWrongValues => Efforts.Thorough ? All : All.DistinctBy(path => path.Type);
 
     /// <summary>The path as error messages write it.</summary>
     public string Text => string.Join('.', Keys).Replace(".[", "[", StringComparison.Ordinal);

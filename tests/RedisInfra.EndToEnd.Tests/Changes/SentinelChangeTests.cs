@@ -16,8 +16,8 @@ public sealed class SentinelChangeTests
         await project.Up();
     }
 
-    [RedisTheory(Effort.Ci)]
-    [ThoroughData(0)]
+    [RedisTheory(Effort.Thorough)]
+    [InlineData(0)]
     [InlineData(2)]
     public async Task Sentinels_are_added_and_removed_whichever_node_is_primary(int primary)
     {

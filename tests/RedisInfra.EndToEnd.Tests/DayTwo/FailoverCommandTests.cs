@@ -5,9 +5,9 @@ public sealed class FailoverCommandTests
 {
     private const string Tls = "tls: { enabled: true }";
 
-    [RedisTheory(Effort.Ci)]
+    [RedisTheory(Effort.Thorough)]
     [InlineData(1, 2)]
-    [ThoroughData(2, 3)]
+    [InlineData(2, 3)]
     public async Task A_cluster_that_lost_most_primaries_for_good_returns_with_its_data(int replicas, int lost)
     {
         var topology = $"{{ kind: cluster, shards: 3, replicasPerShard: {replicas} }}";

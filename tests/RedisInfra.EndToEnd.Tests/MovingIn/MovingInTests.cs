@@ -30,9 +30,9 @@ public sealed class MovingInTests
     // A test run in the background or under nohup would hand its ignored signals down.
     private static readonly string[] s_withDefaultSignals = ["env", "--default-signal=HUP,QUIT"];
 
-    [RedisTheory(Effort.Ci)]
+    [RedisTheory(Effort.Thorough)]
     [InlineData("standalone", false)]
-    [ThoroughData("cluster", true)]
+    [InlineData("cluster", true)]
     public async Task The_guide_moves_a_primary_with_sentinels_that_fails_over(string topology, bool crashes)
     {
         await using var project = Create(topology);

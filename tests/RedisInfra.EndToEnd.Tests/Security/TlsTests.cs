@@ -15,9 +15,9 @@ public sealed class TlsTests
 
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(10);
 
-    [RedisTheory(Effort.Ci)]
+    [RedisTheory(Effort.Thorough)]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-", 2)]
-    [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 2)] // shard 2 has the slot of {x}
+    [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 2)] // shard 2 has the slot of {x}
     public async Task Enabling_and_disabling_TLS_keeps_all_data(string topology, string nodePrefix, int nodes)
     {
         await using var project = new TestProject(StackWith(topology, "{ enabled: false }"));

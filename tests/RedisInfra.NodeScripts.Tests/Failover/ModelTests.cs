@@ -16,28 +16,28 @@ public sealed partial class ModelTests
     [GeneratedRegex(@"(?<=`)\w+(?=`)", RegexOptions.None, 10_000)]
     private static partial Regex ShellFunction { get; }
 
-    [RedisTheory(Effort.Ci, "spin", "gcc")]
+    [RedisTheory(Effort.Thorough, "spin", "gcc")]
     [InlineData("")]
     [InlineData("-DRIVAL")]
     [InlineData("-DRESTART")]
-    [ThoroughData("-DALL_THREE")]
+    [InlineData("-DALL_THREE")]
     public async Task Only_one_node_takes_writes(string switches) => AssertNoViolation(await SearchAsync(switches));
 
-    [RedisFact(Effort.Ci, "spin", "gcc")]
+    [RedisFact(Effort.Thorough, "spin", "gcc")]
     public async Task A_late_hand_over_erases_no_write_and_leaves_a_primary() => AssertNoViolation(await SearchAsync("", Succession));
 
-    [RedisTheory(Effort.Ci, "spin", "gcc")]
+    [RedisTheory(Effort.Thorough, "spin", "gcc")]
     [InlineData("-DWITHOUT=attach_premise", LostWrite)]
-    [ThoroughData("-DWITHOUT=same_connection", LostWrite)]
-    [ThoroughData("-DWITHOUT=early_epoch", LostWrite)]
-    [ThoroughData("-DWITHOUT=announce_premise", LostWrite)]
-    [ThoroughData("-DWITHOUT=rightful_start", LostWrite)]
-    [ThoroughData("-DWITHOUT=own_promotion", "(follows[named]==3)")]
-    [ThoroughData("-DFIND_ATTACHMENT", "assertion violated (follows[2]!=1)")]
+    [InlineData("-DWITHOUT=same_connection", LostWrite)]
+    [InlineData("-DWITHOUT=early_epoch", LostWrite)]
+    [InlineData("-DWITHOUT=announce_premise", LostWrite)]
+    [InlineData("-DWITHOUT=rightful_start", LostWrite)]
+    [InlineData("-DWITHOUT=own_promotion", "(follows[named]==3)")]
+    [InlineData("-DFIND_ATTACHMENT", "assertion violated (follows[2]!=1)")]
     public async Task A_late_hand_over_needs_each_safeguard_and_can_still_finish(string switches, string violation) =>
         Assert.Contains(violation, await SearchAsync(switches, Succession), StringComparison.Ordinal);
 
-    [RedisTheory(Effort.Ci, "spin", "gcc")]
+    [RedisTheory(Effort.Thorough, "spin", "gcc")]
     [InlineData("-DRELEASE_96F5F0FB")]
     [InlineData("-DWITHOUT=vote_majority")]
     [InlineData("-DWITHOUT=giving_way")]
@@ -50,12 +50,12 @@ public sealed partial class ModelTests
     public async Task Two_nodes_take_writes_without_a_safeguard(string switches) =>
         Assert.Contains(TwoWriters, await SearchAsync(switches), StringComparison.Ordinal);
 
-    [RedisFact(Effort.Ci, "spin", "gcc")]
+    [RedisFact(Effort.Thorough, "spin", "gcc")]
     public async Task A_sentinel_that_is_elected_late_can_still_replace_a_restarted_primary() =>
         Assert.Contains(TwoWriters, await SearchAsync("-DRESTART -DLATE_LEADER"), StringComparison.Ordinal);
 
     /// <summary>A model in which nothing happens would be safe too. These switches assert that the node never takes writes.</summary>
-    [RedisTheory(Effort.Ci, "spin", "gcc")]
+    [RedisTheory(Effort.Thorough, "spin", "gcc")]
     [InlineData("-DFIND_FAST_PROMOTION")]
     [InlineData("-DRESTART -DFIND_CONFIRMATION")]
     public async Task The_safeguards_let_a_node_take_writes(string switches) =>

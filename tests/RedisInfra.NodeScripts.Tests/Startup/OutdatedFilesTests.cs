@@ -21,10 +21,10 @@ public sealed class OutdatedFilesTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisTheory(Effort.Ci)]
+    [RedisTheory(Effort.Thorough)]
     [InlineData("manual")]
-    [ThoroughData("sentinel")]
-    [ThoroughData("cluster")]
+    [InlineData("sentinel")]
+    [InlineData("cluster")]
     public async Task After_all_nodes_crash_the_newest_snapshot_wins(string failover)
     {
         using var lab = await HalfSaved(failover);

@@ -17,7 +17,7 @@ public sealed class LocalGuardTests
     [PulumiTheory]
     [InlineData(EngineStack.Pulumi)]
     [InlineData(EngineStack.Embedded)]
-    [InlineData(EngineStack.Components)]
+    [ThoroughData(EngineStack.Components)]
     [ThoroughData(EngineStack.OfStack)]
     public async Task Every_engine_and_entry_point_gives_the_same_verdicts(string engine)
     {
@@ -133,9 +133,9 @@ public sealed class LocalGuardTests
         Assert.False(Directory.Exists(stack.Project.DeploymentPath("other", "")));
     }
 
-    [PulumiTheory(Effort.Ci, "prometheus-redis-exporter")]
+    [PulumiTheory(Effort.Thorough, "prometheus-redis-exporter")]
     [InlineData(EngineStack.Pulumi)]
-    [ThoroughData(EngineStack.Embedded)]
+    [InlineData(EngineStack.Embedded)]
     public async Task Both_engines_guard_drills_in_production_and_recover_from_a_killed_one(string engine)
     {
         var production = $"{Stack("monitoring: { enabled: true }")}\n  redisinfra:environment: production";

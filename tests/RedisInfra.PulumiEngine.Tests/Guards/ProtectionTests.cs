@@ -8,7 +8,7 @@ public sealed class ProtectionTests
 {
     private const string NoDefaultProviders = "\n  pulumi:disable-default-providers: ['*']";
 
-    [PulumiFact(NeedsBridge = true)]
+    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
     public async Task A_refused_removal_of_components_deletes_nothing()
     {
         using var cluster = new FakeApiServer();

@@ -139,7 +139,7 @@ public sealed class AlertTests
         }),
     });
 
-    [PromtoolFact(Effort.Ci)]
+    [PromtoolFact(Effort.Thorough)]
     public void Every_alert_fires_on_its_failure()
     {
         AssertAlertsFire(s_sentinel, s_store, s_sentinelFailures);
