@@ -154,7 +154,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_partial_restore_changes_only_matching_keys_and_replaces_them_only_with_overwrite()
     {
         foreach (var deployment in new[] { await deployments.StandaloneAsync(), await deployments.ClusterAsync() })

@@ -18,7 +18,7 @@ internal sealed class DockerFactAttribute : FactAttribute
     public DockerFactAttribute(Effort effort, params string[] images) => (_effort, _images) = (effort, [TestImage.Name, .. images]);
 
     /// <param name="image">The only image that the test needs.</param>
-    public DockerFactAttribute(string image) => (_effort, _images) = (Effort.Everyday, [image]);
+    public DockerFactAttribute(string image) => (_effort, _images) = (Effort.Ci, [image]);
 
     public override string? Skip
     {

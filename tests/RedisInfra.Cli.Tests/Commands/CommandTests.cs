@@ -361,7 +361,7 @@ public sealed class CommandTests : IDisposable
         Assert.False(Directory.Exists(_rig[".redisinfra"]));
     }
 
-    [Fact]
+    [CiFact]
     public async Task A_wrong_passphrase_exits_2_and_the_right_one_works()
     {
         _rig.Write("Pulumi.local.yaml", $"encryptionsalt: {Samples.Salt}\nconfig: {{ redisinfra:content: {{ secure: \"{Samples.TopSecret}\" }} }}\n");

@@ -10,7 +10,7 @@ public sealed class CrashTests
     /// <summary>More writes than any of these runs makes.</summary>
     private const int MaxWrites = 200;
 
-    [Fact]
+    [CiFact]
     public async Task A_first_up_that_dies_at_any_write_is_completed_by_the_next()
     {
         await CrashAtEveryWriteAsync(
@@ -28,7 +28,7 @@ public sealed class CrashTests
             then: async rig => AssertCompleted(await rig.UpAsync(() => SecondProgram(rig)), rig, ["a=one", "b=two", "c=gone", "e=one"]));
     }
 
-    [Fact]
+    [CiFact]
     public async Task After_a_crash_at_any_write_the_update_can_be_rolled_back()
     {
         await CrashAtEveryWriteAsync(
@@ -57,7 +57,7 @@ public sealed class CrashTests
             });
     }
 
-    [Fact]
+    [CiFact]
     public async Task An_up_after_a_destroy_that_died_at_any_write_creates_each_resource_once()
     {
         await CrashAtEveryWriteAsync(

@@ -9,7 +9,7 @@ namespace RedisInfra.Cli.Tests.Engine;
 [NeedsLinux("it uses shell commands or Unix files")]
 public sealed class ScaleTests
 {
-    [Fact]
+    [CiFact]
     public async Task Thousands_of_resources_are_planned_registered_and_found_unchanged()
     {
         using var rig = new EngineRig();

@@ -305,7 +305,7 @@ public sealed class StateStoreTests : IDisposable
         Assert.Equal(2, (int)Read().Counts["cache"]!);
     }
 
-    [Fact]
+    [CiFact]
     public void A_wrong_passphrase_is_refused_and_the_right_one_still_opens_the_state()
     {
         using (var store = Open(Samples.Salt, Samples.Passphrase))

@@ -7,7 +7,7 @@ public sealed class VerifierDockerfileTests : IDisposable
 
     public void Dispose() => Directory.Delete(_source, recursive: true);
 
-    [Fact]
+    [CiFact]
     public async Task The_copied_projects_are_complete_and_need_no_pulumi_package()
     {
         var publish = await CopyAsync();

@@ -10,7 +10,7 @@ public sealed class UsersTests
     private static readonly string[] s_stay = ["stays", "default", "operator", "replication"];
     private static readonly string[] s_go = ["gone", "replaced"];
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData("apply")]
     [InlineData("secrets")]
     public async Task Users_are_added_changed_and_removed_without_disconnecting_other_users(string verb)

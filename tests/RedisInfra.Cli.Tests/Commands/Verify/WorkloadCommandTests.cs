@@ -11,7 +11,7 @@ public sealed class WorkloadCommandTests : IDisposable
 
     public void Dispose() => _rig.Dispose();
 
-    [Fact]
+    [CiFact]
     public async Task Verify_runs_the_named_workloads_with_the_stack_files_targets()
     {
         _rig.Write("Pulumi.local.yaml", Stack("{ workloads: { lock: { excess: 3 }, queue: {} } }"));
