@@ -22,7 +22,9 @@ internal sealed class Cgroup : IDisposable
     }
 
     /// <summary>Moves the remaining processes to the parent cgroup, and removes this one.</summary>
-    public void Dispose()
+    public void Dispose() => Assert.True(SpinWait.SpinUntil(TryRemove, TimeSpan.FromSeconds(30)), $"{_directory} is still in use");
+
+    private bool TryRemove()
     {
         var parentProcesses = Path.Combine(Path.GetDirectoryName(_directory)!, "cgroup.procs");
         foreach (var process in File.ReadAllLines(Path.Combine(_directory, "cgroup.procs")))
@@ -37,7 +39,16 @@ internal sealed class Cgroup : IDisposable
             }
         }
 
-        Directory.Delete(_directory);
+        try
+        {
+            Directory.Delete(_directory);
+            return true;
+        }
+        catch (IOException)
+        {
+            // A process is still exiting, or has started another one.
+            return false;
+        }
     }
 
     private static Cgroup? TryCreate(string parent, string limitFile, string value)
