@@ -7,8 +7,9 @@ namespace RedisInfra.EndToEnd.Tests;
 public sealed class SafetyTests
 {
     // 20 MB that do not compress, and a transaction with a command that the user `default` may not run.
-    private const string Fill = """
-        for i = 1, 200 do
+    // It runs in batches, because a script that outlasts the detection time causes a failover, which discards its writes.
+    private const string FillBatch = """
+        for i = ARGV[1] * 10 + 1, ARGV[1] * 10 + 10 do
           local parts = {}
           for j = 1, 2500 do parts[j] = redis.sha1hex(i .. ':' .. j) end
           redis.call('set', '{b}' .. i, table.concat(parts))
@@ -39,7 +40,9 @@ public sealed class SafetyTests
         }
 
         async Task AssertComplete(string after) => Assert.Equal((after, "20400000"), (after, await AskPrimary("EVAL", Length, "1", "{b}")));
-        Assert.Equal("", await AskPrimary("EVAL", Fill, "1", "{b}"));
+        for (var batch = 0; batch < 20; batch++)
+            Assert.Equal("", await AskPrimary("EVAL", FillBatch, "1", "{b}", $"{batch}"));
+        await AssertComplete("fill");
 
         // The restart comes first, while the AOF still has the transaction.
         foreach (var drill in new[] { "restart", "graceful", "crash", "rebirth", "freeze", "partition" })

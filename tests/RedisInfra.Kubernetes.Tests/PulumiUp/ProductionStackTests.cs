@@ -17,8 +17,9 @@ public sealed class ProductionStackTests
           versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } } }]
         """;
 
-    private const string Fill =
-        "for i = 1, 100 do local t = {} for j = 1, 2500 do t[j] = redis.sha1hex(i .. ':' .. j) end redis.call('rpush', KEYS[1], table.concat(t)) end";
+    // One script for all the data could outlast the detection time.
+    private const string FillBatch =
+        "for i = 1, 10 do local t = {} for j = 1, 2500 do t[j] = redis.sha1hex(i .. ':' .. j) end redis.call('rpush', KEYS[1], table.concat(t)) end";
 
     [ClusterFact(Effort.Thorough)]
     public async Task The_shipped_settings_pass_every_drill_and_a_backup_is_restored()
@@ -40,7 +41,8 @@ public sealed class ProductionStackTests
                     return await stack.Namespace.RedisCliAsync($"{pods}-{Array.FindIndex(roles, role => role.StartsWith("master", StringComparison.Ordinal))}", command);
                 }
 
-                await AskPrimaryAsync("EVAL", Fill, "1", "{b}");
+                for (var batch = 0; batch < 10; batch++)
+                    await AskPrimaryAsync("EVAL", FillBatch, "1", "{b}");
                 // The update has run `graceful`.
                 foreach (var drill in new[] { "crash", "freeze", "restart", "restore" })
                 {
