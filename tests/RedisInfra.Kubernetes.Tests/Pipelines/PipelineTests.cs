@@ -3,7 +3,7 @@ using RedisInfra.Tests.Pipelines;
 namespace RedisInfra.Kubernetes.Tests.Pipelines;
 
 /// <summary>The shipped workflow on the shipped stacks, with the real Pulumi engine, Docker and a cluster.</summary>
-/// <remarks>The stacks' drills have the default budgets.</remarks>
+/// <remarks>It runs alone, because its pods and containers keep two cores busy.</remarks>
 [TimingSensitive]
 [TimeLimit(2700)]
 public sealed class PipelineTests
