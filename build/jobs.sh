@@ -11,6 +11,9 @@ options=$(quote "$@")
 
 job() { printf '%s|%s|%s\n' "$1" "$2" "$3"; }
 
+# A slice leaves the analyzers and the format checks to ordinary CI, and builds a release only when a test asks for it.
+is_thorough_slice() { [ -n "${THOROUGH:-}" ] && [ -n "${SLICE:-}" ]; }
+
 # in_slice: passes on the jobs that belong to SLICE, or all jobs if it is not set. Test projects divide their cases themselves.
 in_slice() {
   slice=${SLICE:-1/1}
@@ -34,13 +37,14 @@ projects() {
 }
 
 prepare() {
-  job build '' 'RunAnalyzers=true dotnet build RedisInfra.sln -v quiet --nologo'
+  if is_thorough_slice; then analyzers=false; else analyzers=true; fi
+  job build '' "RunAnalyzers=$analyzers dotnet build RedisInfra.sln -v quiet --nologo"
   job cli '' 'sh build/cli.sh'
   [ -n "${CI:-}" ] || return 0
   job images '' 'sh tests/images/build.sh redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42 haproxy:3.0'
   [ -z "${THOROUGH:-}" ] || job commander-image images 'sh tests/images/build.sh commander:0.9'
   [ "$(id -u)" -ne 0 ] || job kubernetes-programs '' 'sh tests/cluster/cluster.sh install'
-  job released '' "sh build/released.sh ${THOROUGH:+all}"
+  is_thorough_slice || job released '' "sh build/released.sh ${THOROUGH:+all}"
   job windows build 'sh build/windows.sh'
   job pulumi build 'sh build/pulumi.sh true'
   job bridge cli "dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts -o ${bridge%/*} -v quiet --nologo \
@@ -71,6 +75,10 @@ parallel() {
       *) tests "$name" '' "$name" '' "$options" ;;
     esac
   done
+  is_thorough_slice || format_checks
+}
+
+format_checks() {
   # The build has run the analyzers and style rules, so only whitespace and the order of usings are left to check.
   # The order is checked only in CI, because it needs every project loaded, which takes most of the time.
   format_scope="whitespace --folder --exclude artifacts '**/obj' '**/bin'"
