@@ -20,20 +20,19 @@ in_slice() {
   awk -v number="${slice%/*}" -v count="${slice#*/}" '(NR - 1) % count == number - 1'
 }
 
-# tests NAME NEEDS PROJECT PREFIX OPTIONS: prints a job that runs a test project. PREFIX goes before the command, and holds variables or a wrapper.
+# tests NAME PROJECT PREFIX OPTIONS: prints a job that runs a test project. PREFIX goes before the command, and holds variables or a wrapper.
 tests() {
-  job "$1" "$2" "REDISINFRA_TEST_GROUP=$phase REDISINFRA_TEST_RESULTS=$(quote "$directory/$1.tsv" | cut -c 2-) $4 sh build/tests.sh tests/RedisInfra.$3.Tests $5"
+  job "$1" '' "REDISINFRA_TEST_GROUP=$phase REDISINFRA_TEST_RESULTS=$(quote "$directory/$1.tsv" | cut -c 2-) $3 sh build/tests.sh tests/RedisInfra.$2.Tests $4"
 }
 
-# Kubernetes takes longest, so it starts first. The quick projects follow, so that their failures show early.
+# The slow projects start first, so that none is left to run alone at the end.
 projects() {
-  slow='EndToEnd PulumiEngine Docker Packages NodeScripts'
-  echo Kubernetes
+  slow='Kubernetes Cli EndToEnd PulumiEngine NodeScripts Packages Docker Backups Verification'
+  echo "$slow"
   for project in tests/RedisInfra.*.Tests/*.csproj; do
     name=$(basename "${project##*/RedisInfra.}" .Tests.csproj)
-    case " Kubernetes $slow " in *" $name "*) ;; *) echo "$name" ;; esac
+    case " $slow " in *" $name "*) ;; *) echo "$name" ;; esac
   done
-  echo "$slow"
 }
 
 prepare() {
@@ -42,6 +41,7 @@ prepare() {
   job cli '' 'sh build/cli.sh'
   [ -n "${CI:-}" ] || return 0
   job images '' 'sh tests/images/build.sh redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42 haproxy:3.0'
+  job verifier-image 'images cli' 'sh tests/images/build.sh verifier:1.0'
   [ -z "${THOROUGH:-}" ] || job commander-image images 'sh tests/images/build.sh commander:0.9'
   [ "$(id -u)" -ne 0 ] || job kubernetes-programs '' 'sh tests/cluster/cluster.sh install'
   is_thorough_slice || job released '' "sh build/released.sh ${THOROUGH:+all}"
@@ -52,30 +52,25 @@ prepare() {
 }
 
 parallel() {
-  verifier=
-  if [ -n "${CI:-}" ]; then
-    verifier='verifier-image'
-    job "$verifier" '' 'sh tests/images/build.sh verifier:1.0'
-  fi
+  is_thorough_slice || format_checks
   for name in $(projects); do
     case $name in
       Kubernetes)
         # Queue these jobs next to each other, so that they share one start of the test cluster.
-        tests "$name" "$verifier" "$name" "${CI:+REDISINFRA_TEST_BRIDGE=\"\$PWD/$bridge\"}" "$options"
+        tests "$name" "$name" "${CI:+REDISINFRA_TEST_BRIDGE=\"\$PWD/$bridge\"}" "$options"
         [ -z "${CI:-}" ] || [ -z "${THOROUGH:-}" ] || [ -n "$options" ] || passes_on_other_images Kubernetes redis:7.0 valkey:8.1
         ;;
       # Packing builds every library again, so the everyday run leaves it out.
-      Packages) [ -z "${CI:-}$options" ] || tests "$name" '' "$name" '' "$options" ;;
-      PulumiEngine) tests "$name" '' "$name" "${CI:+REDISINFRA_TEST_BRIDGE=\"\$PWD/$bridge\"}" "$options" ;;
+      Packages) [ -z "${CI:-}$options" ] || tests "$name" "$name" '' "$options" ;;
+      PulumiEngine) tests "$name" "$name" "${CI:+REDISINFRA_TEST_BRIDGE=\"\$PWD/$bridge\"}" "$options" ;;
       NodeScripts)
         # Run this job in its own network namespace, because the jobs for other server versions use the same ports.
-        tests "$name" '' "$name" "$isolate" "$options"
+        tests "$name" "$name" "$isolate" "$options"
         [ -z "${CI:-}" ] || [ -n "$options" ] || further_passes
         ;;
-      *) tests "$name" '' "$name" '' "$options" ;;
+      *) tests "$name" "$name" '' "$options" ;;
     esac
   done
-  is_thorough_slice || format_checks
 }
 
 format_checks() {
@@ -83,8 +78,7 @@ format_checks() {
   # The order is checked only in CI, because it needs every project loaded, which takes most of the time.
   format_scope="whitespace --folder --exclude artifacts '**/obj' '**/bin'"
   [ -z "${CI:-}" ] || format_scope='RedisInfra.sln --no-restore --diagnostics IMPORTS'
-  # The job waits for the verifier's image, because building that image restores projects that `dotnet format` reads.
-  job format "$verifier" "dotnet format $format_scope --verify-no-changes"
+  job format '' "dotnet format $format_scope --verify-no-changes"
   ! command -v shellcheck >/dev/null || job shellcheck '' "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
 }
 
@@ -93,7 +87,7 @@ passes_on_other_images() {
   project=$1
   shift
   for image; do
-    tests "$project-on-${image%:*}-${image#*:}" "$verifier" "$project" "REDISINFRA_TEST_IMAGE=redisinfra-test/$image" '--filter Pass=EveryServer'
+    tests "$project-on-${image%:*}-${image#*:}" "$project" "REDISINFRA_TEST_IMAGE=redisinfra-test/$image" '--filter Pass=EveryServer'
   done
 }
 
@@ -113,23 +107,23 @@ further_passes() {
   [ -z "${THOROUGH:-}" ] || passes_on_other_images Docker valkey:8.1 redis:7.0
   # The servers differ mostly in their replies, data files, file checkers, directives and handling of open slots, so these jobs focus on that.
   for server in $other_servers; do
-    tests "NodeScripts-on-$server" '' NodeScripts "CI= sh build/server.sh $server $isolate" \
+    tests "NodeScripts-on-$server" NodeScripts "CI= sh build/server.sh $server $isolate" \
       "--filter 'installed_server|AofReplayTests|DamageTests|FormatTests|DirectiveTests|Slots_left_open|A_new_shard_gets${THOROUGH:+|ClusterIdentityTests|Each_predicate_passes}'"
-    tests "Backups-on-$server" '' Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
+    tests "Backups-on-$server" Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
   done
 }
 
 # These jobs need a quiet machine, but mostly wait, so they run together.
 safety() {
   for server in default $other_servers; do
-    tests "Safety-on-$server" '' EndToEnd "sh build/server.sh $server" '--filter Tests.SafetyTests'
+    tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" '--filter Tests.SafetyTests'
   done
 }
 
 serial() {
   for name in $(projects); do
     grep -rqs --include='*.cs' TimingSensitive "tests/RedisInfra.$name.Tests" || continue
-    tests "$name-timing-sensitive" '' "$name" '' "${options:---filter 'FullyQualifiedName!~Tests.SafetyTests'}"
+    tests "$name-timing-sensitive" "$name" '' "${options:---filter 'FullyQualifiedName!~Tests.SafetyTests'}"
   done
 }
 

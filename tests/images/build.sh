@@ -10,7 +10,7 @@
 #   exporter:latest prometheus:2.42  Debian's redis_exporter and Prometheus
 #   haproxy:3.0                      Debian's HAProxy, for the primary Service on Kubernetes
 #   commander:0.9                    redis-commander (needs npm)
-#   verifier:1.0                     stands in for components/RedisInfra.Verification/Dockerfile, with this tree and the installed .NET
+#   verifier:1.0                     the verifier that the CLI carries for `redisinfra image`, on the installed .NET
 #
 # Each is named redisinfra-test/NAME:TAG and labelled with a hash of its recipe. It is built again only if that hash changes.
 # Several calls may run at once. Needs Docker, apt-get and Debian's archive keyring.
@@ -167,7 +167,8 @@ verifier() {
   cp -R "$dotnet/dotnet" "$dotnet/host" "$layer/usr/share/dotnet"
   cp -R "$dotnet/shared/Microsoft.NETCore.App" "$layer/usr/share/dotnet/shared"
   # The compiler server outlives this script, so it must not inherit the lock.
-  quietly dotnet publish "$root/components/RedisInfra.Verifier" -c Release -o "$layer/app" -p:RunAnalyzers=false 9>&-
+  quietly sh "$root/build/cli.sh" 9>&-
+  cp -R "$root/artifacts/command/verifier" "$layer/app"
   finish "$1" redis:7.0 'ENV DOTNET_EnableDiagnostics=0 DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1' \
     'ENTRYPOINT ["/usr/share/dotnet/dotnet", "/app/redis-verifier.dll"]'
 }
