@@ -9,7 +9,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData(AclUsers.Operator)]
     [InlineData("visitor")] // may not replicate, so keys are read one by one
     public async Task All_keys_and_libraries_of_a_source_cluster_are_imported(string user)

@@ -12,7 +12,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Every_data_type_is_restored_unchanged_on_every_topology()
     {
         var source = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteEveryKindAsync());

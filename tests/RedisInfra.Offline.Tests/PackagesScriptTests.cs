@@ -43,7 +43,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.False(File.Exists(PackagesProps));
     }
 
-    [Fact]
+    [CiFact]
     public async Task An_unreachable_feed_selects_no_package_set_and_prints_the_remedy()
     {
         UseFeed("https://127.0.0.1:1/index.json");
@@ -65,7 +65,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Equal((0, "packages: official\n", ""), await RunAsync());
     }
 
-    [Fact]
+    [CiFact]
     public async Task An_old_stand_in_on_the_feed_is_not_taken_for_the_official_package_or_cached()
     {
         await AddPulumiToFeedAsync(OldStandIn);

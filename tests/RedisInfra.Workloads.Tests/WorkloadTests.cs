@@ -33,7 +33,7 @@ public sealed class WorkloadTests
         Assert.Equal(0, await data.CountAsync());
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Each_workload_detects_corruption_of_its_data()
     {
         await using var deployment = await RealDeployment.StartAsync(new StandaloneTopology(), new RedisSettings(), 22740);
@@ -74,7 +74,7 @@ public sealed class WorkloadTests
         Assert.InRange(result.Throughput ?? 0, 1, 600);
     }
 
-    [Fact]
+    [CiFact]
     public async Task A_workload_fails_on_a_dead_deployment_and_skips_one_in_another_network()
     {
         var unreachable = new RunningDeployment

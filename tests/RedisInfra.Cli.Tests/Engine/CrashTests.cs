@@ -19,7 +19,7 @@ public sealed class CrashTests
             then: async rig => AssertCompleted(await rig.UpAsync(() => FirstProgram(rig)), rig, ["a=one", "b=one", "c=one", "d=one"]));
     }
 
-    [Fact]
+    [CiFact]
     public async Task An_up_that_updates_replaces_creates_and_deletes_and_dies_at_any_write_is_completed_by_the_next()
     {
         await CrashAtEveryWriteAsync(

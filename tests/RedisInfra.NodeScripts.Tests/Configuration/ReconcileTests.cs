@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The <c>form</c> verb reconciles a deployment with its plan, and the <c>formed</c> verb reports how the two differ.</summary>
 public sealed class ReconcileTests
 {
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Reconciling_a_healthy_cluster_changes_nothing()
     {
         using var lab = await Lab.Cluster().Up();
@@ -23,7 +23,7 @@ public sealed class ReconcileTests
         orderby words[8]
         select $"{words[0]} {string.Join(' ', words[8..])}";
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Nodes_that_do_not_answer_are_reported_by_address()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -35,7 +35,7 @@ public sealed class ReconcileTests
         MessageAssert.Contains($"{lab.Sentinels[1].Address} ... [no-answer]", output);
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task One_client_inspects_all_nodes_and_a_hung_node_hides_no_other()
     {
         using var lab = await Lab.Sentinel().Up();

@@ -12,7 +12,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
     [RedisFact]
     public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_drill_that_loses_existing_keys_fails_although_it_deletes_its_own_keys()
     {
         var deployment = await fixture.RunningAsync();

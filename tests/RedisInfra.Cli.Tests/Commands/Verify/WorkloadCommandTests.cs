@@ -33,7 +33,7 @@ public sealed class WorkloadCommandTests : IDisposable
         Assert.True(Assert.Single(_rig.WorkloadRuns).Disturbed);
     }
 
-    [Fact]
+    [CiFact]
     public async Task Workloads_run_after_a_change_and_a_failure_fails_the_run()
     {
         _rig.Write("Pulumi.local.yaml", Stack("{ workloads: { lock: {}, queue: { deployments: [] } } }"));

@@ -29,7 +29,7 @@ public sealed class ArmTemplateTests : IDisposable
         });
     }
 
-    [Theory]
+    [CiTheory]
     [MemberData(nameof(ArmStacks.Names), MemberType = typeof(ArmStacks))]
     public async Task The_same_stack_gives_the_same_template_without_leftover_placeholders(string stack)
     {
