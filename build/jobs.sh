@@ -108,7 +108,8 @@ further_passes() {
   # The servers differ mostly in their replies, data files, file checkers, directives and handling of open slots, so these jobs focus on that.
   for server in $other_servers; do
     tests "NodeScripts-on-$server" NodeScripts "CI= sh build/server.sh $server $isolate" \
-      "--filter 'installed_server|AofReplayTests|DamageTests|FormatTests|DirectiveTests|Slots_left_open|A_new_shard_gets${THOROUGH:+|ClusterIdentityTests|Each_predicate_passes}'"
+      "--filter 'installed_server|AofReplayTests|DamageTests|FormatTests|DirectiveTests${THOROUGH:+|ClusterIdentityTests|Each_predicate_passes}'"
+    tests "Resharding-on-$server" NodeScripts "sh build/server.sh $server $isolate" "--filter 'Slots_left_open|A_new_shard_gets'"
     tests "Backups-on-$server" Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
   done
 }

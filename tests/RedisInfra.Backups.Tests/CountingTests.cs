@@ -9,7 +9,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Keys_that_expire_during_a_restore_are_counted_as_expired()
     {
         var (backup, target) = await PrepareAsync(permanent: 10, expiring: 100);
@@ -20,7 +20,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         Assert.Equal((10, 100), (tally.Written, tally.Expired));
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Expiry_is_decided_by_the_servers_clock()
     {
         var (backup, target) = await PrepareAsync(permanent: 10, expiring: 100);

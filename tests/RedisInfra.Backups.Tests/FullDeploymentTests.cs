@@ -20,7 +20,7 @@ public sealed class FullDeploymentTests(TestDeployments deployments) : IDisposab
         Assert.InRange(new LoadHeadroom(deployment).CeilingFor(1000 * Mebibyte), 1001 * Mebibyte, 1023 * Mebibyte);
     }
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData("noeviction", null, true, true)]
     [InlineData("allkeys-lru", "*", false, true)]
     [InlineData("noeviction", "*", true, false)]
@@ -50,7 +50,7 @@ public sealed class FullDeploymentTests(TestDeployments deployments) : IDisposab
         await data.EmptyAsync();
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_stalled_backup_under_writes_is_given_up_and_its_fork_ends()
     {
         var deployment = await deployments.StandaloneAsync();

@@ -66,7 +66,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         await AssertRefusedAsync(target, file.ToBytes(), $"30.0 MiB ... {outcome} ... memory.limit ... [data-too-large]");
     }
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData("for i = 1, 100000 do redis.call('SET', 'key:' .. i, 'value', 'EX', 3600) end")]
     [ThoroughData("for i = 1, 10000 do redis.call('SET', 'key:' .. i, string.rep('x', 1030)) end")]
     [ThoroughData("for i = 1, 200000 do redis.call('HSET', 'hash:' .. i % 50, 'field:' .. i, 'value') end")]

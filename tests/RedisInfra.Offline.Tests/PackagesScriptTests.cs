@@ -26,7 +26,7 @@ public sealed class PackagesScriptTests : IDisposable
 
     public void Dispose() => Directory.Delete(_tree, recursive: true);
 
-    [Fact]
+    [CiFact]
     public async Task A_feed_without_the_packages_gets_the_stand_ins_and_is_not_asked_again()
     {
         Assert.Equal((0, "packages: offline stand-ins (this feed has no Pulumi packages)\n", ""), await RunAsync());
@@ -36,7 +36,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Equal((0, "", ""), await RunAsync());
     }
 
-    [Fact]
+    [CiFact]
     public async Task A_plain_build_does_not_choose_the_stand_ins()
     {
         Assert.Equal((3, "", ""), await RunAsync(arguments: "official"));
@@ -57,7 +57,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.False(File.Exists(PackagesProps));
     }
 
-    [Fact]
+    [CiFact]
     public async Task A_feed_with_the_official_package_gets_the_official_set()
     {
         await AddPulumiToFeedAsync("The Pulumi .NET SDK");
@@ -78,7 +78,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(Cache));
     }
 
-    [Fact]
+    [CiFact]
     public async Task An_old_stand_in_in_the_cache_is_reported_and_the_remedy_removes_nothing_else()
     {
         var (standIn, official) = (AddToCache("pulumi.random", OldStandIn), AddToCache("pulumi.tls", "A Pulumi package for TLS"));

@@ -43,7 +43,7 @@ public sealed class CrashTests
             });
     }
 
-    [Fact]
+    [CiFact]
     public async Task A_destroy_that_dies_at_any_write_is_completed_by_the_next()
     {
         await CrashAtEveryWriteAsync(

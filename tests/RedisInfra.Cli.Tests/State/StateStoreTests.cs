@@ -77,7 +77,7 @@ public sealed class StateStoreTests : IDisposable
         Assert.Equal(["between"], Names(store.State));
     }
 
-    [Fact]
+    [CiFact]
     public void A_journal_torn_at_any_byte_loses_at_most_its_last_line()
     {
         using (var store = Open())
@@ -318,7 +318,7 @@ public sealed class StateStoreTests : IDisposable
         Assert.False(File.Exists(_paths.Key));
     }
 
-    [Fact]
+    [CiFact]
     public void Adding_a_passphrase_reencrypts_the_state()
     {
         Fill();
@@ -339,7 +339,7 @@ public sealed class StateStoreTests : IDisposable
         Assert.Equal(ExitCodes.Usage, error.ExitCode);
     }
 
-    [Fact]
+    [CiFact]
     public async Task A_concurrent_reader_sees_a_complete_state_or_none()
     {
         using var ended = new CancellationTokenSource();

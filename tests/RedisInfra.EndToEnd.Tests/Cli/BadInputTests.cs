@@ -23,7 +23,7 @@ public sealed class BadInputTests
         { "redisinfra:deployments.cache-node-0.topology.kind=standalone", "[name-conflict]" },
     };
 
-    [Theory]
+    [CiTheory]
     [MemberData(nameof(Overrides))]
     public async Task A_wrong_setting_ends_the_run_before_anything_starts(string setting, string facts)
     {
@@ -48,7 +48,7 @@ public sealed class BadInputTests
         Assert.Empty(project.Processes());
     }
 
-    [Theory]
+    [CiTheory]
     [InlineData("config:\n  redisinfra:deployments: { a: [", "Pulumi.local.yaml")]
     [InlineData("config:\n  redisinfra:deployments:\n    a: { topology: { kind: standalone } }\n    a: { topology: { kind: cluster } }\n", "Duplicate key")]
     [InlineData("config: {}\n", "redisinfra:deployments")]

@@ -14,7 +14,7 @@ public sealed class StaleNameTests
 
     public static TheoryData<string> Shells => Functions.Shells;
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [RedisTheory(Effort.Ci, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_stopping_primary_waits_a_limited_time_until_it_and_the_sentinels_can_reach_a_replica(string shell) => Assert.Equal(
         "30:a:1\n45:fails\n0:\nlog [awaiting-candidate]\nlog [awaiting-candidate]",

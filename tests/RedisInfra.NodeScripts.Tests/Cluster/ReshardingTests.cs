@@ -13,7 +13,7 @@ public sealed class ReshardingTests
 
     private static readonly string[] s_names = ["plain", "with \"quotes\", $(a) \\ * and\na line break", "last"];
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData("source", "failover")]
     [InlineData("target", "failover")]
     [ThoroughData("both", "failover")]
@@ -141,7 +141,7 @@ public sealed class ReshardingTests
         Assert.Equal(("4000000", "maxmemory-clients\n1048576"), (target.Ask("STRLEN", "{k596}"), target.Ask("CONFIG", "GET", "maxmemory-clients")));
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_new_shard_gets_the_functions_first_and_no_slot_while_a_key_is_too_large_or_the_data_does_not_fit()
     {
         using var lab = await Lab.Cluster().Up();

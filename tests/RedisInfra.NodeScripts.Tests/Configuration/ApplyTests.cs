@@ -57,7 +57,7 @@ public sealed class ApplyTests
         await lab.Form();
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_sentinel_applies_a_new_timeout_live_but_needs_a_restart_for_a_new_port()
     {
         using var lab = await Lab.Sentinel().Up();

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Manual changes to running nodes are reported and reverted.</summary>
 public sealed class DriftTests
 {
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [ThoroughData("none")]
     [ThoroughData("manual")]
     [InlineData("sentinel")]
@@ -16,7 +16,7 @@ public sealed class DriftTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Manually_changed_settings_are_reverted()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -33,7 +33,7 @@ public sealed class DriftTests
         ]);
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Manually_changed_users_are_reverted()
     {
         using var lab = await Lab.Sentinel().Up();

@@ -104,7 +104,7 @@ public sealed class MonitorLoopTests
         "log 10.0.0.11:6379\nasks 10.0.0.9:6379 CLUSTER REPLICATE aaaa000000000000000000000000000000000000",
         await RepairLinksAsync(shell, "first=$(echo \"$first\" | sed 's/10.0.0.1:/10.0.0.11:/')\n"));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [RedisTheory(Effort.Ci, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_replica_is_promoted_if_one_zone_or_host_has_half_of_the_primaries(string shell)
     {

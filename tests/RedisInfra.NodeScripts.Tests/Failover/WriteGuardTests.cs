@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A node's <c>min-replicas-to-write</c> follows its role, and a replaced primary replicates from the new primary.</summary>
 public sealed class WriteGuardTests
 {
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [RedisTheory(Effort.Ci, "busybox")]
     [InlineData("sh")]
     [InlineData("busybox ash")]
     public async Task A_promoted_node_accepts_writes_at_once_and_requires_a_replica_after_the_first_connects(string shell)

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A node refuses to leave the deployment while it has the only copy of its data.</summary>
 public sealed class LastCopyTests
 {
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_node_refuses_to_leave_if_no_planned_node_has_data()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();

@@ -57,7 +57,7 @@ public sealed class AclPermissionTests
         Assert.Equal(calls.Select(c => c.Command), AclTestHelper.Allowed(server, calls, "operator"));
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Sentinels_refuse_everything_but_discovery_without_the_operators_password()
     {
         using var lab = Lab.Sentinel(nodes: 2, sentinels: 3);
@@ -83,7 +83,7 @@ public sealed class AclPermissionTests
         Assert.StartsWith("-NOAUTH", stranger.Send("SENTINEL", "MASTERS"), StringComparison.Ordinal);
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task The_library_evaluates_random_ACL_rules_as_the_server_does()
     {
         using var lab = await Lab.Standalone().Up();

@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The scripts pass ShellCheck and run under BusyBox.</summary>
 public sealed class ShellTests
 {
-    [RedisFact(Effort.Everyday, "shellcheck")]
+    [RedisFact(Effort.Ci, "shellcheck")]
     public async Task Shellcheck_finds_nothing()
     {
         var check = new ProcessStartInfo("shellcheck", ["-a", "-x", "-e", "SC2034,SC2153,SC3043", "node.sh", "diagnose.sh"])
@@ -24,7 +24,7 @@ public sealed class ShellTests
     [RedisFact(Effort.Thorough, "busybox")]
     public Task Busybox_runs_replication() => RunsIn("busybox ash", shell => Lab.Manual(shell: shell));
 
-    [RedisFact(Effort.Everyday, "busybox")]
+    [RedisFact(Effort.Ci, "busybox")]
     public Task Busybox_runs_sentinels() => RunsIn("busybox ash", shell => Lab.Sentinel(shell: shell));
 
     [RedisFact(Effort.Thorough, "busybox")]

@@ -7,7 +7,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A node that runs as a container's first process and is stopped by a signal.</summary>
 public sealed class ContainerTests
 {
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_primary_switches_over_before_its_container_exits()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();

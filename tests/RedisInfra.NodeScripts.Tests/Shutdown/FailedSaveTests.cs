@@ -7,7 +7,7 @@ public sealed class FailedSaveTests
 {
     private const int Keys = 300;
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task The_AOF_stays_enabled_until_a_snapshot_has_succeeded()
     {
         using var lab = await Lab.Standalone().WithPersistence("aof").Up();
@@ -28,7 +28,7 @@ public sealed class FailedSaveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_server_that_cannot_save_is_not_stopped()
     {
         using var lab = await Lab.Standalone().WithPersistence("rdb").Up();

@@ -8,7 +8,7 @@ public sealed class EmptyGuardTests
     [RedisFact(Effort.Thorough)]
     public Task A_primary_that_lost_its_volume_resyncs_from_a_replica_in_replication() => AssertRejoinsAsReplica("manual", node => node.LoseEverything());
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public Task A_primary_that_lost_its_volume_resyncs_from_a_replica_with_sentinels() => AssertRejoinsAsReplica("sentinel", node => node.LoseEverything());
 
     [RedisFact(Effort.Thorough)]
@@ -23,7 +23,7 @@ public sealed class EmptyGuardTests
     [RedisFact(Effort.Ci)]
     public Task A_primary_restarted_without_a_dataset_resyncs_from_a_replica_in_a_cluster() => AssertRejoinsAsReplica("cluster", node => node.LoseDataset());
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public Task Replication_starts_empty_if_no_node_kept_data() => AssertStartsEmpty("manual");
 
     [RedisFact(Effort.Thorough)]

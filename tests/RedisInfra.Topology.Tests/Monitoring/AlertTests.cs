@@ -89,7 +89,7 @@ public sealed class AlertTests
         ("RedisVolumeFilling", s => s.AddVolume("backups", 80)),
     ];
 
-    [PromtoolFact]
+    [PromtoolFact(Effort.Ci)]
     public void No_alert_fires_for_working_backups_or_the_storage_of_others()
     {
         var plan = Samples.Plan(s_sentinel, s_backedUp);
@@ -174,7 +174,7 @@ public sealed class AlertTests
         }
     }
 
-    [PromtoolFact]
+    [PromtoolFact(Effort.Ci)]
     public void No_alert_fires_on_an_idle_node()
     {
         var settings = s_store with { Persistence = new() { Mode = PersistenceMode.Rdb, SavePoints = "300 100" } };
@@ -188,7 +188,7 @@ public sealed class AlertTests
         Promtool.AssertAccepts(RulesOf(plan, settings), [Test(series, alert: null)]);
     }
 
-    [PromtoolFact]
+    [PromtoolFact(Effort.Ci)]
     public void No_alert_fires_while_a_busy_shard_takes_four_minutes_to_load_and_sync_a_replica()
     {
         const string Primary = "orders-shard-0-0";
@@ -213,7 +213,7 @@ public sealed class AlertTests
         AssertAlertsFire(s_sentinel, lowMaxClients, [("RedisClientsMany", s => s.Set("redis_connected_clients", First, "20x40 4500"))]);
     }
 
-    [PromtoolFact]
+    [PromtoolFact(Effort.Ci)]
     public void No_alert_fires_for_missing_primary_metrics_or_a_long_save_interval()
     {
         var longSaveInterval = s_store with { Persistence = new() { Mode = PersistenceMode.Rdb, SavePoints = "21600 1" } };

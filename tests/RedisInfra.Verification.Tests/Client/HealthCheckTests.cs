@@ -64,7 +64,7 @@ public sealed class HealthCheckTests
         await clients.WaitForAsync("r", HealthStatus.Healthy);
     }
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData("password=wrong", "", "WRONGPASS")]
     [InlineData("password=wrong,serviceName=main", "", "WRONGPASS")]
     [InlineData("", "", "NOAUTH")]

@@ -7,7 +7,7 @@ public sealed class FullStoreOnRealServers
 {
     private readonly Verifier _verifier = new(TimeProvider.System);
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData("noeviction", "+eval", "written")]
     [InlineData("noeviction", "-eval", "not tested")]
     [InlineData("volatile-ttl", "+eval", "not tested")]

@@ -35,7 +35,7 @@ public sealed class OutagesOnRealServers(OutagesOnRealServers.Fixture fixture) :
         await UntilStatusHasAsync(deployment.Running, "MISCONF ... [writes-rejected] ... [save-failed]");
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_busy_server_is_quoted()
     {
         await using var deployment = await RealDeployment.StartAsync(new StandaloneTopology(), new(), 21840);
@@ -47,7 +47,7 @@ public sealed class OutagesOnRealServers(OutagesOnRealServers.Fixture fixture) :
         await UntilStatusHasAsync(deployment.Running, "BUSY ... [busy]");
     }
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task Lost_files_fail_the_keys_check_although_no_key_was_counted_and_a_crash_does_not()
     {
         await using var real = await RealDeployment.StartAsync(new StandaloneTopology(), new(), 21860);

@@ -11,7 +11,7 @@ public sealed class ReplicationOnRealServers(ReplicationOnRealServers.Fixture fi
     [RedisFact(Effort.Ci)]
     public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
 
-    [RedisFact]
+    [RedisFact(Effort.Ci)]
     public async Task A_switchover_loses_nothing_and_ends_with_a_failback_to_the_planned_primary()
     {
         Expect.LossFree(await fixture.DrillAsync(DrillKind.Graceful));

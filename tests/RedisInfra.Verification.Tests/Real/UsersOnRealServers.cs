@@ -51,7 +51,7 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
         Assert.NotSame(clients["own"], clients["none"]);
     }
 
-    [RedisTheory]
+    [RedisTheory(Effort.Ci)]
     [InlineData("node-0: ... DEL ... [dry-run-allowed]", "shop", "allkeys")]
     [InlineData("node-0: ... EXISTS ... [login-allowed]", "shop", "allkeys")]
     [InlineData("node-0: ... DEL shop: ... [login-denied]", "shop", "-del")]

@@ -65,7 +65,7 @@ public sealed class ServiceDrillTests : IDisposable
         MessageAssert.Contains("500 ms", result.Detail);
     }
 
-    [Theory]
+    [CiTheory]
     [InlineData(0, 5460)]
     [InlineData(5461, 10922)]
     [InlineData(10923, 16383)]
