@@ -56,7 +56,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         Assert.Equal(!IsOffline, Directory.GetDirectories(workspace.PathOf("unpacked"), "pulumi*").Length > 0);
     }
 
-    [Fact]
+    [RedisFact(Effort.Thorough)]
     public async Task An_application_on_NET_8_needs_only_the_client_package()
     {
         Directory.CreateDirectory(workspace.PathOf("web"));
@@ -103,7 +103,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
             dependency => Assert.Equal((true, workspace.Version), (ids.Contains(dependency.Id), dependency.Version)));
     }
 
-    [Fact]
+    [RedisFact(Effort.Thorough)]
     public async Task A_project_may_also_reference_Pulumi_itself_unless_the_packages_were_built_on_stand_ins()
     {
         // A closed feed lacks the official package. This imitation has its own cache, so that no other test sees it.

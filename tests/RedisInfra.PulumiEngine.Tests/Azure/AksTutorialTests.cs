@@ -8,7 +8,7 @@ public sealed class AksTutorialTests
 {
     private static readonly string s_tutorial = Repository.Read("docs/tutorials/production-on-azure.md").Split("```yaml\n")[1].Split("```")[0];
 
-    [PulumiFact(NeedsBridge = true)]
+    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
     public async Task Two_updates_of_an_empty_subscription_schedule_backups_without_a_key()
     {
         Assert.EndsWith(s_tutorial, Repository.Read("templates/redisinfra/aks/Pulumi.prod.yaml"), StringComparison.Ordinal);

@@ -148,7 +148,7 @@ public sealed class DockerUpdateTests
         Assert.Empty(cache.Leftovers());
     }
 
-    [PulumiFact]
+    [PulumiFact(Effort.Thorough)]
     public async Task Each_engine_refuses_the_nodes_of_the_other()
     {
         var file = DockerCache.StackFile(Standalone);
