@@ -12,7 +12,7 @@ namespace RedisInfra.Topology;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class AlertRules
 {
-    /// <summary>The command that a data node's monitor loop sends with each sample while it is armed, as the server's statistics name it.</summary>
+    /// <summary>The command that a data node's monitor loop sends every few seconds while it is armed, as the server's statistics name it.</summary>
     internal const string HeartbeatCommand = "client|getredir";
 
     /// <summary>

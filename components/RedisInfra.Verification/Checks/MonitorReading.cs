@@ -3,13 +3,13 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>The state of one node's monitor loop. After every sample, the loop names its connection <c>redisinfra-monitor:REVISION:STATE</c>.</summary>
+/// <summary>The state of one node's monitor loop. Every few seconds, the loop names its connection <c>redisinfra-monitor:REVISION:STATE</c>.</summary>
 /// <param name="Failure">Why the state is <see cref="MonitorState.Unknown"/>.</param>
 internal sealed record MonitorReading(RunningNode Node, MonitorState State, string? Failure = null)
 {
     private const string NamePrefix = "redisinfra-monitor:";
 
-    // The loop reports every second, but a slow host can delay it by several.
+    // The loop reports every second or two, but a slow host can delay it by several.
     private const int MaxIdleSeconds = 15;
 
     // A script's single INFO request has a younger connection.

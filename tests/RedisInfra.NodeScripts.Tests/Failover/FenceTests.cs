@@ -23,6 +23,29 @@ public sealed class FenceTests
         await Eventually.Equal(("OK", true), () => (primary.Ask("SET", "{b}", "1"), primary.HasLogged("[unfenced]")), story: lab.Logs);
     }
 
+    [RedisTheory(Effort.Ci)]
+    [InlineData("sentinel")]
+    [ThoroughData("cluster")]
+    public async Task A_restarted_primary_accepts_writes_during_the_resync_unless_it_is_cut_off(string failover)
+    {
+        using var lab = await Lab.Of(failover).WithoutFastFailover().WithLongNodeTimeout().Up();
+        var primary = lab.Primary();
+        var others = lab.AllNodes.Where(node => node != primary).ToList();
+        lab.SetDetectionTime(600_000);
+        lab.Write(600);
+        await File.AppendAllLinesAsync(Path.Combine(primary.Home, "conf", "redis.conf"), ["rdb-key-save-delay 900000"]);
+        await File.AppendAllLinesAsync(Path.Combine(primary.Home, "conf", "node.env"), ["LEAST_REPLICAS=1"]);
+
+        Lab.Crash([primary], filesStay: true);
+        await Eventually.Equal("OK", () => primary.Ask("SET", "{b}", "1"), story: lab.Logs);
+        others.ForEach(node => node.Freeze());
+        await Eventually.Equal(true, () => primary.HasLogged("[fenced]"), story: lab.Logs);
+        others.ForEach(node => node.Thaw());
+        await Eventually.Equal("OK", () => primary.Ask("SET", "{b}", "1"), story: lab.Logs);
+
+        Assert.DoesNotContain("state=online", primary.Ask("INFO", "replication"), StringComparison.Ordinal);
+    }
+
     [RedisFact(Effort.Ci)]
     public async Task A_full_primary_that_is_cut_off_together_with_a_replica_refuses_writes()
     {

@@ -42,6 +42,23 @@ public sealed class WriteGuardTests
     }
 
     [RedisFact(Effort.Ci)]
+    public async Task An_unplanned_follower_does_not_stand_in_for_the_required_replica()
+    {
+        using var lab = await Lab.Manual().Up();
+        using var outside = await Lab.Standalone().Up();
+        outside.First.Ask("REPLICAOF", "127.0.0.1", lab.First.Port.ToString(CultureInfo.InvariantCulture));
+        await Eventually.Equal("3", () => lab.First.Info("min_slaves_good_slaves"));
+
+        lab.Nodes[1].Kill();
+        lab.Nodes[2].Kill();
+        await WaitForMinReplicas(lab.First, "2");
+        Assert.StartsWith("-NOREPLICAS", lab.First.Ask("SET", "key", "value"), StringComparison.Ordinal);
+
+        lab.Nodes[1].Start();
+        await WaitForMinReplicas(lab.First, "1");
+    }
+
+    [RedisFact(Effort.Ci)]
     public async Task The_required_replica_count_changes_without_a_restart()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();

@@ -103,7 +103,8 @@ state_may_be_replaced() {
   MOST_ACKNOWLEDGED=0 CLOCK=5; holds may_be_replaced
   MOST_ACKNOWLEDGED=2 CLOCK=0 STEADY_SAMPLES=3; holds may_be_replaced
   WAS_REPLICA=no INFO_ACKNOWLEDGED=1; holds may_be_replaced
-  STEADY_SAMPLES=61; fails may_be_replaced
+  STEADY_SAMPLES=61; holds may_be_replaced
+  HAD_REPLICA=yes; fails may_be_replaced
   CLOCK=2; holds may_be_replaced
   FAILOVER=manual; fails may_be_replaced
   CLOSED_FOR=isolated; holds may_be_replaced
@@ -125,7 +126,26 @@ state_is_confirmed() {
   watches s:1 "$ME"; observe_sentinels "$ME"; fails is_confirmed
   watches t:1 "$ME" t 1; observe_sentinels "$ME"; holds is_confirmed
   watches u:1 "$ME" '' 0 flags s_down,master; observe_sentinels "$ME"; fails is_confirmed
-  CLOCK=10; holds is_confirmed
+  CLOCK=4; holds is_confirmed
+  all_watch "$ME" '' 0 flags s_down,master last-ok-ping-reply 6000; observe_sentinels "$ME"; fails is_confirmed
+  lost_for() { all_watch "$ME" '' 0 flags master,disconnected down-after-milliseconds 5000 last-ok-ping-reply "$1" && observe_sentinels "$ME"; }
+  CLOCK=0; lost_for 1000; holds is_confirmed
+  lost_for 3000; fails is_confirmed
+  DNS_SECONDS=45; lost_for 1000; fails is_confirmed
+}
+
+state_was_replaced_in_pause() {
+  begin_guarding
+  all_watch a:1; fails was_replaced_in_pause
+  CLOCK=2; holds was_replaced_in_pause
+  all_watch "$ME"; fails was_replaced_in_pause
+}
+
+state_starts_without_requirement() {
+  ROLE=primary FOLLOWERS=''; fails starts_without_requirement
+  FOLLOWERS=a:1; holds starts_without_requirement
+  EMPTY=yes; fails starts_without_requirement
+  echo "$ME" >peers; holds starts_without_requirement
 }
 
 check_choices() {
@@ -143,14 +163,15 @@ check_choices() {
 
 check_verdicts() {
   verdict() { CLOSED_FOR=${2-} && same "$1" "$(judge_role || echo unknown)"; }
+  ORDER="$ORDER $KNOWN_NODES" SAMPLED_AT=0
   FAILOVER=sentinel HEARD_AT=0 REVIEW_START=800; verdict unknown
   reports "$ME" role:slave; verdict unknown
   reports "$ME" role:master "$(recorded_entry lag=1)"; verdict isolated; verdict unconfirmed unconfirmed
   PEERS=a:1; verdict undisputed; verdict isolated isolated
   CLOCK=10; verdict undisputed isolated
-  reports "$ME" role:master "$(recorded_entry state=wait_bgsave)"; verdict isolated
+  reports "$ME" role:master "$(recorded_entry state=wait_bgsave)"; verdict isolated; verdict isolated unconfirmed
   FENCE_SECONDS=28; verdict undisputed; unset FENCE_SECONDS
-  FENCE=no; verdict undisputed; verdict undisputed isolated; verdict superseded superseded; unset FENCE
+  FENCE=no; verdict undisputed; verdict undisputed unconfirmed; verdict undisputed isolated; verdict superseded superseded; unset FENCE
   cp "$REPLIES/full.txt" "$WORK/$ME"; verdict isolated
   tells "$ME" "$(sentinel_client a 0)" "$(sentinel_client b 0)" "$(recorded lone-primary)"; verdict undisputed; verdict superseded superseded
   CLOCK=0; all_watch "$ME" a:1 1; verdict unconfirmed unconfirmed; verdict superseded superseded; verdict confirmed
@@ -162,6 +183,15 @@ check_verdicts() {
   watches u:1 a:1 u 1 config-epoch 1; verdict superseded
   watches u:1 "$ME" u 1 flags master,failover_in_progress; verdict superseded
   watches u:1 "$ME" u 1 flags master,failover_in_progress ip a; verdict confirmed
+
+  # The node's own server is saturated.
+  reply_of() { [ "$1" != "$ME" ] || return 124; cat "$WORK/$1" 2>/dev/null; }
+  : >redis.conf
+  INFO_ACKNOWLEDGED=0; all_watch "$ME" '' 0 last-ok-ping-reply 4000; verdict confirmed
+  all_watch a:1; verdict superseded
+  rm "$WORK"/[stu]:1; verdict isolated
+  TLS=yes; verdict unknown; unset TLS
+  INFO_ACKNOWLEDGED=1; verdict undisputed
 }
 
 check_starting_roles() {
@@ -210,6 +240,8 @@ state_can_require_replica() {
   fails can_require_replica a:1
   IN_LOOP=yes; holds can_require_replica a:1
   reports a:1 role:master; fails can_require_replica a:1
+  reports a:1 "$(recorded_entry offset=5)"; fails can_require_replica a:1
+  NODES=$KNOWN_NODES
   reports a:1 master_repl_offset:0 "$(recorded_entry state=wait_bgsave)"; fails can_require_replica a:1
   reports a:1 master_repl_offset:0 "$(recorded_entry offset=0)"; holds can_require_replica a:1
   reports a:1 master_repl_offset:9 "$(recorded_entry offset=0)"; fails can_require_replica a:1

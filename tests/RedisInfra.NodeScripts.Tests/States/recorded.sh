@@ -5,6 +5,11 @@ state_has_field() { holds has_field "$(recorded primary)" role:master loading:0;
 
 state_has_attribute() { holds has_attribute "$(recorded_entry)" port=7001; fails has_attribute "$(recorded_entry)" port=700; fails has_attribute "$(recorded_entry)" ort=7001; }
 
+state_is_entry_of() {
+  entry=$(follower_entries "$(recorded primary)")
+  holds is_entry_of "$entry" 'a:1 127.0.0.1:7001'; fails is_entry_of "$entry" 'a:7001 127.0.0.1:700'
+}
+
 state_has_flag() { holds has_flag s_down,master master; fails has_flag s_down,master down; }
 
 state_is_primary() { holds is_primary "$(recorded primary)"; fails is_primary "$(recorded replica)"; fails is_primary ''; }
@@ -35,7 +40,7 @@ state_check_sample() {
 last_sample() (
   CONF_DIR=$NODE_HOME/conf FAILOVER=sentinel
   touch "$CONF_DIR/node.env"
-  guard_writes() { printf '%s ' "$INFO_ROLE" "$INFO_ACKNOWLEDGED" "$INFO_ASKS" "$INFO_ONLINE"; }
+  guard_writes() { printf '%s ' "$INFO_ROLE" "$INFO_ACKNOWLEDGED" "$INFO_ASKS" "$INFO_FOLLOWERS"; }
   raise_maxclients() { :; }
   report_alive() { :; }
   watch_primary() { echo "$2 $3"; }
@@ -47,10 +52,15 @@ last_sample() (
 condition_of() { cp "$REPLIES/$1.txt" "$WORK/a:1" && diagnose a:1 && echo "$CONDITION"; }
 
 check_fields() {
-  same 'master 1 no yes  :' "$(last_sample primary)"
-  same 'master 0 no no  :' "$(last_sample lone-primary)"
-  same 'slave 0 no no up 127.0.0.1:7000' "$(last_sample replica)"
+  same 'master 1 no 0  :' "$(last_sample primary)"
+  same 'master 0 no 0  :' "$(last_sample lone-primary)"
+  same 'slave 0 no 0 up 127.0.0.1:7000' "$(last_sample replica)"
+  known_nodes() { echo "$ORDER"; }
+  KNOWN_NODES=''; same 'master 0 no 1  :' "$(last_sample primary)"
+  same '' "$(online_replicas "$(recorded primary)")"
   FAILOVER=sentinel
+  tells "$ME" "$(recorded primary)"; same lost "$(PEERS=a:1 && contact)"
+  ORDER="$ORDER 127.0.0.1:7001"; same 'master 1 no 0  :' "$(last_sample primary)"
   tells "$ME" "$(recorded primary)"; same replicas "$(PEERS=a:1 && contact)"
   tells "$ME" "$(cat "$REPLIES/clients.txt" && recorded lone-primary)"; same lost "$(contact)"; same voters "$(SENTINELS=s:1 && contact)"
   same '127.0.0.1:7001 ' "$(online_replicas "$(recorded primary)")"

@@ -1,16 +1,16 @@
 # shellcheck shell=sh disable=SC2034,SC2317
 # Tests of the predicates about a primary, its replicas and its sentinels.
 
-OLD=$(fields connected_slaves:2 "master_replid:$A" master_replid2:0 master_repl_offset:99)
+OLD=$(fields "$(recorded_entry ip=a port=1)" "master_replid:$A" master_replid2:0 master_repl_offset:99)
 
-promoted_at() { fields connected_slaves:0 "master_replid:$B" "master_replid2:$A" "second_repl_offset:$1"; }
+promoted_at() { fields "master_replid:$B" "master_replid2:$A" "second_repl_offset:$1"; }
 
 state_was_promoted_from() { holds was_promoted_from "$(promoted_at 1)" "$OLD"; fails was_promoted_from "$OLD" "$(promoted_at 1)"; }
 
 state_is_better_primary() {
   holds is_better_primary "$(promoted_at 1)" "$OLD"
   fails is_better_primary "$OLD" "$(promoted_at 1)"
-  holds is_better_primary "$OLD" "$(fields connected_slaves:1 "master_replid:$C" master_replid2:0)"
+  holds is_better_primary "$OLD" "$(fields "$(recorded_entry port=0)" "master_replid:$C" master_replid2:0)"
 }
 
 state_has_more() {

@@ -11,6 +11,7 @@ cd "$DATA_DIR" || exit
 HOST=${ME%:*} LOOPBACK=$HOST PEERS='a:1 b:1' ORDER="$ME $PEERS" NODES=$PEERS SENTINELS='s:1 t:1 u:1' MASTER_NAME=m
 NODE_KIND=data FAILOVER=manual EMPTY=no DATA_END='' REQUEST_TIMEOUT=1 WAIT_START=0 CLOCK=0 KEYS=db0:keys=1 DOWN=master_link_down_since_seconds
 A=$(printf %040d 1) B=$(printf %040d 2) C=$(printf %040d 3)
+KNOWN_NODES=127.0.0.1:7001
 CASE=0 MAY_SET=CLOCK
 
 # holds COMMAND..., fails COMMAND...: print a line if the command has the other result, writes to standard error, or changes a variable.

@@ -19,6 +19,15 @@ current_address() {
   done <"$DATA_DIR/peers"
 }
 
+# known_nodes: prints the data nodes of the current plan, and of the plans that this node has started with. A node that
+# is being removed or moved is a replica until it stops.
+known_nodes() (
+  local order
+  while read -r order; do printf '%s ' "$order"; done 2>/dev/null <"$DATA_DIR/peers" || :
+  load_facts node
+  echo "$ORDER"
+)
+
 # remember_peers: adds ORDER to data/peers, which keeps the last ten address lists, newest first. A node that was down may still use an address from several
 # starts ago.
 remember_peers() {

@@ -9,15 +9,17 @@ watched_fields() {
 }
 
 # begin_sample: resets the INFO_* variables. These are not plain copies of a field:
-#   INFO_ASKS          "yes" if min-replicas-to-write is on
-#   INFO_ONLINE        "yes" if a replica streams from this node. INFO_ACKNOWLEDGED is the number that have also just acknowledged
+#   INFO_ASKS          "yes" if min-replicas-to-write is on. INFO_GOOD is the number that the server counts for it
+#   INFO_FOLLOWERS     the number of unplanned followers that have just acknowledged. They count as replicas nowhere below
+#   INFO_ACKNOWLEDGED  the number of replicas that stream from this node, and have just acknowledged
 #   INFO_LAGGING       "yes" if a streaming replica has not just acknowledged
 #   INFO_UNREAD        the number of connected replicas without a readable entry
 #   INFO_SILENT        "yes" if this replica's primary has missed a ping
 #   INFO_STEADY        "no" while the AOF's size does not match the replication offset
 begin_sample() {
   INFO_ROLE='' INFO_REPLID='' INFO_OFFSET='' INFO_CONNECTIONS=0 INFO_MAXCLIENTS=1
-  INFO_ASKS=no INFO_ONLINE=no INFO_ACKNOWLEDGED=0 INFO_LAGGING=no INFO_UNREAD=0
+  INFO_ASKS=no INFO_GOOD=0 INFO_FOLLOWERS=0
+  INFO_ACKNOWLEDGED=0 INFO_LAGGING=no INFO_UNREAD=0
   INFO_HOST='' INFO_PORT='' INFO_LINK='' INFO_SILENT=no INFO_REPLICA_OFFSET=0 INFO_PRIORITY=''
   INFO_STEADY=yes INFO_AOF_SIZE='' INFO_AOF_UNWRITTEN=0
   INFO_SAVE_FAILED=no INFO_APPEND_FAILED=no
@@ -31,7 +33,7 @@ add_to_sample() {
     master_repl_offset) INFO_OFFSET=$2 ;;
     connected_clients | cluster_connections | connected_slaves) INFO_CONNECTIONS=$((INFO_CONNECTIONS + $2)) ;;
     maxclients) INFO_MAXCLIENTS=$2 ;;
-    min_slaves_good_slaves) INFO_ASKS=yes ;;
+    min_slaves_good_slaves) INFO_ASKS=yes INFO_GOOD=$2 ;;
     slave[0-9]*) add_replica_to_sample "$2" ;;
     master_host) INFO_HOST=$2 ;;
     master_port) INFO_PORT=$2 ;;
@@ -50,10 +52,16 @@ add_to_sample() {
   esac
 }
 
-# add_replica_to_sample ENTRY: takes a replica's entry, and updates INFO_ONLINE, INFO_ACKNOWLEDGED, INFO_LAGGING and INFO_UNREAD.
+# add_replica_to_sample ENTRY: counts an entry in the INFO_* variables. Updates KNOWN_NODES if they lack its address,
+# because the plan can grow while a server runs.
 add_replica_to_sample() {
   case ,$1 in *,state=*,lag=[-0-9]* | *,lag=[-0-9]*,state=*) ;; *) INFO_UNREAD=$((INFO_UNREAD + 1)) ;; esac
-  if has_attribute "$1" state=online; then INFO_ONLINE=yes; fi
+  case ,$1 in *,ip=*,port=* | *,port=*,ip=*) ;; *) INFO_UNREAD=$((INFO_UNREAD + 1)) ;; esac
+  is_entry_of "$1" "${KNOWN_NODES-}" || KNOWN_NODES=$(known_nodes) || :
+  if ! is_entry_of "$1" "$KNOWN_NODES"; then
+    if is_acknowledging "$1"; then INFO_FOLLOWERS=$((INFO_FOLLOWERS + 1)); fi
+    return 0
+  fi
   if is_lagging "$1"; then INFO_LAGGING=yes; fi
   if is_acknowledging "$1"; then INFO_ACKNOWLEDGED=$((INFO_ACKNOWLEDGED + 1)); fi
 }

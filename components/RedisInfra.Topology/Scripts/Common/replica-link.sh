@@ -13,7 +13,7 @@ inspect_link() {
     return 0
   elif is_primary "$CURRENT_INFO"; then
     LINK=detached
-    if link_is_up "$1" && within "$HOST:$PORT" "$(online_replicas "$CURRENT_INFO")"; then LINK=attached; fi
+    if link_is_up "$1" && [ -n "$(online_replicas "$CURRENT_INFO" "$HOST:$PORT")" ]; then LINK=attached; fi
   elif [ "$WITNESSED" = no ]; then
     return 0
   # The sentinels hear from the primary, but here its name leads to another pod, or nowhere.

@@ -55,16 +55,35 @@ was_promoted_from() { [ "$(field "$1" master_replid2)" = "$(field "$2" master_re
 # divergent_bytes INFO NEW_PRIMARY_INFO: prints how much of the first node's replication stream the new primary lacks, or nothing if that is unknown.
 divergent_bytes() { if [ -n "$1" ] && was_promoted_from "$2" "$1"; then echo $(($(offset "$1") - $(field "$2" second_repl_offset) + 1)); fi; }
 
-# replica_entries INFO: prints the entry of each replica that is connected to this primary.
-replica_entries() { printf '%s\n' "$1" | sed -n 's/^slave[0-9][0-9]*://p'; }
+# follower_entries INFO: prints the entry of everything that replicates from this primary, including tools such as an
+# import or change-data capture.
+follower_entries() { printf '%s\n' "$1" | sed -n 's/^slave[0-9][0-9]*://p'; }
 
-# online_replicas INFO: prints the HOST:PORT of each replica that streams from this primary, separated by spaces.
+# replica_entries INFO [NODES]: prints the entries of those nodes, by default of the planned ones.
+replica_entries() {
+  local entry
+  for entry in $(follower_entries "$1"); do
+    if is_entry_of "$entry" "${2-${NODES-} ${ORDER-}}"; then echo "$entry"; fi
+  done
+}
+
+# is_entry_of ENTRY NODES: whether the entry is that of one of these nodes. Starts no process.
+is_entry_of() {
+  local host=",$1" port=",$1"
+  host=${host#*,ip=} port=${port#*,port=}
+  within "${host%%[,"$CR"]*}:${port%%[,"$CR"]*}" "$2"
+}
+
+# online_replicas INFO [NODES]: prints the HOST:PORT of each of the replica_entries that streams, separated by spaces.
 online_replicas() {
   local host port state
-  replica_entries "$1" | attributes ip port state | while read -r host port state; do
+  replica_entries "$@" | attributes ip port state | while read -r host port state; do
     [ "$state" != online ] || printf '%s ' "$host:$port"
   done
 }
+
+# count_replicas INFO: prints how many planned replicas are connected to this primary, synchronized or not.
+count_replicas() { replica_entries "$1" | grep -c . || :; }
 
 # is_acknowledging ENTRY: whether that replica streams, and has acknowledged within two seconds. A replica that is still synchronizing always has the lag 0.
 is_acknowledging() { has_attribute "$1" state=online && { has_attribute "$1" lag=0 || has_attribute "$1" lag=1; }; }

@@ -34,7 +34,8 @@ STOP_CHANNEL=__redisinfra__:stopping:
 announce_planned_stop() {
   local own
   own=$(own_info) || return 0
-  is_primary "$own" && [ -n "$(online_replicas "$own")" ] || return 0
+  # The plan that this node runs with may lack a new replica.
+  is_primary "$own" && [ -n "$(follower_entries "$own")" ] || return 0
   call "$ME" PUBLISH "$STOP_CHANNEL$(field "$own" master_replid)" "$ME" >/dev/null || :
 }
 

@@ -5,8 +5,7 @@
 # out at this default. With FENCE=no, silence never closes the gate.
 DEFAULT_FENCE_SECONDS=3
 
-# judge_role: prints one of these verdicts, or fails if its server does not answer as a primary. Sets the variables of
-# observe_sentinels.
+# judge_role: prints one of these verdicts, or fails as contact does. Sets the variables of observe_sentinels.
 #   confirmed    a majority of the sentinels names this primary, and has just heard from it
 #   undisputed   no other node can have taken its role
 #   unconfirmed  it has just started, and the voters have not accepted it yet
@@ -14,9 +13,22 @@ DEFAULT_FENCE_SECONDS=3
 #   superseded   the sentinels have replaced it, or are replacing it
 judge_role() {
   local heard
+  if was_replaced_in_pause; then
+    echo superseded
+    return
+  fi
   heard=$(contact) || return 1
   if [ -z "$CLOSED_FOR" ]; then judge_open_gate "$heard"; else judge_closed_gate "$heard"; fi
 }
+
+# was_replaced_in_pause: whether the server has just stalled, and a sentinel that answers at once reports its
+# replacement. The server may still be too slow to be asked first.
+was_replaced_in_pause() (
+  [ -z "$CLOSED_FOR" ] && has_paused 2 || exit 1
+  REQUEST_TIMEOUT=0.5
+  observe_sentinels
+  is_superseded "$ME"
+)
 
 # judge_open_gate CONTACT: prints the verdict on a primary that accepts writes. Sets the variables of observe_sentinels.
 judge_open_gate() {
@@ -37,7 +49,10 @@ judge_open_gate() {
     echo superseded
   elif sentinels_confirm_self; then
     echo confirmed
-  elif [ "$FAILOVER/$heard" = sentinel/full ] && is_fence_due; then
+  elif [ "$heard" = slow ] && is_elected "$ME"; then
+    # The sentinels get late replies too, but they would report an election.
+    echo confirmed
+  elif within "$FAILOVER/$heard" 'sentinel/full sentinel/slow' && is_fence_due; then
     echo isolated
   else
     echo undisputed
@@ -53,13 +68,30 @@ judge_closed_gate() {
   elif may_have_missed_election; then
     echo "$CLOSED_FOR"
   elif [ "$CLOSED_FOR" = unconfirmed ]; then
-    if is_confirmed; then echo undisputed; else echo unconfirmed; fi
+    judge_restart "$1"
   elif sentinels_confirm_self; then
     echo confirmed
   elif has_isolation_ended "$1"; then
     echo undisputed
   else
     echo "$CLOSED_FOR"
+  fi
+}
+
+# judge_restart CONTACT: prints the verdict on a primary that has just started. If the voters neither confirm it nor
+# object in time, it accepts writes unless it is cut off. Takes the last observe_sentinels.
+judge_restart() {
+  local limit=$((10 * REQUEST_TIMEOUT))
+  # Sentinels that still resolve this node's old address may replace it.
+  [ "$FAILOVER" = cluster ] || limit=$((limit + ${DNS_SECONDS:-0}))
+  if is_confirmed; then
+    echo undisputed
+  elif ! waited "$limit"; then
+    echo unconfirmed
+  elif [ "$1" = lost ] && [ "${FENCE-}" != no ]; then
+    echo isolated
+  else
+    echo undisputed
   fi
 }
 
@@ -70,7 +102,7 @@ sentinels_confirm_self() { is_elected "$ME" && [ "$WITNESSES" -ge "$MAJORITY" ];
 has_isolation_ended() {
   if [ "$CLOSED_FOR" = isolated ] && [ "${FENCE-}" = no ]; then return 0; fi
   # A cluster's voters answer on its bus, where they also correct a replaced primary.
-  if [ "$FAILOVER" = cluster ]; then [ "$1" != lost ]; else [ "$1" = replicas ]; fi
+  if [ "$FAILOVER" = cluster ]; then ! within "$1" 'lost slow'; else [ "$1" = replicas ]; fi
 }
 
 # is_fence_due: whether the fence is on, and HEARD_AT is long enough before REVIEW_START. The server cannot tell the age
@@ -100,11 +132,11 @@ may_have_voted_for_replica() {
   return 1
 }
 
-# is_confirmed: whether the voters accept a primary that has just started, or have not objected in time. Takes the last observe_sentinels.
+# is_confirmed: whether the voters accept a primary that has just started. Takes the last observe_sentinels.
 is_confirmed() {
-  if [ "$FAILOVER" = cluster ]; then cluster_confirms_self || waited $((10 * REQUEST_TIMEOUT)); return; fi
-  # Sentinels that still resolve this node's old address may replace it.
-  if waited $((10 * REQUEST_TIMEOUT + ${DNS_SECONDS:-0})); then return 0; fi
+  if [ "$FAILOVER" = cluster ]; then cluster_confirms_self; return; fi
+  # By now, a recent reply came from this server. One sentinel's doubt can last, as can all of theirs on a full store.
+  if waited "$CONFIRMATION_SECONDS" && sentinels_confirm_self; then return 0; fi
   [ "$AGREED" = "$ME" ] && [ "$PRIMARY_DOUBTED" = no ]
 }
 
@@ -120,27 +152,34 @@ replicas_to_hear() {
   fi
 }
 
-# contact: prints what this primary has heard from. Fails if its server does not answer as a primary. It asks no other
+# contact: prints what this primary has heard from. Fails if its server is down or no primary. It asks no other
 # node, because a request across a partition would wait for its timeout.
 #   replicas  from the replicas_to_hear, within two seconds
 #   voters    from a majority of the voters, within FENCE_SECONDS
 #   lost      from neither
 #   full      unknown, because the server takes no connection
+#   slow      unknown, because the server did not answer in time
 contact() {
-  local queries hears_voters reply entry missing
+  local queries hears_voters reply entry missing status=0
   case $FAILOVER in
     sentinel) queries='CLIENT LIST TYPE normal' hears_voters=hears_most_sentinels ;;
     cluster) queries="TIME${NL}CLUSTER NODES" hears_voters=hears_most_primaries ;;
     *) echo replicas && return ;;
   esac
-  reply=$(printf '%s\n' "$queries" 'INFO replication' | call "$LOOPBACK:$PORT") || reply=''
+  reply=$(printf '%s\n' "$queries" 'INFO replication' | call "$LOOPBACK:$PORT") || status=$?
+  missing=$(replicas_to_hear)
+  # These are the statuses of a timeout. A server that still runs without TLS never answers a handshake.
+  if within "$status" '124 143' && keeps_transport; then
+    if [ "$INFO_ACKNOWLEDGED" -ge "$missing" ]; then echo replicas; else echo slow; fi
+    return
+  fi
+  [ "$status" = 0 ] || reply=''
   if ! is_primary "$reply"; then
     diagnose "$LOOPBACK:$PORT"
     [ "$CONDITION" = full ] || return 1
     echo full
     return
   fi
-  missing=$(replicas_to_hear)
   for entry in $(replica_entries "$reply"); do
     if is_acknowledging "$entry"; then missing=$((missing - 1)); fi
   done

@@ -5,6 +5,8 @@
 CLOSE_REVIEW_SAMPLES=60
 # The sentinels learn of a promotion within this many samples.
 ANNOUNCEMENT_SAMPLES=2
+# The voters usually confirm a restarted primary within this time.
+CONFIRMATION_SECONDS=4
 
 # begin_guarding: resets the state that the functions below keep between samples:
 #   CLOSED_FOR, WAIT_START  the reason for which the gate is closed, if it is, and the start of the loop
@@ -14,16 +16,28 @@ ANNOUNCEMENT_SAMPLES=2
 #   WAS_REPLICA             "yes" from a sample as a replica until the sentinels confirm this node as their primary
 #   SAMPLED_AT, HEARD_AT    the time of the last sample, and the last time at which this primary was not cut off
 #   NEEDS_NO_REPLICA        "yes" if the plan requires no replica for writes
+#   HAD_REPLICA             "yes" once a replica has received this primary's data
+#   EXCLUDES_FOLLOWERS      "yes" while exclude_followers has raised the gate
 begin_guarding() {
   CLOSED_FOR='' WAIT_START=$(now)
   MOST_ACKNOWLEDGED=0 LAST_ACKNOWLEDGED=0 STEADY_SAMPLES=0 WAS_REPLICA=no
-  SAMPLED_AT=0 HEARD_AT=0 NEEDS_NO_REPLICA=''
+  SAMPLED_AT=0 HEARD_AT=0 NEEDS_NO_REPLICA='' HAD_REPLICA=no EXCLUDES_FOLLOWERS=no
 }
 
-# resume_guarding: arms the fence in a loop that replaces another, because a replica may have been lost in between.
-# Only a server that has had a replica or a primary has a backlog. Sets MOST_ACKNOWLEDGED.
+# resume_guarding GATE: takes over that value of the gate from the start or from an earlier loop. Arms the fence if the
+# server has had replicas, because it may be cut off before this loop sees one. Updates the state of begin_guarding.
 resume_guarding() {
-  if has_field "$(info "$LOOPBACK:$PORT")" repl_backlog_active:0; then return 0; fi
+  case $1 in
+    0 | '') ;;
+    1) HAD_REPLICA=yes ;;
+    "$CLOSED_GATE") if [ -n "${HOLDS_WRITES-}" ]; then CLOSED_FOR=unconfirmed; else CLOSED_FOR=isolated; fi ;;
+    *) HAD_REPLICA=yes EXCLUDES_FOLLOWERS=yes ;;
+  esac
+  if [ -z "$CLOSED_FOR" ]; then
+    [ -z "${IS_FIRST_LOOP-}" ] || return 0
+    # Only a server that has had a replica or a primary has a backlog.
+    if has_field "$(info "$LOOPBACK:$PORT")" repl_backlog_active:0; then return 0; fi
+  fi
   MOST_ACKNOWLEDGED=$(replicas_to_hear)
 }
 
@@ -37,16 +51,45 @@ guard_writes() {
 
 # guard_replica: keeps the gate open, because a promoted node must accept writes at once. Resets a primary's state.
 guard_replica() {
-  CLOSED_FOR='' MOST_ACKNOWLEDGED=0 STEADY_SAMPLES=0 WAS_REPLICA=yes NEEDS_NO_REPLICA=''
+  CLOSED_FOR='' MOST_ACKNOWLEDGED=0 STEADY_SAMPLES=0 WAS_REPLICA=yes
+  NEEDS_NO_REPLICA='' HAD_REPLICA=no EXCLUDES_FOLLOWERS=no
   [ "$INFO_ASKS" = no ] || set_write_gate "$LOOPBACK:$PORT" replica
 }
 
-# guard_primary: reviews the role if that is due. Requires the planned replicas once the first one streams.
+# guard_primary: reviews the role if that is due, and then the number of required replicas.
 guard_primary() {
   count_acknowledgements
   if may_be_replaced; then review_role; fi
-  [ -z "$CLOSED_FOR" ] && [ -z "$NEEDS_NO_REPLICA" ] || return 0
-  if [ "$INFO_ASKS" = no ] && [ "$INFO_ONLINE" = yes ]; then require_planned_replicas durability; fi
+  # Clients are waiting, so this does not wait for the next sample.
+  while [ "$CLOSED_FOR" = unconfirmed ] && ! waited "$CONFIRMATION_SECONDS"; do
+    sleep 0.1
+    review_role
+  done
+  [ -n "$CLOSED_FOR" ] || guard_durability
+}
+
+# guard_durability: requires the planned replicas once the first one has synchronized. Updates HAD_REPLICA and
+# EXCLUDES_FOLLOWERS.
+guard_durability() {
+  if [ "$INFO_ACKNOWLEDGED" = 0 ]; then
+    if [ "$INFO_GOOD" -gt 0 ] && [ "$INFO_GOOD" -le "$INFO_FOLLOWERS" ]; then exclude_followers; fi
+    return 0
+  fi
+  HAD_REPLICA=yes
+  if [ "$EXCLUDES_FOLLOWERS" = yes ] && require_planned_replicas followers; then EXCLUDES_FOLLOWERS=no; fi
+  [ -z "$NEEDS_NO_REPLICA" ] || return 0
+  if [ "$INFO_ASKS" = no ]; then require_planned_replicas durability; fi
+}
+
+# exclude_followers: raises the gate above the number of followers, because the server takes them for replicas. Sets
+# EXCLUDES_FOLLOWERS.
+exclude_followers() {
+  local required
+  [ "$(load_facts node && echo "$LEAST_REPLICAS")" = 1 ] || return 0
+  required=$(setting "$LOOPBACK:$PORT" min-replicas-to-write)
+  [ "${required:-0}" -gt 0 ] && [ "$required" -le "$INFO_GOOD" ] || return 0
+  EXCLUDES_FOLLOWERS=yes
+  set_write_gate "$LOOPBACK:$PORT" followers $((INFO_GOOD + 1))
 }
 
 # count_acknowledgements: updates STEADY_SAMPLES, MOST_ACKNOWLEDGED, NEEDS_NO_REPLICA and HEARD_AT from the sample.
@@ -54,7 +97,8 @@ count_acknowledgements() {
   ticks
   STEADY_SAMPLES=$((STEADY_SAMPLES + 1))
   if [ "$INFO_ACKNOWLEDGED" -lt "$LAST_ACKNOWLEDGED" ]; then STEADY_SAMPLES=0; fi
-  if [ "$INFO_ACKNOWLEDGED" -gt "$MOST_ACKNOWLEDGED" ]; then MOST_ACKNOWLEDGED=$INFO_ACKNOWLEDGED NEEDS_NO_REPLICA=''; fi
+  if [ "$INFO_ACKNOWLEDGED" -gt "$LAST_ACKNOWLEDGED" ]; then NEEDS_NO_REPLICA=''; fi
+  if [ "$INFO_ACKNOWLEDGED" -gt "$MOST_ACKNOWLEDGED" ]; then MOST_ACKNOWLEDGED=$INFO_ACKNOWLEDGED; fi
   if [ "$INFO_ACKNOWLEDGED" -eq "$MOST_ACKNOWLEDGED" ]; then HEARD_AT=$TICKS; fi
 }
 
@@ -70,6 +114,8 @@ may_be_replaced() {
   if [ -n "$CLOSED_FOR" ]; then return 0; fi
   within "$FAILOVER" 'sentinel cluster' || return 1
   if [ "$MOST_ACKNOWLEDGED" -gt 0 ] && has_paused 2; then return 0; fi
+  # During the first sync, no sample would show that this primary is cut off.
+  if [ "$MOST_ACKNOWLEDGED" -gt "$INFO_ACKNOWLEDGED" ] && [ "$HAD_REPLICA" = no ]; then return 0; fi
   [ "$STEADY_SAMPLES" -le "$CLOSE_REVIEW_SAMPLES" ] || [ $((STEADY_SAMPLES % 10)) -eq 0 ] || return 1
   # A lost replica may have been promoted.
   if [ "$INFO_ACKNOWLEDGED" -lt "$MOST_ACKNOWLEDGED" ]; then return 0; fi
@@ -81,7 +127,9 @@ may_be_replaced() {
 
 # review_role: sets the gate by the verdict of judge_role. Updates the state of begin_guarding.
 review_role() {
-  local verdict REVIEW_START="$TICKS"
+  local verdict REVIEW_START
+  ticks
+  REVIEW_START=$TICKS
   # A subshell reads the current plan, whose port and passwords may not be this server's yet.
   verdict=$(load node && judge_role) || return 0
   if [ "$verdict" = confirmed ]; then HEARD_AT=$REVIEW_START WAS_REPLICA=no; fi
@@ -106,12 +154,17 @@ fence() {
   CLOSED_FOR=$1
 }
 
-# lift_fence: opens the gate if it is closed, and then resets CLOSED_FOR.
+# lift_fence: opens the gate if it is closed, and then resets CLOSED_FOR and HEARD_AT. A primary that has had no replica
+# yet requires none, because their full syncs take as long as the data is large.
 lift_fence() {
   [ -n "$CLOSED_FOR" ] || return 0
-  require_planned_replicas confirmed || return 0
+  if [ "$HAD_REPLICA" = yes ]; then
+    require_planned_replicas confirmed || return 0
+  else
+    set_write_gate "$LOOPBACK:$PORT" confirmed || return 0
+  fi
   [ "$CLOSED_FOR" = unconfirmed ] || log "this node is still the primary, and accepts writes again [unfenced]"
-  CLOSED_FOR=''
+  CLOSED_FOR='' HEARD_AT=$REVIEW_START
 }
 
 # forget_removed_replicas: lowers MOST_ACKNOWLEDGED if all the replicas of the current plan acknowledge.
@@ -135,11 +188,6 @@ follow_successor() {
 # require_planned_replicas REASON: sets the gate to the current plan's number of replicas. Sets NEEDS_NO_REPLICA.
 require_planned_replicas() {
   local least ORDER
-  # The start's hold ends without a requirement, which guard_writes adds once a new replica has synchronized.
-  if [ "$CLOSED_FOR" = unconfirmed ] && [ -n "${GAINS_REPLICAS-}" ]; then
-    set_write_gate "$LOOPBACK:$PORT" "$1"
-    return
-  fi
   least=$(load_facts node && echo "$LEAST_REPLICAS") || return 1
   # The gate compares a cluster with the current plan's nodes.
   ORDER=$(load_facts node && echo "$ORDER") || return 1

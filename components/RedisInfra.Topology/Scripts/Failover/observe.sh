@@ -58,7 +58,7 @@ aof_offset_of() {
 #   REPLACING            the primaries that a sentinel is replacing, as the leader or while it still asks for votes
 #   WITNESSES            the number of sentinels that have just had a reply from their primary
 #   CUT_OFF              the number that have no connection to it, or are waiting for its reply
-#   PRIMARY_DOUBTED      "yes" if a sentinel reports its primary as down or disconnected
+#   PRIMARY_DOUBTED      "yes" if a sentinel reports its primary as down, or may do so before it has reconnected
 #   VOTES, VOTE_EPOCH    CANDIDATE/EPOCH of the last vote of each sentinel that monitors PRIMARY, and the newest of those epochs
 observe_sentinels() {
   local sentinel TICKS
@@ -70,10 +70,10 @@ observe_sentinels() {
   FAILING_OVER=no HAS_LEADER=no REPLACING='' VOTES='' VOTE_EPOCH=-1
   WITNESSES=0 CUT_OFF=0 PRIMARY_DOUBTED=no
   MAJORITY=$(($(count $SENTINELS) / 2 + 1))
-  while [ $# -gt 0 ]; do add_sentinel "$@"; shift 9; done
+  while [ $# -gt 0 ]; do add_sentinel "$@"; shift 10; done
 }
 
-# describe_sentinel SENTINEL [PRIMARY]: prints the nine arguments of add_sentinel, or nothing without a complete answer. A PING marks where each
+# describe_sentinel SENTINEL [PRIMARY]: prints the ten arguments of add_sentinel, or nothing without a complete answer. A PING marks where each
 # reply ends. The order matters: an election shows first in the flags, then in the vote, and last in the name, so this cannot miss one.
 describe_sentinel() {
   local sentinel="$1" primary="${2-}" reply vote
@@ -87,12 +87,13 @@ describe_sentinel() {
   set -- ${reply##*=vote}
   if [ $# -eq 7 ]; then vote=${2#\*}/$3 && shift 3; elif [ -z "$primary" ]; then vote=/0; else return 0; fi
   [ $# -eq 4 ] || return 0
-  set -- "$2" "$3:$4" $(pair "$reply" ip port config-epoch flags last-ping-sent last-ok-ping-reply failover-state)
-  [ $# -lt 8 ] || echo "$sentinel $1 $2 $3:$4 $5 $6,${9-} $7 $8 $vote"
+  set -- "$2" "$3:$4" $(pair "$reply" ip port config-epoch flags last-ping-sent last-ok-ping-reply \
+    down-after-milliseconds failover-state)
+  [ $# -lt 9 ] || echo "$sentinel $1 $2 $3:$4 $5 $6,${10-} $7 $8 $vote $9"
 }
 
-# add_sentinel SENTINEL ID NAMED MONITORED EPOCH FLAGS PING_AGE REPLY_AGE VOTE: adds one sentinel's view to the
-# variables of observe_sentinels.
+# add_sentinel SENTINEL ID NAMED MONITORED EPOCH FLAGS PING_AGE REPLY_AGE VOTE DOWN_AFTER: adds one sentinel's view to
+# the variables of observe_sentinels.
 add_sentinel() {
   local named="$3" epoch="$5" flags="$6" ping_age="$7" reply_age="$8" vote="$9" has_promoted=no
   [ "$3" = "$4" ] || has_promoted=yes
@@ -101,7 +102,7 @@ add_sentinel() {
   ANSWERING="$ANSWERING $1" SENTINEL_IDS="$SENTINEL_IDS $1=$2"
   add_named_primary "$named" "$epoch"
   add_election "$named" "$flags" "$vote" "$has_promoted"
-  add_link_to_primary "$flags" "$ping_age" "$reply_age"
+  add_link_to_primary "$flags" "$ping_age" "$reply_age" "${10}"
 }
 
 # add_named_primary PRIMARY EPOCH: updates NAMES, AGREED, NAMED and EPOCH. Within one epoch, the majority decides.
@@ -128,10 +129,14 @@ add_election() {
   if [ "$is_leader" = yes ] || has_flag "$flags" s_down; then REPLACING="$REPLACING $primary"; fi
 }
 
-# add_link_to_primary FLAGS PING_AGE REPLY_AGE: updates PRIMARY_DOUBTED, CUT_OFF and WITNESSES.
+# add_link_to_primary FLAGS PING_AGE REPLY_AGE DOWN_AFTER: updates PRIMARY_DOUBTED, CUT_OFF and WITNESSES.
 add_link_to_primary() {
-  local flags="$1" ping_age="$2" reply_age="$3"
-  if has_flag "$flags" s_down || has_flag "$flags" disconnected; then PRIMARY_DOUBTED=yes; fi
+  local flags="$1" ping_age="$2" reply_age="$3" down_after="$4"
+  if has_flag "$flags" s_down; then PRIMARY_DOUBTED=yes; fi
+  # A sentinel reconnects within about a second, unless DNS gives it a pod's old address.
+  if has_flag "$flags" disconnected; then
+    if [ -n "${DNS_SECONDS-}" ] || [ $((reply_age + 2500)) -ge "$down_after" ]; then PRIMARY_DOUBTED=yes; fi
+  fi
   # A sentinel counts as connected while it tries to connect. Its ping has then been unanswered for 100 ms or more.
   if has_flag "$flags" disconnected || [ "$ping_age" -ge 100 ]; then CUT_OFF=$((CUT_OFF + 1)); fi
   if [ "$reply_age" -le 2500 ]; then WITNESSES=$((WITNESSES + 1)); fi

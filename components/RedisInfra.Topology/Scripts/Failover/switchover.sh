@@ -94,13 +94,13 @@ move_follower() {
 }
 
 # has_planned_replica INFO: whether a replica that may take over is connected to this primary, synchronized or not.
-has_planned_replica() { [ -n "$(among "$(replica_entries "$1" | attributes ip port | tr ' ' :)" "${PROMOTABLE-$PEERS}")" ]; }
+has_planned_replica() { [ -n "$(replica_entries "$1" "${PROMOTABLE-$PEERS}")" ]; }
 
 # find_streaming_replicas INFO: sets REPLICAS to the replicas that stream from this node, answer, and may take over. Fails if there is none.
 find_streaming_replicas() {
   local replica
   REPLICAS=''
-  for replica in $(among "$(online_replicas "$1")" "${PROMOTABLE-$PEERS}"); do
+  for replica in $(online_replicas "$1" "${PROMOTABLE-$PEERS}"); do
     # One that has returned from a lost host is listed twice, and FAILOVER would wait for the dead connection.
     if within "$replica" "$REPLICAS"; then
       close_dead_link "$ME"

@@ -7,13 +7,13 @@ CLOSED_GATE=1000
 # set_write_gate NODE REASON [REPLICAS]: closes the gate, or makes it require that many replicas, by default none. The reasons are:
 #   unconfirmed, isolated, superseded  close it, because another node may be the primary
 #   confirmed, replica                 open it, because that doubt has ended
-#   durability, resharding             change the number, and leave a closed gate closed
+#   durability, resharding, followers  change the number, and leave a closed gate closed
 # For durability, the number rises only once the replicas can meet it. The loop or `form` raises it then.
 set_write_gate() {
   local required="${3:-0}"
   case $2 in
     unconfirmed | isolated | superseded) required=$CLOSED_GATE ;;
-    durability | resharding) [ "$(setting "$1" min-replicas-to-write)" != "$CLOSED_GATE" ] || return 0 ;;
+    durability | resharding | followers) [ "$(setting "$1" min-replicas-to-write)" != "$CLOSED_GATE" ] || return 0 ;;
   esac
   if [ "$2" = durability ] && [ "$required" != 0 ] && ! can_require_replica "$1"; then return 0; fi
   # The loop's own connection works on a full server too, but reports no result.
@@ -34,18 +34,24 @@ can_require_replica() {
   [ "${known:-0}" -ge "$(count $ORDER)" ]
 }
 
-# synchronized_replicas INFO: prints the HOST:PORT of each replica that has loaded this primary's data. A replica is
+# synchronized_replicas INFO [NODES]: like online_replicas, for those that have loaded this primary's data. A replica is
 # listed as online while it still loads, but it acknowledges no offset until then.
 synchronized_replicas() {
   local host port state acknowledged
-  replica_entries "$1" | attributes ip port state offset | while read -r host port state acknowledged; do
+  replica_entries "$@" | attributes ip port state offset | while read -r host port state acknowledged; do
     [ "$state" = online ] || continue
     if [ "$acknowledged" != 0 ] || has_field "$1" master_repl_offset:0; then printf '%s ' "$host:$port"; fi
   done
 }
 
-# gains_replicas: whether this starting node last ran in a smaller deployment, and required no replica there. Like a
-# promoted node, it must then accept writes while its replicas synchronize.
+# starts_without_requirement: whether this starting node must accept writes while its replicas synchronize, as a
+# promoted node does. Without voters, a replica that still names a restarted primary confirms its role.
+starts_without_requirement() {
+  if [ "$FAILOVER/$ROLE/$EMPTY" = manual/primary/no ] && [ -n "$FOLLOWERS" ]; then return 0; fi
+  gains_replicas
+}
+
+# gains_replicas: whether this starting node last ran in a smaller deployment, and required no replica there.
 gains_replicas() {
   local previous
   read -r previous 2>/dev/null <"$DATA_DIR/peers" || return 1

@@ -14,7 +14,7 @@ watch_replica_links() {
 close_dead_link() {
   local primary="$1" reply entries position
   reply=$(printf '%s\n' 'INFO replication' 'CLIENT LIST TYPE replica' | call "$primary") || return 0
-  entries=$(replica_entries "$reply")
+  entries=$(follower_entries "$reply")
   position=$(dead_link_position $entries) || return 0
   set -- $(echo "$reply" | grep 'flags=' | attributes id)
   [ $# -eq "$(count $entries)" ] || return 0

@@ -19,7 +19,7 @@ tell_server() { [ -z "${IN_LOOP-}" ] || echo "$*" >&7; }
 # watch_samples: reads the output of sample_server, and acts on each sample. Sets IN_LOOP, and the state of each part.
 watch_samples() {
   local name value
-  IN_LOOP=yes RESUMED=no WATCHER='' WATCHED_PRIMARY='' SENTINEL_SAMPLES=0 DOWN_SAMPLES=0 TIED_SAMPLES=0
+  IN_LOOP=yes RESUMED=no REPORTS=0 WATCHER='' WATCHED_PRIMARY='' SENTINEL_SAMPLES=0 DOWN_SAMPLES=0 TIED_SAMPLES=0
   begin_guarding
   begin_watching_link
   begin_watching_disk
@@ -27,7 +27,7 @@ watch_samples() {
   begin_sample
   while IFS=: read -r name value; do
     case $name in
-      sampler_started) tell_server PING && begin_sample ;;
+      sampler_started) REPORTS=0 && tell_server PING && begin_sample ;;
       sampler_ended) tell_server quit ;;
       master0) on_sentinel_sample "$value" || :; report_alive armed ;;
       # The client prints nothing between two replies. Every other field comes once between two of these, whatever their order.
@@ -57,23 +57,25 @@ on_sample() {
 
 # resume_from_settings: takes over what the start or an earlier loop has blocked, so that this loop lifts it when that is due. Sets RESUMED once it has.
 resume_from_settings() {
-  local settings
+  local settings REQUEST_TIMEOUT="$MAX_REQUEST_TIMEOUT"
   settings=$(call "$LOOPBACK:$PORT" CONFIG GET min-replicas-to-write masteruser replica-priority cluster-replica-no-failover) || return 0
   RESUMED=yes
-  if [ "$(pair "$settings" min-replicas-to-write)" = "$CLOSED_GATE" ]; then
-    if [ -n "${HOLDS_WRITES-}" ]; then CLOSED_FOR=unconfirmed; else CLOSED_FOR=isolated; fi
-  fi
-  [ -n "${IS_FIRST_LOOP-}" ] || resume_guarding
+  resume_guarding "$(pair "$settings" min-replicas-to-write)"
   if [ "$(pair "$settings" masteruser)" = sync-backoff ]; then SYNC_PAUSE=5; fi
   if [ "$(pair "$settings" replica-priority)" = 0 ] || [ "$(pair "$settings" cluster-replica-no-failover)" = yes ]; then STALE=restarted; fi
 }
 
 # report_alive STATE: tells the supervisor that the loop has finished a sample. Verification reads the connection's name, and the alert counts CLIENT GETREDIR.
+# Updates REPORTS.
 report_alive() {
   # Any other process that has that ID by now ignores this signal.
   kill -URG "$SUPERVISOR" 2>/dev/null || set -- unsupervised
-  tell_server CLIENT SETNAME "redisinfra-monitor:$MONITOR_REVISION:$1"
-  [ "$1" != armed ] || tell_server CLIENT GETREDIR
+  # A saturated server answers one command per sample. More would queue up ahead of the one that closes the gate.
+  REPORTS=$((REPORTS + 1))
+  case $((REPORTS % 3)) in
+    1) tell_server CLIENT SETNAME "redisinfra-monitor:$MONITOR_REVISION:$1" ;;
+    2) [ "$1" != armed ] || tell_server CLIENT GETREDIR ;;
+  esac
 }
 
 # raise_maxclients: applies a higher planned limit, because a full server accepts no connection on which an update could.

@@ -6,7 +6,7 @@ SUPERVISOR_SECONDS=5
 # start_supervisor PID: starts the supervisor of that server. It must not be a child of the server, which would log it as an unknown child. It must not hold
 # the lock either, or it would pass for the server.
 start_supervisor() (
-  export IS_FIRST_LOOP HOLDS_WRITES GAINS_REPLICAS DAMAGE REQUEST_TIMEOUT TIMEOUT_MEASURED_AT
+  export IS_FIRST_LOOP HOLDS_WRITES DAMAGE REQUEST_TIMEOUT TIMEOUT_MEASURED_AT
   exec sh "$SCRIPTS/node.sh" supervise "$1" </dev/null >/dev/null 9>&- &
 )
 

@@ -40,7 +40,7 @@ find_primary() {
     if [ -n "$PRIMARY" ]; then
       reply=$(info "$PRIMARY") || reply=
       # shellcheck disable=SC2046
-      [ "$(field "$reply" connected_slaves)" -lt "$(($(count $(data_nodes)) - 1))" ] 2>/dev/null || return 0
+      [ -n "$reply" ] && [ "$(count_replicas "$reply")" -lt $(($(count $(data_nodes)) - 1)) ] || return 0
     fi
     if waited $((5 * REQUEST_TIMEOUT)); then # the primary's host may be as slow
       if waited "$FIRST_START_SECONDS" || ! all_empty "$(data_nodes)"; then break; fi
@@ -73,7 +73,7 @@ known_primary() {
 # has the writes since that failover. Otherwise the node with more replicas wins.
 is_better_primary() {
   ! was_promoted_from "$2" "$1" || return 1
-  was_promoted_from "$1" "$2" || [ "$(field "$1" connected_slaves)" -gt "$(field "$2" connected_slaves)" ]
+  was_promoted_from "$1" "$2" || [ "$(count_replicas "$1")" -gt "$(count_replicas "$2")" ]
 }
 
 # data_nodes: prints all data nodes, starting with the planned primary.

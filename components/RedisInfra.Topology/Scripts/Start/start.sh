@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Starts a node. It checks the data files, chooses the role, writes the server's configuration and runs the server.
 
-# start: implements the verb, and replaces this shell with the server. Sets SERVER, HOLDS_WRITES, GAINS_REPLICAS and IS_FIRST_LOOP.
+# start: implements the verb, and replaces this shell with the server. Sets SERVER, HOLDS_WRITES and IS_FIRST_LOOP.
 start() {
   umask 077
   mkdir -p "$DATA_DIR"
@@ -25,7 +25,6 @@ start() {
   log "starting as $(describe_role)"
   ! has_no_data_files || record_empty_start
   HOLDS_WRITES=$(! must_block_writes || echo yes)
-  GAINS_REPLICAS=$(! gains_replicas || echo yes)
   write_conf
   back_off_after_failed_starts
   protect_aof_transactions
@@ -97,7 +96,7 @@ write_conf() {
     [ -z "$AOF_END" ] || title="$title from $AOF_END"
     [ -z "$title${NODE_HOST-}" ] || echo "proc-title-template \"{title} {listen-addr} {server-mode} {config-file}$title${NODE_HOST:+ on $NODE_HOST}\""
     [ "$ROLE" = primary ] || echo "replicaof ${ROLE%:*} ${ROLE##*:}"
-    [ -z "${GAINS_REPLICAS-}" ] || echo "min-replicas-to-write 0"
+    if starts_without_requirement; then echo "min-replicas-to-write 0"; fi
     [ -z "$HOLDS_WRITES" ] || echo "min-replicas-to-write $CLOSED_GATE"
     if must_start_ineligible; then echo "replica-priority 0"; fi
     echo "$END_LINE"

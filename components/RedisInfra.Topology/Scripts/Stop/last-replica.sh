@@ -43,7 +43,7 @@ may_stop_replica() {
   # Half of a container's time to stop remains for saving.
   if [ -n "${HAS_GRACE_PERIOD-}" ] && waited $((${STOP_SECONDS:-$DEFAULT_STOP_SECONDS} / 2)); then return 0; fi
   reply=$(info "$1") || return 1
-  [ -z "$(without "$ME" "$(synchronized_replicas "$reply")")" ] || return 0
+  [ -z "$(synchronized_replicas "$reply" "$2")" ] || return 0
   # A node that has just been started does not listen yet, and one that loads its data answers late.
   waited $((3 * REQUEST_TIMEOUT)) || return 1
   for sibling in $2; do
