@@ -11,10 +11,11 @@
  * - Only one sentinel stands. Sentinel keeps its own leaders apart by time alone, with twice the failover-timeout.
  * - CUT_OFF and PRIMARY_DOUBTED never object, because a sentinel can take a live primary for lost, and a dead one for connected.
  * - The leader counts no vote that is cast after the old primary has started. -DLATE_LEADER shows that this limit is real.
- * - The timeouts after which `judge_role` opens the gate, and `decide_named_but_lacking` forces a promotion, do not expire.
+ * - The timeouts after which `judge_restart` opens the gate, and `decide_named_but_lacking` forces a promotion, do not expire.
  * - `may_have_missed_election` also lets the gate open once every sentinel says that its election is over. A node that such an election has promoted
  *   is named by no sentinel, and demotes itself.
  * - An old primary that runs answers `is_still_vacant` in time, and its gate opens only through `is_confirmed`.
+ * - An open gate takes writes without any replica, as after `lift_fence` on a restarted primary.
  * - A restarted sentinel still has its file, and REPLICAOF does not arrive after its sender has given up.
  * - A script reads the sentinels in any order, but finishes with one before it reads the next. No epoch is higher than LAST_EPOCH.
  * - succession.pml has switchovers, later failovers and `finish_own_promotion`. The choice by offset and clusters are left to the tests on real servers.

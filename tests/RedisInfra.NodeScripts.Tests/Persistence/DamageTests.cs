@@ -146,6 +146,25 @@ public sealed class DamageTests
         Assert.Equal(Keys + 1, lab.Count());
     }
 
+    [RedisFact(Effort.Ci)]
+    public async Task The_server_checks_the_large_snapshot_of_a_crashed_primary_and_leaves_damage_to_the_next_start()
+    {
+        using var lab = await Lab.Standalone().WithPersistence("rdb").Up();
+        var node = lab.First;
+        node.Ask("CONFIG", "SET", "rdbcompression", "no");
+        node.Ask("SETRANGE", "large", "17000000", "x");
+        node.Ask("BGSAVE");
+        var snapshot = Path.Combine(node.DataDirectory, "dump.rdb");
+        await Eventually.Equal(true, () => new FileInfo(snapshot) is { Exists: true, Length: > 17_000_000 });
+        node.Kill();
+        Overwrite(snapshot, 4096, [1]);
+
+        node.Start();
+        await Eventually.Equal(false, () => node.Running);
+        node.Start();
+        await Eventually.Equal(true, () => node.HasLogged("[rdb-damaged] ... accept-loss"), story: lab.Logs);
+    }
+
     private static string ModeOf(string damage) => damage.EndsWith("snapshot", StringComparison.Ordinal) ? "rdb" : "aof";
 
     private static void ApplyDamage(string damage, Node node)

@@ -17,6 +17,7 @@ public sealed class DecisionTests
     [RedisTheory(Effort.Everyday, "busybox")]
     [InlineData("check_choices")]
     [InlineData("check_verdicts")]
+    [InlineData("check_reports")]
     [InlineData("check_starting_roles")]
     public async Task The_candidate_and_the_write_gate_follow_from_the_observation(string table)
     {

@@ -194,6 +194,13 @@ check_verdicts() {
   INFO_ACKNOWLEDGED=1; verdict undisputed
 }
 
+# A saturated server answers one command per sample, and the one that closes the gate waits behind the reports.
+check_reports() {
+  tell_server() { printf '%s ' "$2"; }
+  REPORTS=0 SUPERVISOR=$$
+  same 'SETNAME GETREDIR SETNAME ' "$(for _ in 1 2 3 4; do report_alive armed; done)"
+}
+
 check_starting_roles() {
   role() { ROLE='' && decide_with_sentinels && same "$1" "${ROLE:-waits}"; }
   FAILOVER=sentinel LAST=primary CLOCK=60

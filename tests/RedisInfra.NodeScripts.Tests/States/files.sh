@@ -14,6 +14,13 @@ new_aof() {
   long_ago appendonlydir/*
 }
 
+state_should_load_strictly() {
+  echo 12345 >dump.rdb; fails should_load_strictly
+  LARGE_DATA_BYTES=6; holds should_load_strictly
+  echo 'replicaof a 1' >redis.conf; fails should_load_strictly
+  echo 'aof-load-truncated no' >redis.conf; fails should_load_strictly
+}
+
 state_has_no_data_files() {
   touch redis.conf nodes.conf; holds has_no_data_files
   for form in dump.rdb appendonly.aof appendonlydir; do touch $form; fails has_no_data_files; rm $form; done

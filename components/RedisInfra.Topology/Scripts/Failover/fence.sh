@@ -181,6 +181,8 @@ follow_successor() {
   within "$AGREED" "$PEERS" || return 0
   is_elected "$AGREED" || return 0
   [ "$(role_of "$AGREED")" = master ] || return 0
+  # The sentinels demote a server that is too slow for this.
+  [ "$(role_of "$ME")" = master ] || return 0
   log "becoming a replica of $AGREED, which the sentinels report as the primary [demoted]"
   demote "$ME" "$AGREED"
 }

@@ -23,9 +23,11 @@ supervise() {
   # The start of an earlier release exports this.
   unset EMPTY
   checksum=$(cksum <"$SCRIPTS/node.sh")
-  [ ! -e "$FAILED_STARTS" ] || finish_startup "$1"
+  [ ! -e "$FAILED_STARTS" ] || await_load "$1" || return 0
   trap 'SILENT_ROUNDS=0' URG
+  # The loops come first, because a restarted primary refuses writes until they run.
   start_loops "$1"
+  [ ! -e "$FAILED_STARTS" ] || finish_startup "$1"
   while :; do
     sleep "$SUPERVISOR_SECONDS" || :
     kill -0 "$1" 2>/dev/null || return 0
@@ -65,7 +67,7 @@ loops_work() {
 start_loops() {
   local shell processes=''
   # List them all first, because a client whose shell was killed gets another parent.
-  for shell in $(processes_of 'monitor-server attend monitor-pod tend' "$1"); do
+  for shell in $([ -n "${IS_FIRST_LOOP-}" ] || processes_of 'monitor-server attend monitor-pod tend' "$1"); do
     processes="$processes $shell $(grep -ls "^PPid:.$shell\$" /proc/[0-9]*/status | cut -d / -f 3)"
   done
   kill -KILL $processes 2>/dev/null || :

@@ -41,12 +41,17 @@ check_aof() (
 # manifest_is_complete DIRECTORY: whether the manifest has entries, and no later increment with content is missing from it. The server would accept a manifest
 # that was cut after a line. Earlier increments do not count, because the server itself leaves those behind.
 manifest_is_complete() {
-  local last file number
-  grep -qs '^file ' "$1/appendonly.aof.manifest" || return 1
-  last=$(sed -n 's/^file .* seq \([0-9]*\) type i.*/\1/p' "$1/appendonly.aof.manifest" | sort -n | tail -n 1)
+  local last='' keyword file number type
+  [ -r "$1/appendonly.aof.manifest" ] || return 1
+  while read -r keyword _ _ number _ type _; do
+    [ "$keyword" = file ] || continue
+    last=${last:-0}
+    if [ "$type" = i ] && [ "$number" -gt "$last" ] 2>/dev/null; then last=$number; fi
+  done <"$1/appendonly.aof.manifest"
+  [ -n "$last" ] || return 1
   for file in "$1"/appendonly.aof.*.incr.aof; do
     number=${file%.incr.aof}
-    [ ! -s "$file" ] || [ "${number##*.}" -le "${last:-0}" ] || return 1
+    [ ! -s "$file" ] || [ "${number##*.}" -le "$last" ] || return 1
   done
 }
 

@@ -1,31 +1,27 @@
 # shellcheck shell=sh
-# Lets the server itself check a crashed primary's large AOF. The checker would outlast the detection time, and the voters
-# would elect a replica that lacks writes. A loading server answers them. With `aof-load-truncated no`, it exits on damage
-# without changing a file, and the next start runs the checker.
+# Lets the server itself check a crashed primary's large AOF or snapshot. The checker would read the data a second time
+# while clients wait, and the voters would elect a replica that lacks writes. A loading server answers them. With
+# `aof-load-truncated no`, it exits on damage without changing a file, and the next start runs the checker.
 
-LARGE_AOF_BYTES=16777216
+LARGE_DATA_BYTES=16777216
 
-# should_load_strictly: whether this start leaves the check of the AOF's contents to the server.
+# should_load_strictly: whether this start leaves the check of the files' contents to the server.
 should_load_strictly() {
-  ! has_unfinished_strict_load || return 1
-  was_replaceable_primary || return 1
-  [ "$(persistence_on_disk)" = aof ] || return 1
+  case $(persistence_on_disk) in
+    aof) is_large_whole_aof ;;
+    *) [ -n "$(find "$DATA_DIR/dump.rdb" -size +$((LARGE_DATA_BYTES - 1))c 2>/dev/null)" ] ;;
+  esac || return 1
+  ! has_unfinished_strict_load && ! was_replica "$DATA_DIR"
+}
+
+# is_large_whole_aof: whether the AOF is large, and shows no damage at a glance.
+is_large_whole_aof() {
   manifest_is_complete "$DATA_DIR/appendonlydir" || return 1
-  [ "$(aof_size)" -ge "$LARGE_AOF_BYTES" ] || return 1
-  ! aof_ends_mid_line
+  [ "$(aof_size)" -ge "$LARGE_DATA_BYTES" ] && ! aof_ends_mid_line
 }
 
 # has_unfinished_strict_load: whether the last server began a strict load, and end_strict_load has not run since.
 has_unfinished_strict_load() { grep -qsx 'aof-load-truncated no' "$DATA_DIR/redis.conf"; }
-
-# was_replaceable_primary: whether this node last ran as a primary that voters can replace.
-was_replaceable_primary() {
-  case $FAILOVER in
-    sentinel) [ "$(last_role)" = primary ] ;;
-    cluster) had_slots_and_replica ;;
-    *) return 1 ;;
-  esac
-}
 
 # aof_ends_mid_line: whether the last write is plainly incomplete, so that a strict load would fail.
 aof_ends_mid_line() {

@@ -9,8 +9,10 @@ drop_temporary_files() (
   for file in temp-[0-9]*.rdb temp-rewriteaof-*.aof nodes.conf.tmp-*; do
     drop_leftover_file "$file"
   done
+  set -- core.[0-9]*
+  [ $# -gt 1 ] || exit 0
   # shellcheck disable=SC2012
-  for file in $(ls -dt core.[0-9]* 2>/dev/null | sed 1d); do
+  for file in $(ls -dt "$@" 2>/dev/null | sed 1d); do
     drop_leftover_file "$file"
   done
 )
@@ -23,9 +25,11 @@ drop_replaced_aof_parts() (
   base=$(sed -n 's/^file \([^ ]*\) .* type b.*/\1/p' appendonly.aof.manifest 2>/dev/null) || exit 0
   [ -f "$base" ] || exit 0
   for file in appendonly.aof.*.base.rdb appendonly.aof.*.base.aof appendonly.aof.*.incr.aof; do
-    case $(cat appendonly.aof.manifest) in '' | *"file $file "*) continue ;; esac
+    [ -f "$file" ] || continue
     # shellcheck disable=SC3013
-    if [ "$base" -nt "$file" ]; then drop_leftover_file "$file"; fi
+    [ "$base" -nt "$file" ] || continue
+    case $(cat appendonly.aof.manifest) in '' | *"file $file "*) continue ;; esac
+    drop_leftover_file "$file"
   done
 )
 

@@ -80,7 +80,7 @@ damage() {
   fi
   case $(persistence_on_disk) in
     aof) aof_damage ;;
-    rdb) damaged_snapshot ;;
+    rdb) [ -n "${LOADS_STRICTLY-}" ] || damaged_snapshot ;;
   esac
 }
 

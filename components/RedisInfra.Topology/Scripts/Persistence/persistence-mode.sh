@@ -95,19 +95,24 @@ peer_has_all_writes() {
   [ "$down" -ge 0 ] && [ "$down" -le $(($(date +%s) - $(date -r "$DATA_DIR/$latest" +%s) + 2)) ]
 }
 
-# finish_startup PID: waits until that server has loaded its data, records the successful start, and converts the data to the planned persistence mode.
-finish_startup() {
+# await_load PID: waits until that server has loaded its data, and reports its AOF's true size. Fails if it exits first.
+await_load() {
+  local REQUEST_TIMEOUT="$MAX_REQUEST_TIMEOUT"
   until has_field "$(read_operator && info "$LOOPBACK:$PORT")" loading:0; do
-    kill -0 "$1" 2>/dev/null || return 0
-    sleep 0.2
+    kill -0 "$1" 2>/dev/null || return 1
+    sleep 0.1
   done
+  [ -z "${DAMAGE-}" ] || correct_aof_size
+}
+
+# finish_startup PID: records that server's successful start, and converts its data to the planned persistence mode.
+finish_startup() {
   rm -f "$FAILED_STARTS"
   end_strict_load
   record_rdb_version
   accept_emptied_increment
   # Remove references to dropped databases from the AOF before the next start. See write_conf.
   ! drops_databases || call "$ME" BGREWRITEAOF >/dev/null || :
-  [ -z "${DAMAGE-}" ] || correct_aof_size
   { apply_persistence_mode || retry_persistence_mode "$1"; } &
 }
 
