@@ -27,9 +27,7 @@ internal sealed record ClientTarget
     /// <summary>Creates the target for nodes whose addresses are in the plan.</summary>
     public static ClientTarget Of(RedisPlan plan, bool tls) => new()
     {
-        Entry = plan.Shape.HasPrimaryService
-            ? plan.Endpoints[EndpointPurpose.Primary][0]
-            : plan.DataNodes.First(n => n.Role == NodeRole.Primary).Address,
+        Entry = plan.PrimaryService ?? plan.DataNodes.First(n => n.Role == NodeRole.Primary).Address,
         // Given all the nodes, StackExchange.Redis finds out which one is the primary.
         Addresses = [.. (plan.SentinelMaster is null ? plan.DataNodes : plan.Sentinels).Select(n => n.Address)],
         Endpoints = plan.Endpoints,

@@ -103,7 +103,8 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
             return null;
         try
         {
-            await new Failback(CreateContext(deployment, nodes), shard).RunAsync(DrillRun.StepTimeoutFor(deployment.Shape));
+            var failback = new Failback(CreateContext(deployment, nodes), shard.Primary, deployment.PlannedPrimary);
+            await failback.RunAsync(DrillRun.StepTimeoutFor(deployment.Shape));
             return null;
         }
         catch (DrillStepException e)
@@ -119,6 +120,14 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
         using var nodes = new RedisNodes(deployment, time);
         return await new Healer(deployment, nodes, CommandsOf(deployment), DrillRun.StepTimeoutFor(deployment.Shape), time, cancellation)
             .HealAsync(deployment.Nodes.Where(n => disturbed.Contains(n.Name, StringComparer.Ordinal)));
+    }
+
+    /// <summary>Runs the check of the outputs again, after drills.</summary>
+    internal async Task<CheckResult> CheckOutputsAsync(RunningDeployment deployment, CancellationToken cancellation)
+    {
+        using var lease = _shared.Use(deployment);
+        var checks = new CheckRun(CreateContext(deployment, lease.Nodes), time);
+        return (await checks.RunAsync([new OutputsCheck()], s_settleTimeout, cancellation)).Single();
     }
 
     /// <summary>Returns false if a managed service's endpoint is private and does not answer.</summary>

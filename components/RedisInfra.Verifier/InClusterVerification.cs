@@ -33,7 +33,7 @@ internal static class InClusterVerification
         DataProgress.ReportTo(progress.Report);
         var failed = false;
         foreach (var check in await CheckAsync(verifier, deployment, stop))
-            failed |= Report(deployment, check.Name, check.Status, check.Warning is null ? check.Detail : $"{check.Detail}; warning: {check.Warning}");
+            failed |= Report(deployment, check);
         var census = await verifier.CountAsync(deployment, settles: false, stop);
         if (census is not null && new KeyLoss(deployment, census).Judge(before: null, recorded: null).Warning is { } warning)
             Console.WriteLine($"{deployment.Name}: {KeyLoss.Name}: warning: {warning}");
@@ -46,6 +46,8 @@ internal static class InClusterVerification
                 : drill.Detail);
         }
 
+        if (!failed && !drills.IsEmpty)
+            failed = Report(deployment, await verifier.CheckOutputsAsync(deployment, stop));
         return failed ? 1 : 0;
     }
 
@@ -54,6 +56,12 @@ internal static class InClusterVerification
             () => verifier.CheckAsync(deployment, stop),
             checks => checks.All(c => c.Status != VerificationStatus.Failed),
             s_bootstrapTimeout + deployment.Shape.Rollout, TimeSpan.FromSeconds(1), TimeProvider.System, stop);
+
+    private static bool Report(RunningDeployment deployment, CheckResult check)
+    {
+        var detail = check.Warning is null ? check.Detail : $"{check.Detail}; warning: {check.Warning}";
+        return Report(deployment, check.Name, check.Status, detail);
+    }
 
     /// <summary>Prints a result, and returns whether it is a failure.</summary>
     private static bool Report(RunningDeployment deployment, string what, VerificationStatus status, string detail)

@@ -11,4 +11,7 @@ config:
     tls: { enabled: true }
     monitoring: { enabled: true }
   redisinfra:deployments:
-    sessions: { topology: { kind: sentinel, replicas: 2, sentinels: 3 } }
+    sessions:
+      topology: { kind: sentinel, replicas: 2, sentinels: 3 }
+      # Makes REDIS_URL follow the primary. Remove it for `standalone` or `cluster`.
+      platform: { primaryService: { enabled: true } }

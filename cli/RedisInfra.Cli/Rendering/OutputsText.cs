@@ -49,7 +49,10 @@ internal static class OutputsText
         var ofDeployments = Leaves("", outputs["deployments"]).Where(leaf => !leaf.Path.Contains(".control.", StringComparison.Ordinal));
         var ofMonitoring = s_monitoring.SelectMany(name => Leaves(name, outputs[name]));
         foreach (var (path, value) in ofDeployments.Concat(ofMonitoring))
-            output.WriteLine($"{path} = {value}");
+        {
+            var mayDifferNow = path.EndsWith("].role", StringComparison.Ordinal) && value is "primary" or "replica";
+            output.WriteLine($"{path} = {value}{(mayDifferNow ? " (planned)" : "")}");
+        }
     }
 
     private static IEnumerable<(string Path, string Value)> Leaves(string path, JsonNode? node) => node switch

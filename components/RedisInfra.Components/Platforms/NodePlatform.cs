@@ -150,6 +150,7 @@ public abstract record NodePlatform : RedisPlatform
         Nodes = nodes,
         MemoryLimit = settings.Memory.Limit.Bytes,
         SentinelMaster = plan.SentinelMaster,
+        PrimaryService = plan.PrimaryService,
         Password = secrets.Passwords.GetValueOrDefault(AclUsers.Application),
         AnonymousDiscovery = plan.SentinelMaster is not null && secrets.Auth is { Enabled: true, AnonymousDiscovery: true },
         OperatorPassword = secrets.Passwords.GetValueOrDefault(AclUsers.Operator),

@@ -23,6 +23,9 @@ internal sealed record StarterSettings
     /// <summary>Whether <c>platform.name</c> must differ from that of every other project.</summary>
     public bool HasGlobalName { get; init; }
 
+    /// <summary>Whether the platform can keep one address pointed at the primary.</summary>
+    public bool OffersPrimaryService { get; init; }
+
     /// <summary>Whether the user must edit the file before deploying it.</summary>
     public bool HasPlaceholders => !Settings.IsEmpty || !ConfigLines.IsEmpty;
 }

@@ -24,6 +24,9 @@ internal sealed class VerificationRun(
     /// <inheritdoc cref="Verifier.StayConnected"/>
     public Func<RunningDeployment, IDisposable>? StayConnected { get; init; }
 
+    /// <inheritdoc cref="Verifier.CheckOutputsAsync"/>
+    public Func<RunningDeployment, CancellationToken, Task<CheckResult>>? CheckOutputs { get; init; }
+
     /// <summary>The source of Entra tokens. Without one, a service whose access keys are off cannot be used.</summary>
     public EntraSignIn? SignIn { get; init; }
 
@@ -43,6 +46,7 @@ internal sealed class VerificationRun(
             time)
         {
             StayConnected = verifier.StayConnected,
+            CheckOutputs = verifier.CheckOutputsAsync,
             SignIn = entra,
         };
 
@@ -138,7 +142,9 @@ internal sealed class VerificationRun(
         var report = await RunChecksAsync(deployment, request, reporter, stop); // before a drill changes the nodes' roles
         var drilled = ImmutableArray.CreateBuilder<DrillResult>();
         var workloads = await RunDrillsWithWorkloadsAsync(deployment, request, DrillAllAsync, reporter, stop);
-        report = await RecountAfterDrillsAsync(report with { Drills = drilled.ToImmutable(), Workloads = workloads }, deployment, stop);
+        report = report with { Drills = drilled.ToImmutable(), Workloads = workloads };
+        report = await RecheckOutputsAfterDrillsAsync(report, deployment, stop);
+        report = await RecountAfterDrillsAsync(report, deployment, stop);
         reporter.SetCurrentStep(deployment.Name, what: null);
         return report;
 
@@ -203,12 +209,22 @@ internal sealed class VerificationRun(
         }
     }
 
+    /// <summary>Replaces the result of the outputs' check, because applications get the deployment as the drills leave it.</summary>
+    private async Task<DeploymentReport> RecheckOutputsAfterDrillsAsync(
+        DeploymentReport report, RunningDeployment deployment, CancellationToken stop)
+    {
+        var earlier = report.Checks.FirstOrDefault(
+            result => result is { Name: OutputsCheck.CheckName, Status: VerificationStatus.Passed });
+        if (earlier is null || CheckOutputs is null || !report.HasRunDrills)
+            return report;
+        return report with { Checks = report.Checks.Remove(earlier).Add(await CheckOutputs(deployment, stop)) };
+    }
+
     /// <summary>Counts the keys again for the next run to compare with. A failed drill keeps the earlier count, because its leftover keys could hide a loss.</summary>
     private async Task<DeploymentReport> RecountAfterDrillsAsync(DeploymentReport report, RunningDeployment deployment, CancellationToken stop)
     {
-        var anyDrillRan = report.Drills.Any(drill => drill.Status != VerificationStatus.NotApplicable);
         var anyDrillFailed = report.Drills.Any(drill => drill.Status == VerificationStatus.Failed);
-        if (report.Census is null || !anyDrillRan || anyDrillFailed)
+        if (report.Census is null || !report.HasRunDrills || anyDrillFailed)
             return report;
         return report with { Census = await count(deployment, true, stop) ?? report.Census };
     }

@@ -44,6 +44,10 @@ public sealed record ExpectedShape
     [JsonIgnore]
     public bool NeedsFailback => Failover == FailoverMode.Manual && !HasPrimaryService;
 
+    /// <summary>Whether <c>REDIS_URL</c> names one node, although another node can become the primary.</summary>
+    internal bool HasFixedAddress =>
+        Failover is FailoverMode.Manual or FailoverMode.Sentinel && ReplicasPerPrimary > 0 && !HasPrimaryService;
+
     /// <summary>The total number of data nodes.</summary>
     public int DataNodes => Primaries * (1 + ReplicasPerPrimary);
 

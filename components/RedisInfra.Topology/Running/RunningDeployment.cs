@@ -49,6 +49,9 @@ public sealed record RunningDeployment
     /// <summary>The name by which sentinels know the primary; null without sentinels.</summary>
     public string? SentinelMaster { get; init; }
 
+    /// <summary>The address that follows the primary. Null without one, and in the output of an earlier release.</summary>
+    public NodeAddress? PrimaryService { get; init; }
+
     /// <summary>The default user's password, which needs no user name. Null if auth is off.</summary>
     public string? Password { get; init; }
 
@@ -107,6 +110,8 @@ public sealed record RunningDeployment
     public string ConnectionString => ClientConnection.StringOf(
         (SentinelMaster is null ? DataNodes : Sentinels).Select(n => n.Address),
         SentinelMaster, User, Password, Tls, failsOver: Service is null && Shape.ReplicasPerPrimary > 0);
+
+    internal RunningNode PlannedPrimary => DataNodes.First(node => node.Role == NodeRole.Primary);
 
     /// <summary>The users whose password ends in a newline in the platform's secret. The nodes and this description have it without.</summary>
     internal ImmutableArray<string> UsersWithTrimmedPassword { get; init; } = [];

@@ -47,6 +47,14 @@ internal sealed record PermissionProbe(bool Allowed, params string[] Words)
         yield return new(Allowed: false, "REPLICAOF", "redisinfra-probe", "nowhere");
     }
 
+    /// <summary>Returns a key that does not exist and that the user may set, or null if there is none.</summary>
+    public static string? NewKeyOf(RunningUser user, string mark)
+    {
+        var rules = new AclRules(user.Settings, user.DisabledCommands);
+        var pattern = rules.WritableKeyPatterns.FirstOrDefault(each => each.Contains('*', StringComparison.Ordinal));
+        return pattern is not null && rules.Allows("set") ? MatchingName(pattern, mark) : null;
+    }
+
     /// <summary>Returns one matching name per pattern, and one name that matches no pattern unless a pattern matches everything.</summary>
     private static List<(string Name, bool Matches)> SampleNames(IReadOnlyCollection<string> patterns, string mark)
     {

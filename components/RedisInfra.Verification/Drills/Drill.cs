@@ -61,6 +61,7 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         await Task.Delay(s_baseline, time, cancellation);
         await _script.RunAsync(run);
         await run.StepAsync(() => held.RequireNotStrandedAsync(cancellation));
+        await run.ReturnRoleAsync();
         foreach (var shard in target.Shards)
             pause.RecordReplacement(shard.Primary);
         await run.UndoFaultsAsync();

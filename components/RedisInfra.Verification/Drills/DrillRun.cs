@@ -62,6 +62,9 @@ internal sealed class DrillRun(
 
     public long? HealthyAt { get; private set; }
 
+    /// <summary>When the deployment was healthy after the switchover back. Clients notice that switchover too.</summary>
+    public long? RoleReturnedAt { get; private set; }
+
     /// <summary>When the drill stopped waiting for the subscribers of the recovered deployment.</summary>
     public long? ListenedUntil { get; private set; }
 
@@ -219,7 +222,7 @@ internal sealed class DrillRun(
         await WaitForWritesOnAllShardsAsync();
     }
 
-    /// <summary>Waits until the deployment is healthy. Without automatic failover, it then switches back to the planned primary.</summary>
+    /// <summary>Waits until the deployment is healthy.</summary>
     public async Task WaitForRecoveryAsync()
     {
         await StepAsync(WaitUntilHealthyAsync);
@@ -227,17 +230,23 @@ internal sealed class DrillRun(
             HealthyAt = time.GetTimestamp();
         await StepAsync(WaitForMessagesAsync);
         ListenedUntil = time.GetTimestamp();
-        if (!context.Shape.NeedsFailback)
-            return;
-        await StepAsync(() => FailBackAsync(cancellation));
-        await StepAsync(WaitUntilHealthyAsync);
     }
+
+    /// <summary>Returns the primary's role if the outputs name one node, and waits until the deployment is healthy.</summary>
+    public Task ReturnRoleAsync() => StepAsync(async () =>
+    {
+        if (!context.Shape.HasFixedAddress)
+            return;
+        await FailBackAsync(cancellation);
+        await WaitUntilHealthyAsync();
+        RoleReturnedAt = time.GetTimestamp();
+    });
 
     /// <summary>Returns whether persistence allows an acknowledged write to be lost when all nodes were killed.</summary>
     public bool MayBeLost(Write write) =>
         _deadAt is { } dead && !IsSaved(write) && Durability.MayLose(context.Deployment, write, RequestedAt!.Value, dead, time);
 
-    /// <summary>Undoes any fault that a failed or cancelled drill left behind, and switches back to the planned primary if clients depend on it.</summary>
+    /// <summary>Undoes any fault that a failed or cancelled drill left behind, and returns the primary's role if clients depend on it.</summary>
     public async Task UndoFaultsAsync()
     {
         var undone = await Faults.UndoAsync();
@@ -281,10 +290,9 @@ internal sealed class DrillRun(
         await WaitForWritesOnAllShardsAsync();
     }
 
-    /// <summary>Switches back to the planned primary if there is no automatic failover, because the endpoints then name that node.</summary>
     private async Task FailBackAsync(CancellationToken stop)
     {
-        if (!context.Shape.NeedsFailback)
+        if (!context.Shape.HasFixedAddress)
             return;
         // There is briefly no primary if another process is switching back at the same time.
         var timeout = StepTimeoutFor(context.Shape);
@@ -292,8 +300,10 @@ internal sealed class DrillRun(
         if (found.IsEmpty)
             throw new DrillStepException("there is no primary");
         _failbackAttempted = true;
-        if (found[0].Primary.Role != NodeRole.Primary)
-            await new Failback(context, found[0]).RunAsync(timeout);
+        var wanted = context.Shape.NeedsFailback ? Deployment.PlannedPrimary : TargetNode;
+        var failback = new Failback(context, found[0].Primary, wanted);
+        if (found[0].Primary.Name != wanted.Name && failback.IsSupported)
+            await failback.RunAsync(timeout);
     }
 
     /// <summary>Returns the shards, or none while a restarted node is not yet replying.</summary>

@@ -27,6 +27,8 @@ public sealed record DeploymentReport
     /// <summary>Why the checks could not use the deployment's endpoint, so that no drill could run either. Null if they could.</summary>
     internal string? WhyNotReached => Checks.FirstOrDefault(check => check is { Name: "ping", Status: VerificationStatus.NotApplicable })?.Detail;
 
+    internal bool HasRunDrills => Drills.Any(drill => drill.Status != VerificationStatus.NotApplicable);
+
     /// <summary>The failed checks, drills and workloads, each with its reason.</summary>
     [JsonIgnore]
     public IEnumerable<(string Name, string Detail)> Failures =>

@@ -53,6 +53,10 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
         var name = _settings.HasGlobalName ? $", platform: {{ name: {_globalName} }}" : "";
         if (_settings.HasGlobalName)
             yield return "    # The service's name is part of its host name, so each deployment of each stack needs its own. It cannot change later.";
-        yield return $"    redis: {{ topology: {{ kind: {Topology}{replicas} }}{name} }}";
+        var hasPrimaryService = _settings.OffersPrimaryService && Topology is "sentinel" or "replication";
+        var service = hasPrimaryService ? ", platform: { primaryService: { enabled: true } }" : "";
+        if (hasPrimaryService)
+            yield return "    # The primary Service makes REDIS_URL follow the primary.";
+        yield return $"    redis: {{ topology: {{ kind: {Topology}{replicas} }}{name}{service} }}";
     }
 }

@@ -46,13 +46,13 @@ public sealed class ReplicationOnRealServers(ReplicationOnRealServers.Fixture fi
         var commands = new ShellCommands(TimeProvider.System);
         await Eventually.TrueAsync(async () => await commands.RunAsync(promoted.Control!.Switchover!, TimeSpan.FromMinutes(3), default) is null);
         if (!hasSwitchoverCommand)
-            deployment = deployment with { Nodes = [.. deployment.Nodes.Select(node => node with { Control = null })] };
+            deployment = deployment with { Nodes = [.. deployment.Nodes.Select(node => node with { Control = node.Control! with { Switchover = null } })] };
         using var nodes = new RedisNodes(deployment, TimeProvider.System);
         var shard = Assert.Single(await Shard.FindAsync(deployment, nodes));
         var context = new VerificationContext(deployment, nodes) { ConnectAsync = () => throw new NotSupportedException() };
 
         await nodes.TextAsync(planned, Login.Operator, "REPLICAOF", "NO", "ONE");
-        await Assert.ThrowsAsync<DrillStepException>(() => new Failback(context, shard).RunAsync(TimeSpan.FromSeconds(2)));
+        await Assert.ThrowsAsync<DrillStepException>(() => new Failback(context, shard.Primary, planned).RunAsync(TimeSpan.FromSeconds(2)));
         Assert.True((await nodes.ReplicationAsync(promoted)).IsPrimary);
 
         await nodes.TextAsync(planned, Login.Operator, "REPLICAOF", promoted.Host, $"{promoted.Port}");

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine;
 using RedisInfra.Engine.State;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;
 
@@ -58,7 +59,18 @@ internal static class OutputsCommand
             output.Write(text);
         }
 
+        WarnOfFixedAddresses(session, stack.Deployments.Where(each => deployment is null || each.Name == deployment));
         return ExitCodes.Done;
+    }
+
+    private static void WarnOfFixedAddresses(Session session, IEnumerable<RunningDeployment> deployments)
+    {
+        foreach (var deployment in deployments.Where(each => each.Shape.HasFixedAddress))
+        {
+            session.Warn($"{deployment.Name}: {FixedAddress.Outputs} name the planned primary, "
+                + $"{deployment.PlannedPrimary.Name}, and do not follow a failover. "
+                + $"`redisinfra status` shows the current roles. {FixedAddress.RemedyFor(deployment.Shape)}");
+        }
     }
 
     private static async Task<StackOutputs> FromClusterAsync(Session session, DeployedStack stack, string? deployment, bool needsEnvironment, CancellationToken stop)

@@ -254,6 +254,7 @@ public sealed record KubernetesPlatform : NodePlatform
     {
         ConfigLines = ["# Replace with your context. `kubectl config get-contexts` lists them.", "redisinfra:cluster: { context: my-cluster }"],
         ProductionSettings = ["spread: required", "zoneSpread: required"],
+        OffersPrimaryService = true,
     };
 
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -53,6 +53,9 @@ internal sealed class DeployedConfiguration(IReadOnlyDictionary<string, string> 
             Shape = ShapeOf(spec.Shape, directives),
             Nodes = [.. spec.Nodes.Select(node => node.ToRunning(ConfigurationOf(node, directives)))],
             SentinelMaster = spec.Shape.Sentinels > 0 ? _facts.GetValueOrDefault("MASTER_NAME") : null,
+            PrimaryService = _facts.GetValueOrDefault("PRIMARY_SERVICE")?.Split(':') is [var host, var port]
+                ? new(host, Number(port))
+                : null,
             Users = Users() is { IsEmpty: false } users ? users : null,
             Tls = spec.Tls,
             IsFastFailoverOff = _facts.GetValueOrDefault("FAST_FAILOVER") == "no",

@@ -23,5 +23,6 @@ internal static class CheckList
         new ProtectionCheck(),
         new ReadWriteCheck(),
         new ExporterCheck(),
+        new OutputsCheck(),
     ];
 }

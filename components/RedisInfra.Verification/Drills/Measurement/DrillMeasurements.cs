@@ -3,7 +3,7 @@ namespace RedisInfra.Verification;
 /// <summary>Turns the observations of a drill into the measurements of its result.</summary>
 internal sealed class DrillMeasurements(DrillRun run, Shard targetShard, DrillApplication application, ShardProbe probe, TimeProvider time)
 {
-    private readonly long _until = run.HealthyAt ?? time.GetTimestamp();
+    private readonly long _until = run.RoleReturnedAt ?? run.HealthyAt ?? time.GetTimestamp();
 
     public string Summary => $"healthy again after {Since(run.HealthyAt)?.TotalSeconds:0.0} s, "
         + (application.FailuresOf(targetShard) is { Length: > 0 } failures ? $"failed writes: {failures}" : "no write failed");

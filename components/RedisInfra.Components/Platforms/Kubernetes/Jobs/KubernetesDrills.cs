@@ -50,7 +50,7 @@ internal static class KubernetesDrills
 
     private static IEnumerable<SettingAdvice> AdviseWithJob(KubernetesPlatform platform, List<DrillKind> drills)
     {
-        if (!platform.DrillPods && JoinNames(drills.Where(PodDrills.NeedsExec)) is { Length: > 0 } refused)
+        if (!platform.DrillPods && JoinNames(drills.Where(PodDrills.SendsSignals)) is { Length: > 0 } refused)
         {
             yield return new SettingAdvice("platform.drillPods",
                 $"{refused} cannot run without permission to delete pods and run commands in them; set this to true, or remove {refused} from the drills",

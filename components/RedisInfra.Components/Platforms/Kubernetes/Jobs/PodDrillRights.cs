@@ -25,7 +25,7 @@ internal sealed class PodDrillRights(PlatformRequest request, RedisPlan plan, Ku
             Rules =
             [
                 Allow("pods", "get", "delete"),
-                .. KubernetesDrills.Of(platform, request.Args.Settings.Verification).Any(PodDrills.NeedsExec)
+                .. KubernetesDrills.Of(platform, request.Args.Settings.Verification).Any(drill => PodDrills.NeedsExec(drill, plan.Shape))
                     ? [Allow("pods/exec", "get", "create")]
                     : Array.Empty<PolicyRuleArgs>(),
                 .. request.Args.Settings.Verification.Drills.Contains(DrillKind.Zone)

@@ -1,0 +1,61 @@
+using System.Globalization;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>
+/// Writes and reads as a plain client that has only <c>REDIS_URL</c>, once for each user. Unlike the client of
+/// <see cref="ReadWriteCheck"/>, it does not look for the primary.
+/// </summary>
+internal sealed class OutputsCheck() : Check(CheckName)
+{
+    public const string CheckName = "outputs";
+
+    public override Applicability ApplicabilityTo(RunningDeployment deployment) => Applicability.OnlyIf(
+        !deployment.Shape.HasPrimaryService || deployment.PrimaryService is not null,
+        otherwise: "the outputs of an earlier release lack the primary Service's address; run an update");
+
+    protected override async Task<Finding> ExamineAsync(VerificationContext context)
+    {
+        var deployment = context.Deployment;
+        var entry = deployment.PrimaryService is { } service
+            ? deployment.PlannedPrimary with { Name = "the primary Service", Host = service.Host, Port = service.Port }
+            : deployment.PlannedPrimary;
+
+        // Sentinels may keep any node as the primary, so this must not fail the deployment's updates.
+        if (await FindOtherPrimaryAsync(context) is { } primary)
+        {
+            var warning = $"{FixedAddress.Outputs} name {entry.Name}, which rejects writes, because {primary.Name} is the "
+                + $"primary. `redisinfra failover --deployment {deployment.Name} --to {entry.Name}` switches back. "
+                + FixedAddress.RemedyFor(context.Shape);
+            return await TryUsersAsync(context, primary) with { Warning = warning };
+        }
+
+        try
+        {
+            return await TryUsersAsync(context, entry);
+        }
+        catch (RedisNodeException e) when (e.InnerException is GatewayException { IsForbidden: true } refusal)
+        {
+            return new([], "not tested") { Warning = $"{entry.Name} cannot be tested from here: {refusal.Message}" };
+        }
+    }
+
+    private static async Task<RunningNode?> FindOtherPrimaryAsync(VerificationContext context)
+    {
+        if (context.Shape is not { HasFixedAddress: true, NeedsFailback: false })
+            return null;
+        var shards = await Shard.FindAsync(context.Deployment, context.Nodes);
+        return shards is [{ Primary: { Role: not NodeRole.Primary } primary }] ? primary : null;
+    }
+
+    private static async Task<Finding> TryUsersAsync(VerificationContext context, RunningNode entry)
+    {
+        var mark = $"redisinfra:check:{Guid.NewGuid().ToString("N", CultureInfo.InvariantCulture)}";
+        var clients = PlainClient.OfEachUser(context, mark).ToList();
+        var outcomes = await Task.WhenAll(clients.Select(client => client.WriteAndReadAsync(entry)));
+        var writers = outcomes.Count(outcome => outcome.HasWritten);
+        var summary = $"{Count(clients.Count, "user")} connected to {entry.Address}, and {writers} wrote a key";
+        return new([.. outcomes.Select(outcome => outcome.Problem).OfType<string>()], summary);
+    }
+}
