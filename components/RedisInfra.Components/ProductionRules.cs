@@ -16,7 +16,21 @@ internal static class ProductionRules
         return errors.Concat(platform.ValidateProduction(consent));
     }
 
-    public static IEnumerable<SettingAdvice> Advise(RedisPlatform platform, RedisSettings settings)
+    public static IEnumerable<SettingAdvice> Advise(RedisPlatform platform, RedisSettings settings) =>
+        AdviseOnSize(platform, settings).Concat(AdviseOnBackups(platform, settings));
+
+    public static IEnumerable<SettingAdvice> AdviseOnSize(RedisPlatform platform, RedisSettings settings)
+    {
+        if (settings.Memory is { IsLimitStated: false, MaxMemory: null } && !platform.StatesSize)
+        {
+            yield return new SettingAdvice("memory.limit",
+                $"is not set, so this production deployment is sized for the default of {settings.Memory.Limit} per node. "
+                + "Set the size that your data needs [size-not-stated]",
+                IsWarning: true);
+        }
+    }
+
+    private static IEnumerable<SettingAdvice> AdviseOnBackups(RedisPlatform platform, RedisSettings settings)
     {
         if (LacksBackups(platform, settings) && BackupReason(settings) is null)
         {

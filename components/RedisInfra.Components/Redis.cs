@@ -4,7 +4,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>A Redis deployment: one topology on one platform. All outputs resolve only after the deployment has been bootstrapped.</summary>
+/// <summary>A Redis deployment: one topology on one platform. All outputs resolve only after the deployment has passed its checks and drills.</summary>
 public sealed class Redis : ComponentResource
 {
     private readonly RedisSetup _setup;
@@ -24,20 +24,22 @@ public sealed class Redis : ComponentResource
         Plan = args.Plan!;
         HasPassword = args.Platform.GivesPassword(args.Settings);
         Registered = setup.Deploy(this);
-        var deployed = Registered.Apply(d => Args.References!.Mark(d));
+        var marked = Registered.Apply(d => Args.References!.Mark(d));
+        var deployed = marked.Apply(d => setup.OnceVerifiedAsync(d));
         var running = deployed.Apply(d => d.Running);
         var target = deployed.Apply(d => d.Clients);
         var bootstrapped = deployed.Apply(d => d.Bootstrapped.Apply(_ => d));
-        PlatformOutputs = deployed.Apply(d => d.Outputs);
+        PlatformOutputs = marked.Apply(d => d.Outputs);
         CertificatesEnd = Registered.Apply(d => d.CertificatesEnd);
         Revision = Registered.Apply(d => d.Revision ?? Output.Create(""));
         var stack = Deployment.Instance.StackName;
-        Running = Output.CreateSecret(running.Apply(r => r with
+        Unverified = Output.CreateSecret(marked.Apply(d => d.Running).Apply(r => r with
         {
             Stack = stack,
             IsProduction = args.Production ? true : r.IsProduction,
             Waivers = ProductionRules.WaiversOf(args.Topology, args.Platform, args.Settings),
         }));
+        Running = Unverified.Apply(r => setup.OnceVerifiedAsync(r));
         Nodes = bootstrapped.Apply(d => d.Nodes.Select(NodeView.Of).ToImmutableArray());
         Endpoints = target.Apply(c => c.Endpoints.ToImmutableDictionary(
             e => e.Key, e => e.Value.Select(a => a.ToString()).ToImmutableArray(), StringComparer.Ordinal));
@@ -154,6 +156,9 @@ public sealed class Redis : ComponentResource
 
     /// <summary>Everything that verification needs, including the operator's password. Secret. Export it only as the output <c>targets</c>, and never give it to an application.</summary>
     public Output<RunningDeployment> Running { get; }
+
+    /// <summary>The value of <see cref="Running"/> as soon as the deployment is bootstrapped, for the verification itself.</summary>
+    internal Output<RunningDeployment> Unverified { get; }
 
     internal Output<DateTimeOffset?> CertificatesEnd { get; }
 

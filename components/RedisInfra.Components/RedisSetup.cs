@@ -54,6 +54,8 @@ internal sealed class RedisSetup
 
     private bool IsDeferred { get; }
 
+    private Task Verified => Args.Checked?.Verified ?? Task.CompletedTask;
+
     private bool PlansAgain => HasOutputs || (IsDeferred && _given.Platform.AsksMachine);
 
     /// <summary>Registers the children, now or in the background. The result is known in every preview.</summary>
@@ -66,6 +68,13 @@ internal sealed class RedisSetup
         if (HostInspection.IsEnabled)
             _ = new DeletionGuard(redis, Guarded);
         return Output.Create(deployed);
+    }
+
+    /// <summary>Holds a value back until the checks and drills have passed. The children must be registered.</summary>
+    public async Task<T> OnceVerifiedAsync<T>(T value)
+    {
+        await Verified;
+        return value;
     }
 
     /// <summary>Finishes the update that this component has begun as a set of one, if any. The children must be registered.</summary>
@@ -115,7 +124,16 @@ internal sealed class RedisSetup
         return located.With(located.Platform, located.Plan, coordinator.ResultFor(_name));
     }
 
-    private PlatformDeployment Register(Redis redis) => Deployed = _children.Register(Args.References!, () => Args.Platform.Deploy(new(_name, redis, Args)));
+    private PlatformDeployment Register(Redis redis)
+    {
+        Deployed = _children.Register(Args.References!, () => Args.Platform.Deploy(new(_name, redis, Args)));
+        if (Record is null)
+            return Deployed;
+        _children.AddLast(Record.RegisterMarker(Verified));
+        if (Args.References!.PostponesGuards)
+            ChangeImpactLog.WriteUncompared(Args);
+        return Deployed;
+    }
 
     private RedisArgs OnThisMachine(RedisArgs args, bool hasEngine) =>
         hasEngine && !args.References!.PostponesGuards ? args.With(args.Platform.OnThisMachine(_name ?? "", _options)) : args;
@@ -145,14 +163,18 @@ internal sealed class RedisSetup
         if (!references.PostponesGuards)
             Check(DeploymentSet.OfProgram.AddComponent(_name, _options?.Parent, () => args.Platform.Describe(args.Topology, args.Settings, plan).DataPlace));
         Check([.. args.Platform.Check(plan, args.Settings), .. isFinal ? DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(_options)) : []]);
-        if (args.Advise && isFinal)
-        {
-            var ofProduction = args.Production ? ProductionRules.Advise(args.Platform, args.Settings) : [];
-            foreach (var advice in references.Checkable(args.Platform.AllAdvice(args.Topology, args.Settings).Concat(ofProduction)))
-                AdviceLog.Write(advice with { Path = $"{_name}.{advice.Path}" });
-        }
-
+        foreach (var advice in references.Checkable(isFinal ? AdviceOn(args) : []))
+            AdviceLog.Write(advice with { Path = $"{_name}.{advice.Path}" });
         return args.With(args.Platform, plan);
+    }
+
+    // A forgotten size ends in an outage, so that warning does not wait to be asked for.
+    private static IEnumerable<SettingAdvice> AdviceOn(RedisArgs args)
+    {
+        if (!args.Advise)
+            return args.Production ? ProductionRules.AdviseOnSize(args.Platform, args.Settings) : [];
+        var ofProduction = args.Production ? ProductionRules.Advise(args.Platform, args.Settings) : [];
+        return args.Platform.AllAdvice(args.Topology, args.Settings).Concat(ofProduction);
     }
 
     private void Refuse(IEnumerable<SettingError> errors) => DeploymentRules.ThrowIfErrors(_name ?? "name", errors);

@@ -49,6 +49,8 @@ internal sealed class StackFileSource(StackConfig config, PreviousUpdate previou
     public ImmutableArray<SettingChange> ChangedSettingsOf(DeploymentUpdate update) =>
         SettingChange.Between(previous.SettingValuesOf(update.Name), ConfigOf(update.Name).SettingValues(EncryptedSettings.Read()));
 
+    public IEnumerable<string> SecretSettingsOf(string deployment) => ConfigOf(deployment).SecretSettings();
+
     public string InstructionsFor(IEnumerable<Confirmation> confirmations) =>
         StackPreflight.Instructions(Pulumi.Deployment.Instance.StackName, confirmations);
 

@@ -26,11 +26,19 @@ internal static class BareComponent
             _ = new Redis("cache", ArgsOf(config, 12300), new() { Parent = new ComponentResource("sample:index:Twin", "second") });
         if (config.Get("unrelated") is { } command)
             _ = new Command("unrelated", new() { Create = command });
-        if (config.Get("application") is { } dependent)
-            _ = new Command("application", new() { Create = dependent }, new() { DependsOn = { redis } });
+        AddDependents(redis, config);
         if (config.GetBoolean("blocks") == true && Task.WaitAny([OutputUtilities.GetValueAsync(redis.Uri)], TimeSpan.FromSeconds(29)) < 0)
             Console.WriteLine("still blocked");
         return new Dictionary<string, object?>();
+    }
+
+    /// <summary>Adds a command that depends on the component, and one that only uses an output.</summary>
+    public static void AddDependents(Redis redis, Config config)
+    {
+        if (config.Get("application") is { } dependent)
+            _ = new Command("application", new() { Create = dependent }, new() { DependsOn = { redis } });
+        if (config.Get("consumer") is { } consumer)
+            _ = new Command("consumer", new() { Create = consumer, Environment = { ["PORT"] = redis.Variables["REDIS_PORT"] } });
     }
 
     private static RedisArgs ArgsOf(Config config, int port)

@@ -8,7 +8,13 @@ namespace RedisInfra.PulumiSample;
 internal static class StackFileEntries
 {
     /// <summary>Calls <c>OfStack</c> without <c>StackProgram</c>, and exports its outputs.</summary>
-    public static IDictionary<string, object?> OfStack() => RedisDeployments.OfStack().Outputs;
+    public static IDictionary<string, object?> OfStack()
+    {
+        var stack = RedisDeployments.OfStack();
+        if (stack.ByName.GetValueOrDefault("cache") is { } cache)
+            BareComponent.AddDependents(cache, new Config("sample"));
+        return stack.Outputs;
+    }
 
     /// <summary>Constructs a component for each deployment, as a user's own program does.</summary>
     public static IDictionary<string, object?> Components()

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
+using RedisInfra.Engine.Verifying;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -11,12 +12,10 @@ namespace RedisInfra.Cli.Changes;
 /// <summary>Passes the embedded engine's plan to the <see cref="ChangeImpactAnalyzer"/>.</summary>
 internal sealed class PlanImpact(Plan plan, StackState state, StackFile file, IReadOnlyCollection<DeploymentStatus> statuses)
 {
-    /// <summary>Returns the impact on each deployment that changes. Empty for a new stack.</summary>
-    public ImmutableArray<ChangeImpact> Of(StackConfig config, IReadOnlyCollection<RunningDeployment> running)
+    /// <summary>Returns the impact on each deployment that changes or is drilled.</summary>
+    public ImmutableArray<ChangeImpact> Of(StackConfig config, IReadOnlyCollection<RunningDeployment> running, StackDrills drills)
     {
-        if (running.Count == 0)
-            return [];
-        var planned = config.Deployments.Select(next => Analyze(running.FirstOrDefault(now => now.Name == next.Name), next));
+        var planned = config.Deployments.Select(next => OfPlanned(next, running, drills.Of(next.Name)!));
         var removed = running.Where(now => config.Deployments.All(next => next.Name != now.Name)).Select(now => Analyze(now, next: null));
         return [.. planned.Concat(removed).Where(impact => !impact.IsEmpty)];
     }
@@ -32,6 +31,21 @@ internal sealed class PlanImpact(Plan plan, StackState state, StackFile file, IR
 
     private static bool BelongsTo(Operation operation, RunningNode node) =>
         operation.Resource.Name == node.Name || operation.Resource.Name.StartsWith($"{node.Name}-", StringComparison.Ordinal);
+
+    private ChangeImpact OfPlanned(DeploymentConfig next, IReadOnlyCollection<RunningDeployment> running, DrillSchedule drills)
+    {
+        var now = running.FirstOrDefault(each => each.Name == next.Name);
+        var described = next.Describe();
+        var secrets = next.Written.Where(setting => setting.Value.IsHidden(file.SecretPaths)).Select(setting => setting.Key);
+
+        // In a new stack, the plan already shows that everything is created.
+        var impact = running.Count > 0 && plan.Changes.Any() ? Analyze(now, next) : new(next.Name);
+        return impact with
+        {
+            Outline = now is null || impact.ChangesDeployment ? DeploymentOutline.Of(described, secrets) : null,
+            Drills = DrillForecast.Of(described, drills.Due, isOwed: drills.Unchanged is not null),
+        };
+    }
 
     /// <param name="now">The running deployment, or null if the update creates it.</param>
     /// <param name="next">The configured deployment, or null if the update removes it.</param>

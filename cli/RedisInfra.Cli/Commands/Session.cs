@@ -69,17 +69,16 @@ internal sealed class Session : EngineSession
             view.Print(line);
     }
 
-    /// <summary>Returns the impact of a plan on each deployment that it changes.</summary>
-    public async Task<ImmutableArray<ChangeImpact>> AnalyzeAsync(Plan plan, StackFile file, StackConfig config, StackState state)
+    /// <summary>Returns the impact of a plan on each deployment that it changes or drills.</summary>
+    public async Task<ImmutableArray<ChangeImpact>> AnalyzeAsync(
+        Plan plan, StackFile file, StackConfig config, StackState state, StackDrills drills)
     {
-        if (!plan.Changes.Any())
-            return [];
         var running = Targets(state);
         var costs = SwitchoverCosts.Read(Paths);
         double? SwitchoverCostOf(ChangeImpact impact) => impact.Switchovers > 0 && costs.TryGetValue(impact.Deployment, out var cost) ? cost : null;
 
-        var statuses = await Task.WhenAll(running.Where(d => d.Service is null).Select(Services.Status));
-        var impacts = new PlanImpact(plan, state, file, statuses).Of(config, running);
+        var statuses = await Task.WhenAll(running.Where(d => d.Service is null && plan.Changes.Any()).Select(Services.Status));
+        var impacts = new PlanImpact(plan, state, file, statuses).Of(config, running, drills);
         return [.. impacts.Select(impact => impact with { SwitchoverMs = SwitchoverCostOf(impact) })];
     }
 

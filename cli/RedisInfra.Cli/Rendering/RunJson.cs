@@ -45,6 +45,8 @@ internal static class RunJson
         ["handoverMs"] = change.SwitchoverMs,
         ["interrupts"] = change.Interrupts,
         ["data"] = WireName.Of(change.Data),
+        ["outline"] = JsonSerializer.SerializeToNode(change.Outline, JsonSerializerOptions.Web),
+        ["drills"] = Strings(change.Drills.Kinds.Select(WireName.Of)),
     })]);
 
     public static string Text(JsonNode json) => json.ToJsonString(s_indented);

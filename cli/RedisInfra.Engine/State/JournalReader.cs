@@ -55,5 +55,6 @@ internal sealed class JournalReader(string path, StateFormat format)
             state.Remove((long)number!);
         state.Outputs = outputs ?? state.Outputs;
         state.Counts = line["counts"]?.DeepClone() as JsonObject ?? state.Counts;
+        state.Drills = line["drills"]?.DeepClone() as JsonObject ?? state.Drills;
     }
 }

@@ -14,6 +14,9 @@ internal sealed class StackState
     /// <summary>Each deployment's last key count, by name. Verification uses it to detect lost keys.</summary>
     public JsonObject Counts { get; set; } = [];
 
+    /// <summary>Each deployment's <see cref="DrillHistory"/>, by name.</summary>
+    public JsonObject Drills { get; set; } = [];
+
     public long LastNumber { get; private set; }
 
     public IReadOnlyCollection<ResourceState> Resources => _resources.Values;

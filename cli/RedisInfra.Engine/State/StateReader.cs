@@ -55,6 +55,7 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
             if (snapshot["outputs"] is { } outputs)
                 state.Outputs = format.ReadOutputs(outputs);
             state.Counts = snapshot["counts"]?.DeepClone() as JsonObject ?? [];
+            state.Drills = snapshot["drills"]?.DeepClone() as JsonObject ?? [];
             var journaled = journal is not null && new JournalReader(paths.Journal, format).Replay(journal, state, generation);
             var writtenAs = (string?)snapshot["directory"] is { } directory ? new StatePaths(directory, StateFormat.Required<string>(snapshot, "stack")) : null;
             return new(state, salt, generation, journaled) { Format = format, Files = files, WrittenAs = writtenAs };

@@ -99,16 +99,9 @@ internal sealed class StateStore : IDisposable
         DrillFile.Delete(_paths.Directory, _paths.Stack);
     }
 
-    public void SetCounts(JsonObject counts)
-    {
-        lock (_changing)
-        {
-            if (JsonNode.DeepEquals(counts, State.Counts))
-                return;
-            Append(new() { ["counts"] = counts.DeepClone() });
-            State.Counts = counts;
-        }
-    }
+    public void SetCounts(JsonObject counts) => SetSection("counts", State.Counts, counts, () => State.Counts = counts);
+
+    public void SetDrills(JsonObject drills) => SetSection("drills", State.Drills, drills, () => State.Drills = drills);
 
     /// <summary>Completes when all changes so far would survive a power loss.</summary>
     public Task FlushAsync()
@@ -161,6 +154,17 @@ internal sealed class StateStore : IDisposable
         _lock.Dispose();
     }
 
+    private void SetSection(string name, JsonObject current, JsonObject next, Action apply)
+    {
+        lock (_changing)
+        {
+            if (JsonNode.DeepEquals(current, next))
+                return;
+            Append(new() { [name] = next.DeepClone() });
+            apply();
+        }
+    }
+
     private void Append(JsonObject line)
     {
         _beforeWrite();
@@ -198,6 +202,7 @@ internal sealed class StateStore : IDisposable
         ["check"] = _format.WriteKeyCheck(),
         ["outputs"] = _format.Write(State.Outputs),
         ["counts"] = State.Counts.DeepClone(),
+        ["drills"] = State.Drills.DeepClone(),
         ["resources"] = new JsonArray([.. State.Resources.OrderBy(r => r.Number).Select(_format.Write)]),
     };
 }

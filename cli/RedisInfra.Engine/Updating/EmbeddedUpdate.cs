@@ -3,6 +3,7 @@ using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
 using RedisInfra.Engine.Verifying;
 using RedisInfra.Stacks;
+using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Engine;
@@ -21,7 +22,8 @@ internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, Emb
         using var store = session.OpenStore(file.EncryptionSalt);
         using var engine = session.CreateEngine();
         engine.DeletesData = options.DeleteData;
-        var sequence = EmbeddedPreflight.Sequence(session, EmbeddedPreflight.Request(session, config, store.State, options.DeleteData, stop), view, stop);
+        var request = EmbeddedPreflight.Request(session, config, store.State, options.DeleteData, stop);
+        var sequence = EmbeddedPreflight.Sequence(session, request, view, stop);
         Plan plan = new([], []);
         var verdict = await sequence.GuardAsync(async () =>
         {
@@ -30,15 +32,18 @@ internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, Emb
             return plan.Changes.Any();
         });
         EmbeddedPreflight.Enforce(session, verdict);
-        if (!await ConfirmAsync(plan, file, config, store.State, verdict.Unconfirmed))
+        var skips = options.SkipDrills || options.Canary;
+        var drills = new StackDrills(request, plan, store.State, config.Verification.ToRequest(), skips, options.DrillsWholeStack);
+        if (!await ConfirmAsync(plan, file, config, store.State, drills, verdict.Unconfirmed))
             return ExitCodes.Failed;
         await sequence.BeginAsync();
 
-        // Save the key counts before any change, so that the next run has them even if this one is killed.
+        // Save the owed drills and the key counts before any change, so that the next run has them even if this one is killed.
+        store.SetDrills(drills.Write(schedule => schedule.Pending));
         store.SetCounts(KeyRecords.Write(KeyRecords.Read(store.State).SetItems(sequence.Updates.KeysByName(update => update.Expected)).Without(plan)));
         var (outcome, canaryNodes) = await DeployAsync(engine, store, plan);
         if (outcome.Succeeded || canaryNodes.Count > 0)
-            return await FinishAsync(sequence, store, config.Verification, outcome, canaryNodes);
+            return await FinishAsync(sequence, store, drills, outcome, canaryNodes);
         ReportFailures(outcome);
         return ExitCodes.Failed;
     }
@@ -49,7 +54,8 @@ internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, Emb
     }
 
     /// <summary>Shows the plan and asks for any missing consent. Returns whether the update may continue.</summary>
-    protected abstract Task<bool> ConfirmAsync(Plan plan, StackFile file, StackConfig config, StackState state, ImmutableArray<Confirmation> unconfirmed);
+    protected abstract Task<bool> ConfirmAsync(
+        Plan plan, StackFile file, StackConfig config, StackState state, StackDrills drills, ImmutableArray<Confirmation> unconfirmed);
 
     protected virtual void PrintSummary(Outcome outcome, TimeSpan elapsed)
     {
@@ -79,20 +85,20 @@ internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, Emb
         return (outcome, outcome.Failures.IsEmpty && !stop.IsCancellationRequested ? canary.Nodes : []);
     }
 
-    private async Task<int> FinishAsync(UpdateSequence sequence, StateStore store, VerificationConfig verification, Outcome outcome, IReadOnlyCollection<string> canaryNodes)
+    private async Task<int> FinishAsync(UpdateSequence sequence, StateStore store, StackDrills drills, Outcome outcome, IReadOnlyCollection<string> canaryNodes)
     {
         var stoppedAtCanary = canaryNodes.Count > 0;
         if (stoppedAtCanary)
             store.SetOutputs(store.State.Outputs with { Failures = [] }); // stopping after the canary is not a failure
         PrintOutputs(store.State.Outputs);
 
-        var report = await sequence.FinishAsync(new(
-            [.. session.Targets(store.State).Select(running => new AppliedDeployment(running, HasChanged: outcome.ChangedAnything && !stoppedAtCanary))],
-            options.SkipDrills ? new([]) : new(verification.Drills) { Workloads = verification.Workloads, Budgets = verification.Budgets },
-            stoppedAtCanary ? UpdateCompletion.Partial : UpdateCompletion.Complete)
-        {
-            AcceptsLoss = options.AcceptLoss,
-        });
+        AppliedDeployment Applied(RunningDeployment running) =>
+            drills.Of(running.Name)?.ApplyTo(running) ?? new(running, HasChanged: false, new([]));
+
+        var completion = stoppedAtCanary ? UpdateCompletion.Partial : UpdateCompletion.Complete;
+        var report = await sequence.FinishAsync(
+            new([.. session.Targets(store.State).Select(Applied)], completion) { AcceptsLoss = options.AcceptLoss });
+        store.SetDrills(drills.Write(schedule => schedule.HistoryAfter(report)));
         SwitchoverCosts.Save(session.Paths, report);
         store.SetCounts(KeyRecords.Write(sequence.Updates.KeysByName(update => update.Expected)));
         if (report.Passed)

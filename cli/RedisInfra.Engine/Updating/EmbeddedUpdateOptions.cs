@@ -5,6 +5,9 @@ internal abstract record EmbeddedUpdateOptions
 {
     public bool SkipDrills { get; init; }
 
+    /// <summary>Whether a change of one deployment drills all, because a proof covers the whole stack.</summary>
+    public bool DrillsWholeStack { get; init; }
+
     public bool DeleteData { get; init; }
 
     public bool AcceptLoss { get; init; }

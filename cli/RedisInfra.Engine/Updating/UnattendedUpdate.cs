@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
+using RedisInfra.Engine.Verifying;
 using RedisInfra.Stacks;
 using RedisInfra.Verification;
 
@@ -11,7 +12,8 @@ internal sealed class UnattendedUpdate(EngineSession session, IRunView view, Can
     : EmbeddedUpdate(session, view, new Options { SkipDrills = true }, stop)
 {
     // The rotation has checked that its edits are the only change, so there is nothing to confirm.
-    protected override Task<bool> ConfirmAsync(Plan plan, StackFile file, StackConfig config, StackState state, ImmutableArray<Confirmation> unconfirmed) =>
+    protected override Task<bool> ConfirmAsync(
+        Plan plan, StackFile file, StackConfig config, StackState state, StackDrills drills, ImmutableArray<Confirmation> unconfirmed) =>
         Task.FromResult(true);
 
     protected override void ReportFailures(Outcome outcome)

@@ -79,8 +79,15 @@ public abstract record RedisPlatform
     /// <summary>Whether these settings rule persistence out, so that production cannot require it.</summary>
     internal virtual bool ForbidsPersistence => false;
 
-    /// <summary>Whether these settings ask for a drill after each change, in addition to the configured ones.</summary>
-    internal virtual bool AddsDrill => false;
+    /// <summary>Whether these settings choose the size, so that <c>memory.limit</c> need not.</summary>
+    internal virtual bool StatesSize => false;
+
+    /// <inheritdoc cref="PlannedDeployment.OffersDrill"/>
+    internal virtual bool OffersDrill(DrillKind drill) => drill != DrillKind.Zone;
+
+    /// <summary>Returns the drills that follow a change: those that the platform runs itself, and this machine's.</summary>
+    internal virtual (ImmutableArray<DrillKind> Inside, ImmutableArray<DrillKind> FromHere) DrillsOf(
+        VerificationSettings verification) => ([], verification.Drills);
 
     // Further rules on the settings.
 
@@ -240,7 +247,7 @@ public abstract record RedisPlatform
 
     /// <summary>Describes a deployment on this platform for the preflight.</summary>
     internal virtual PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        new(Kind, topology, settings, plan);
+        new(Kind, topology, settings, plan) { OffersDrill = OffersDrill };
 
     /// <summary>Returns a copy that knows the place to which a component's provider deploys, so that the guards can read it.</summary>
     internal virtual Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options) => Task.FromResult(this);
@@ -263,6 +270,6 @@ public abstract record RedisPlatform
     internal virtual IEnumerable<(string Name, PlatformAccess Access)> ListDeployments() => [];
 
     /// <summary>Returns the deployment as this machine can verify it, for example with a tunnel to its nodes.</summary>
-    internal virtual Task<AppliedDeployment> PrepareVerificationAsync(Redis redis, AppliedDeployment applied, ChangeDetector change) =>
+    internal virtual Task<AppliedDeployment> PrepareVerificationAsync(Redis redis, AppliedDeployment applied, DrillSchedule drills) =>
         Task.FromResult(applied);
 }

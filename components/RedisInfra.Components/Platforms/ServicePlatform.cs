@@ -32,6 +32,8 @@ public abstract record ServicePlatform : RedisPlatform
     /// <summary>Registers the resources that create the service. Give each resource the child options from the request.</summary>
     protected abstract ServiceEndpoint Order(PlatformRequest request);
 
+    internal override bool OffersDrill(DrillKind drill) => drill == DrillKind.Crash;
+
     internal sealed override PlatformDeployment Deploy(PlatformRequest request)
     {
         var plan = request.Args.Plan!;

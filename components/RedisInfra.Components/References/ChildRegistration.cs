@@ -11,6 +11,7 @@ internal sealed class ChildRegistration
 {
     private readonly Lock _lock = new();
     private ImmutableArray<Resource> _children = [];
+    private ImmutableArray<Resource> _last = [];
     private List<Resource>? _ofOther;
 
     public GuardedResources Guarded { get; } = new();
@@ -49,11 +50,18 @@ internal sealed class ChildRegistration
         return all;
     });
 
+    /// <summary>Adds a child that may be registered long after the others. The component is ready only once it exists.</summary>
+    public void AddLast(Resource child)
+    {
+        _last = [child];
+        Guarded.Add(child);
+    }
+
     /// <summary>Runs steps that end with <see cref="Register"/> in the background. If one of them refuses the update, no child is registered.</summary>
     public Output<T> Defer<T>(Resource component, Func<Task<T>> steps)
     {
         var result = Output.Create(OutputGuard.RunAsync(() => Task.Run(steps)));
-        Guarded.Add(ReadyMarker.Register(component, result.Apply(_ => _children)));
+        Guarded.Add(ReadyMarker.Register(component, result.Apply(_ => _children.AddRange(_last))));
         return result;
     }
 

@@ -10,9 +10,29 @@ namespace RedisInfra.Components;
 /// <remarks>It queries the nodes' roles, so it must finish before the first resource is registered.</remarks>
 internal sealed class ChangeImpactLog(PreflightRequest request)
 {
-    /// <summary>Warns at once of an update that gives up data. For any other, returns the <see cref="CheckedUpdate.Impact"/>.</summary>
-    public async Task<string?> PrepareUpdateAsync(DeploymentUpdate update, ImmutableArray<SettingChange> settings)
+    /// <summary>Prints what a deployment will be, if a preview lacks the references to compare it with anything.</summary>
+    public static void WriteUncompared(RedisArgs args)
     {
+        var next = args.Platform.Describe(args.Topology, args.Settings, args.Plan!);
+        var (inside, fromHere) = args.Platform.DrillsOf(args.Settings.Verification);
+        Write(new(next.Name)
+        {
+            Outline = DeploymentOutline.Of(next, args.References!.SecretPaths),
+            Drills = DrillForecast.Of(next, args.Verify ? [.. inside, .. fromHere] : inside, isOwed: false),
+        });
+    }
+
+    /// <summary>Warns at once of an update that gives up data.</summary>
+    /// <returns>Prints the rest. Which drills are due is known only once the resources are registered.</returns>
+    public async Task<Action<DrillForecast>> PrepareUpdateAsync(
+        DeploymentUpdate update, ImmutableArray<SettingChange> settings, DeploymentOutline outline)
+    {
+        void WriteAsNew(DrillForecast drills) => Write(new(update.Name) { Outline = outline, Drills = drills });
+
+        // In a new set, Pulumi's own diff already shows that everything is created.
+        if (update.Previous is null && request.Memory?.Deployments is null or [])
+            return WriteAsNew;
+
         var (previous, next) = SettingsOfNodes(update) is { } stored ? update.Align(stored) : (null, update.Next);
         var changesSecrets = update.Rules.NodesCarrySecrets && settings.Any(NodeOperationPredictor.ChangesSecrets);
         var operations = NodeOperationPredictor.Predict(previous, next, update.StartsEmpty, changesSecrets);
@@ -28,18 +48,22 @@ internal sealed class ChangeImpactLog(PreflightRequest request)
         // The preflight has already counted the keys of a deployment that starts empty.
         var keys = update.ReplacedKeys ?? await CountAbandonedKeysAsync(impact, running);
         var knowsRestarts = previous is null || update.StartsEmpty || NodeOperationPredictor.CanPredict(previous);
-        var lines = Describe(impact, keys, includesClients: knowsRestarts);
-        if (lines.Count > 0 && !knowsRestarts)
+        string? caveat = null;
+        if (impact.ChangesDeployment && !knowsRestarts)
         {
             var missing = previous!.KeyId == RecordKey.None ? "the record has no hashes" : "the deployment has no record";
             var cause = NodeOperationPredictor.CanPredict(update.Next) ? $"{missing} to compare with" : "they cannot be predicted on this platform";
-            lines.Add($"{impact.Deployment}: restarts and switchovers are not listed, because {cause} [restarts-unknown]");
+            caveat = $"restarts and switchovers are not listed, because {cause} [restarts-unknown]";
         }
 
-        if (!AbandonsData(impact))
-            return lines.Count == 0 ? null : string.Join('\n', lines);
-        Warn(lines);
-        return null;
+        if (AbandonsData(impact))
+        {
+            Write(impact, keys, caveat);
+            return WriteAsNew;
+        }
+
+        var isNewOrChanged = previous is null || impact.ChangesDeployment;
+        return drills => Write(impact with { Outline = isNewOrChanged ? outline : null, Drills = drills }, keys, caveat);
     }
 
     public async Task WriteRemovalAsync(RunningDeployment running)
@@ -48,7 +72,7 @@ internal sealed class ChangeImpactLog(PreflightRequest request)
         var analyzer = new ChangeImpactAnalyzer(previous, next: null, []) { DeletesData = !request.RetainsData(running.Platform) };
         var impact = analyzer.Analyze(NodeOperationPredictor.Predict(previous, next: null, startsEmpty: false));
         var keys = await CountAbandonedKeysAsync(impact, running);
-        Warn(Describe(impact, keys, includesClients: true));
+        Write(impact, keys);
     }
 
     /// <summary>
@@ -72,18 +96,27 @@ internal sealed class ChangeImpactLog(PreflightRequest request)
         return await count(running);
     }
 
-    private static List<string> Describe(ChangeImpact impact, KeyCensus? keys, bool includesClients)
+    /// <param name="caveat">Why the effect on clients is unknown. Null if it is known.</param>
+    private static void Write(ChangeImpact impact, KeyCensus? keys = null, string? caveat = null)
     {
         var lines = new List<string>();
         foreach (var (name, fact) in ChangeImpactText.Facts(impact))
         {
-            if (name == ChangeImpactText.ClientsFact && !includesClients)
+            if (name == ChangeImpactText.ClientsFact && caveat is not null)
                 continue;
             var suffix = name == ChangeImpactText.DataFact ? DataSuffix(impact.Data, keys) : "";
             lines.Add($"{impact.Deployment}: {name}: {fact}{suffix}");
         }
 
-        return lines;
+        if (caveat is not null)
+            lines.Add($"{impact.Deployment}: {caveat}");
+
+        // One message, because the SDK does not keep separate ones in order.
+        var message = SecretTexts.Hide(string.Join('\n', lines));
+        if (AbandonsData(impact))
+            Log.Warn(message);
+        else if (lines.Count > 0)
+            Log.Info(message);
     }
 
     private static string DataSuffix(DataOutcome data, KeyCensus? keys)
@@ -96,7 +129,4 @@ internal sealed class ChangeImpactLog(PreflightRequest request)
             _ => $"{count} [data-deleted]",
         };
     }
-
-    // One message, because the SDK does not keep separate ones in order.
-    private static void Warn(List<string> lines) => Log.Warn(SecretTexts.Hide(string.Join('\n', lines)));
 }

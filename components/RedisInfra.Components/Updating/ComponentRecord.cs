@@ -1,5 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
+using System.Collections.Immutable;
 using Pulumi;
 
 namespace RedisInfra.Components;
@@ -8,19 +7,29 @@ namespace RedisInfra.Components;
 /// <remarks>It is in Pulumi's state, because a managed service has no place for it, and a cluster may be out of reach.</remarks>
 internal sealed class ComponentRecord(Redis redis)
 {
-    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
-    {
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
-    };
-
     private readonly StoredOutputs _stored = new(
         "Record", redis.GetResourceName(), redis, ["route", "drills", "drilledRevision"], "the drills may run again");
 
     private string? _route;
 
+    /// <summary>
+    /// Registers a child that waits for the verification, so that <c>DependsOn</c> does too. Through that child, the
+    /// <see cref="DeletionGuard"/> also keeps the record from being deleted.
+    /// </summary>
+    public Resource RegisterMarker(Task verified)
+    {
+        async Task<ImmutableArray<Resource>> NothingOnceVerifiedAsync()
+        {
+            await verified;
+            return [];
+        }
+
+        return ReadyMarker.Register(_stored, Output.Create(NothingOnceVerifiedAsync()));
+    }
+
     /// <summary>Returns null if no update of this release has finished.</summary>
     public async Task<DrillHistory?> ReadDrillsAsync() =>
-        await _stored.Last is [_, { } json, _] ? JsonSerializer.Deserialize<DrillHistory>(json, s_json) : null;
+        await _stored.Last is [_, { } json, _] ? DrillHistory.FromJson(json) : null;
 
     /// <summary>Returns the revision that passed its drills, from where an earlier release stored it.</summary>
     public async Task<DrillHistory?> ReadReleasedDrillsAsync(DeploymentRevision revision)
@@ -35,5 +44,5 @@ internal sealed class ComponentRecord(Redis redis)
 
     /// <summary>Stores the result of an update that has succeeded. It is secret, because the revision hashes secret settings.</summary>
     public void Save(DrillHistory drills) =>
-        _stored.Save(_route, Output.CreateSecret(JsonSerializer.Serialize(drills, s_json)), null);
+        _stored.Save(_route, Output.CreateSecret(drills.ToJson()), null);
 }

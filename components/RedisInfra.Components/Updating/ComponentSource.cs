@@ -39,6 +39,8 @@ internal sealed class ComponentSource(Redis redis, RedisArgs args, Resource? par
     public ImmutableArray<SettingChange> ChangedSettingsOf(DeploymentUpdate update) =>
         SettingChange.Between(ArgumentSettings.FromRecord(update.Previous?.Applied.Arguments), _arguments);
 
+    public IEnumerable<string> SecretSettingsOf(string deployment) => args.References!.SecretPaths;
+
     public string InstructionsFor(IEnumerable<Confirmation> confirmations) =>
         $"add this line to the deployment's RedisArgs:\n  Confirm = \"{confirmations.Single().Token}\",";
 

@@ -8,19 +8,15 @@ namespace RedisInfra.Components;
 /// </summary>
 /// <remarks>
 /// Without a preview, the engine deletes everything that no protected resource depends on. So this resource depends on all the others. They cannot
-/// all be protected themselves, because ordinary updates replace and remove them. It cannot depend on the <see cref="StoredOutputs"/>: the SDK
+/// all be protected themselves, because ordinary updates replace and remove them. It cannot depend on childless <see cref="StoredOutputs"/>: the SDK
 /// drops a <c>DependsOn</c> on an empty component, and with <c>DeletedWith</c> an alias corrupts the state of some engines.
 /// </remarks>
 internal sealed class DeletionGuard : ComponentResource
 {
     /// <param name="protect">Whether to protect the component even if none of its children is protected.</param>
     public DeletionGuard(Resource component, GuardedResources guarded, bool protect = false)
-        : base("redisinfra:index:DeletionGuard", $"{component.GetResourceName()}-deletion-guard", new ComponentResourceOptions
-        {
-            Parent = component,
-            DependsOn = Output.Create(guarded.CollectAsync()),
-            Protect = protect || guarded.HasProtectedChild ? true : null,
-        }) => RegisterOutputs();
+        : base("redisinfra:index:DeletionGuard", $"{component.GetResourceName()}-deletion-guard", OptionsOf(component, guarded, protect)) =>
+        RegisterOutputs();
 
     /// <summary>Registers the guard of a deployment in a user's program. No stack file's guards cover its removal, so production protects it.</summary>
     public static void RegisterForProgram(Redis redis, GuardedResources guarded, ComponentResourceOptions? options)
@@ -36,4 +32,10 @@ internal sealed class DeletionGuard : ComponentResource
     }
 
     public static bool Applies(RedisArgs args) => args is { Production: true, Platform.HasProtectSetting: false };
+
+    // Lifting the protection must not wait for the verification, or a broken deployment could never be deleted.
+    private static ComponentResourceOptions OptionsOf(Resource component, GuardedResources guarded, bool protect) =>
+        protect || guarded.HasProtectedChild
+            ? new() { Parent = component, DependsOn = Output.Create(guarded.CollectAsync()), Protect = true }
+            : new() { Parent = component, DependsOn = guarded.Children };
 }

@@ -14,6 +14,9 @@ internal sealed class GuardedResources
     /// <summary>Whether Pulumi would refuse to delete one of the children.</summary>
     public bool HasProtectedChild => _children.Exists(child => ResourceInternals.ProtectOf(child.Resource) ?? child.Options.Protect ?? false);
 
+    /// <summary>The children that do not wait for the verification.</summary>
+    public ImmutableArray<Resource> Children => [.. _children.Select(child => child.Resource)];
+
     public void AddChild(ResourceTransformationArgs child)
     {
         _children.Add(child);

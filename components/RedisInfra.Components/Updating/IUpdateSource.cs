@@ -21,6 +21,9 @@ internal interface IUpdateSource
     /// <summary>Lists the changed settings, as the user wrote them.</summary>
     ImmutableArray<SettingChange> ChangedSettingsOf(DeploymentUpdate update);
 
+    /// <summary>Returns the paths of the settings whose values must not be printed.</summary>
+    IEnumerable<string> SecretSettingsOf(string deployment);
+
     /// <summary>Tells the user how to give consent.</summary>
     string InstructionsFor(IEnumerable<Confirmation> confirmations);
 

@@ -3,10 +3,10 @@ using Pulumi.Utilities;
 
 namespace RedisInfra.Components;
 
-/// <summary>Reports what the Pulumi engine does with a deployment: the whole change, or only the part that <c>--target</c> or <c>--exclude</c> selects.</summary>
+/// <summary>Reports an update that applies only the part of a change that <c>--target</c> or <c>--exclude</c> selects.</summary>
 internal static class PartialUpdate
 {
-    /// <summary>Waits until the resources are registered. Prints the impact of the update if none was left out.</summary>
+    /// <summary>Waits until the resources are registered.</summary>
     /// <returns>The error that replaces the verification, or null if the deployment can be verified.</returns>
     public static async Task<string?> FindErrorAsync(CheckedUpdate? passed, PlatformDeployment deployed)
     {
@@ -20,11 +20,7 @@ internal static class PartialUpdate
         }
 
         if (leftOut.Count == 0)
-        {
-            if (passed.Impact is { } impact)
-                Log.Info(SecretTexts.Hide(impact));
             return null;
-        }
 
         passed.Update.IsPartial = true;
         var message = Describe(deployed, [.. leftOut.Distinct(StringComparer.Ordinal)]);

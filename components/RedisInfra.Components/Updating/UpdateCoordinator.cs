@@ -15,7 +15,8 @@ internal sealed class UpdateCoordinator
     private readonly IUpdateSource _source;
     private readonly PreflightRequest _request;
     private readonly UpdateSequence _sequence;
-    private readonly Dictionary<string, CheckedUpdate> _checked = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Action<DrillForecast>> _impactWriters = new(StringComparer.Ordinal);
+    private readonly TaskCompletionSource<Task> _verification = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private UpdateCoordinator(IUpdateSource source, PreflightRequest request) =>
         (_source, _request, _sequence) = (source, request, new(request, CreateVerifier(request), CancellationToken.None));
@@ -34,18 +35,29 @@ internal sealed class UpdateCoordinator
     }
 
     /// <summary>Returns the guards' result for a deployment. Null under mocks, and if a preview postpones its guards.</summary>
-    public CheckedUpdate? ResultFor(string deployment) => _request.InspectsHosts ? _checked.GetValueOrDefault(deployment) : null;
+    public CheckedUpdate? ResultFor(string deployment)
+    {
+        if (!_request.InspectsHosts || _sequence.Updates.FirstOrDefault(each => each.Name == deployment) is not { } update)
+            return null;
+        return new(update, EngineCommand.IsUpdate ? _verification.Task.Unwrap() : Task.CompletedTask);
+    }
 
     /// <summary>Verifies the deployments once they run. The SDK waits for every output, so a failure fails the update.</summary>
     /// <param name="afterChange">What runs after the checks, on the deployments that have changed.</param>
     public Output<UpdateOutcome> FinishWhenRunning(IEnumerable<Redis> components, VerificationRequest afterChange)
     {
-        Output<Member> WhenRunning(Redis redis) => Output.Tuple(redis.Running, redis.Revision).Apply(
-            values => DetectChangeAsync(redis, values.Item1, new(redis.Args, values.Item1, values.Item2, afterChange)));
+        Output<Member> WhenRunning(Redis redis)
+        {
+            var member = Output.Tuple(redis.Unverified, redis.Revision).Apply(
+                values => ScheduleAsync(redis, values.Item1, values.Item2, afterChange));
+            return Output.Create(AnnounceAsync(redis, member, afterChange)).Apply(announced => announced);
+        }
 
-        return Output.All(components.Select(WhenRunning)).Apply(members => EngineCommand.IsUpdate
-            ? OutputGuard.RunAsync(() => FinishAsync(members, afterChange))
-            : Task.FromResult(OutcomeOf(members, member => member.Change.Unchanged)));
+        var outcome = Output.All(components.Select(WhenRunning).ToList()).Apply(members => EngineCommand.IsUpdate
+            ? OutputGuard.RunAsync(() => FinishAsync(members))
+            : Task.FromResult(OutcomeOf(members, member => member.Drills.Unchanged)));
+        _verification.SetResult(OutputUtilities.GetIsKnownAsync(outcome));
+        return outcome;
     }
 
     // Under mocks, the request touches no host.
@@ -116,26 +128,55 @@ internal sealed class UpdateCoordinator
         var remembered = _request.Memory?.Deployments ?? [];
         foreach (var update in updates)
         {
-            // In a new set, Pulumi's own diff already shows that everything is created.
-            var isInNewSet = update.Previous is null && remembered.IsEmpty;
-            var impact = isInNewSet ? null : await log.PrepareUpdateAsync(update, _source.ChangedSettingsOf(update));
-            _checked[update.Name] = new(update) { Impact = impact };
+            var outline = DeploymentOutline.Of(PlanOf(update.Name), _source.SecretSettingsOf(update.Name));
+            _impactWriters[update.Name] = await log.PrepareUpdateAsync(update, _source.ChangedSettingsOf(update), outline);
         }
 
-        foreach (var removed in remembered.Where(running => !_checked.ContainsKey(running.Name)))
+        foreach (var removed in remembered.Where(running => !_impactWriters.ContainsKey(running.Name)))
             await log.WriteRemovalAsync(removed);
     }
 
-    private async Task<Member> DetectChangeAsync(Redis redis, RunningDeployment running, DeploymentRevision revision)
+    private PlannedDeployment PlanOf(string deployment) => _request.Deployments.Single(next => next.Name == deployment);
+
+    /// <summary>Prints the impact of the update with its drills, and then passes the member on.</summary>
+    private async Task<Output<Member>> AnnounceAsync(Redis redis, Output<Member> member, VerificationRequest afterChange)
     {
+        await OutputUtilities.GetValueAsync(redis.PartialError);
+        if (redis.Args.Checked is not { Update: { IsPartial: false } update } || EngineCommand.IsRefreshOrDestroy)
+            return member;
+
+        // In a preview, the resources that will change have no outputs yet.
+        var schedule = await OutputUtilities.GetIsKnownAsync(member)
+            ? (await OutputUtilities.GetValueAsync(member)).Drills
+            : ScheduleOf(redis, revision: "", last: null, afterChange);
+        var isChanged = schedule.Unchanged is null;
+        var inside = isChanged ? redis.Args.Platform.DrillsOf(redis.Args.Settings.Verification).Inside : [];
+        var fromHere = redis.Args.Verify ? schedule.Due : [];
+        _impactWriters[update.Name](DrillForecast.Of(PlanOf(update.Name), [.. inside, .. fromHere], isOwed: !isChanged));
+        return member;
+    }
+
+    private static DrillSchedule ScheduleOf(Redis redis, string revision, DrillHistory? last, VerificationRequest afterChange)
+    {
+        var drills = redis.Args.Platform.DrillsOf(redis.Args.Settings.Verification).FromHere;
+        return new(redis.Plan.Deployment, revision, last, afterChange with { Drills = drills })
+        {
+            Skips = Environment.GetEnvironmentVariable(DrillRules.SkipVariable) is "true",
+        };
+    }
+
+    private async Task<Member> ScheduleAsync(
+        Redis redis, RunningDeployment running, string resources, VerificationRequest afterChange)
+    {
+        var revision = new DeploymentRevision(redis.Args, running, resources, afterChange);
         var last = redis.Record is null ? null : await redis.Record.ReadDrillsAsync();
         last ??= _source.FindDrills(running.Name, revision);
         last ??= redis.Record is null ? null : await redis.Record.ReadReleasedDrillsAsync(revision);
-        return new(redis, running, new(running.Name, revision.Value, last));
+        return new(redis, running, ScheduleOf(redis, revision.Value, last, afterChange));
     }
 
     /// <exception cref="RunException">A change was applied only in part, or a check, drill or workload failed.</exception>
-    private async Task<UpdateOutcome> FinishAsync(ImmutableArray<Member> members, VerificationRequest afterChange)
+    private async Task<UpdateOutcome> FinishAsync(ImmutableArray<Member> members)
     {
         foreach (var member in members)
             member.Redis.Args.Platform.RememberLocation(member.Redis.Args.Plan!);
@@ -146,28 +187,28 @@ internal sealed class UpdateCoordinator
             throw new RunException(string.Join('\n', partial));
 
         var applied = await Task.WhenAll(members.Select(PrepareVerificationAsync));
-        var report = await _sequence.FinishAsync(ChangeDetector.SkipsDrills
-            ? new([.. applied.Select(each => each with { Drills = [] })], new([]), UpdateCompletion.IfVerified)
-            : new([.. applied], afterChange, UpdateCompletion.IfVerified));
+        var report = await _sequence.FinishAsync(new([.. applied], UpdateCompletion.IfVerified));
         VerificationSummary.WriteNotes(report);
         if (!report.Passed)
             throw new RunException(DescribeFailure(report));
 
-        var outcome = OutcomeOf(members, member => member.Change.HistoryAfter(report));
+        var outcome = OutcomeOf(members, member => member.Drills.HistoryAfter(report, ResultsOf(member.Running.Name)));
         foreach (var member in members)
             member.Redis.Record?.Save(outcome.Drills[member.Running.Name]);
         return outcome with { Summary = VerificationSummary.Of(members.Select(member => member.Redis), report) };
+
+        ImmutableArray<string> ResultsOf(string name) =>
+            report.Deployments.TryGetValue(name, out var verified) ? VerificationSummary.DrillsOf(name, verified) : [];
     }
 
     private static Task<AppliedDeployment> PrepareVerificationAsync(Member member)
     {
         var args = member.Redis.Args;
-        var applied = new AppliedDeployment(member.Running, member.Change.NeedsDrills)
+        var applied = member.Drills.ApplyTo(member.Running) with
         {
-            RunsWorkloads = member.Change.NeedsAll,
             IsVerified = args.Verify && IsReachable(args.Platform, args.Plan!),
         };
-        return args.Platform.PrepareVerificationAsync(member.Redis, applied, member.Change);
+        return args.Platform.PrepareVerificationAsync(member.Redis, applied, member.Drills);
     }
 
     private static bool IsReachable(RedisPlatform platform, RedisPlan plan)
@@ -184,7 +225,7 @@ internal sealed class UpdateCoordinator
                      let history = historyOf(member)
                      where history is not null
                      select KeyValuePair.Create(member.Running.Name, history);
-        var hasChanged = members.Any(member => member.Change.Unchanged is null);
+        var hasChanged = members.Any(member => member.Drills.ChangesHistory);
         return new(drills.ToImmutableDictionary(StringComparer.Ordinal), hasChanged);
     }
 
@@ -199,5 +240,5 @@ internal sealed class UpdateCoordinator
     }
 
     /// <summary>A deployment of the set, once its resources are applied.</summary>
-    private sealed record Member(Redis Redis, RunningDeployment Running, ChangeDetector Change);
+    private sealed record Member(Redis Redis, RunningDeployment Running, DrillSchedule Drills);
 }

@@ -21,7 +21,14 @@ internal sealed record ChangeImpact(string Deployment)
 
     public DataOutcome Data { get; init; }
 
-    public bool IsEmpty => Settings.IsEmpty && Nodes.IsEmpty && Data == DataOutcome.Untouched;
+    /// <summary>Null for a deployment that is removed, or keeps its settings and nodes.</summary>
+    public DeploymentOutline? Outline { get; init; }
+
+    public DrillForecast Drills { get; init; } = new();
+
+    public bool IsEmpty => !ChangesDeployment && Outline is null && Drills.Kinds.IsEmpty;
+
+    public bool ChangesDeployment => !Settings.IsEmpty || !Nodes.IsEmpty || Data != DataOutcome.Untouched;
 
     public IEnumerable<string> NodesThat(NodeAction action) => Nodes.Where(node => node.Action == action).Select(node => node.Node);
 }

@@ -8,7 +8,7 @@ internal static class ChangeImpactText
     public const string ClientsFact = "clients";
     public const string DataFact = "data";
 
-    /// <summary>Returns each changed setting, and what happens to the nodes, the clients and the data.</summary>
+    /// <summary>Returns each changed setting, what happens to the nodes, the clients and the data, and what will run.</summary>
     public static IEnumerable<(string Name, string Fact)> Facts(ChangeImpact impact)
     {
         foreach (var (path, from, to) in impact.Settings)
@@ -19,6 +19,8 @@ internal static class ChangeImpactText
             yield return (ClientsFact, Clients(impact));
         if (impact.Data != DataOutcome.Untouched)
             yield return (DataFact, Of(impact.Data));
+        foreach (var fact in (impact.Outline?.Facts() ?? []).Concat(impact.Drills.Facts()))
+            yield return fact;
     }
 
     private static IEnumerable<string> Nodes(ChangeImpact impact) =>
@@ -47,6 +49,7 @@ internal static class ChangeImpactText
     {
         { Data: DataOutcome.Kept or DataOutcome.Deleted } => impact.NodesThat(NodeAction.Starts).Any() ? "connect to new, empty nodes" : "can no longer connect",
         { Interrupts: true } => "wait while nodes restart, because no replica can take over",
+        { Switchovers: 0, Drills.DisturbsClients: true } => "are affected only by the drills",
         { Switchovers: 0 } => "are not affected",
         _ => Switchovers(impact),
     };

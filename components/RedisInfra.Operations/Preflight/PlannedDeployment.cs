@@ -36,6 +36,12 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
     /// <inheritdoc cref="DeploymentSpec.Arguments"/>
     public ImmutableSortedDictionary<string, string>? Arguments { get; init; }
 
+    /// <summary>The size that a managed service will have. Null if it is not known.</summary>
+    public string? ServiceSize { get; init; }
+
+    /// <summary>Returns false for a drill that the platform never runs.</summary>
+    public Func<DrillKind, bool> OffersDrill { get; init; } = _ => true;
+
     public DeploymentSpec ToSpec()
     {
         var rotations = Plan.Nodes.IsEmpty ? ImmutableSortedDictionary<string, int>.Empty : RotationCounters.Of(Settings);

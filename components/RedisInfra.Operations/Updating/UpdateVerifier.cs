@@ -34,14 +34,14 @@ internal sealed class UpdateVerifier(VerificationRun run, DrillJournal journal, 
             print(line);
     }
 
-    /// <summary>Checks the deployments, compares their keys with the preflight's counts, and drills those that have changed.</summary>
+    /// <summary>Checks the deployments, compares their keys with the preflight's counts, and runs the drills that are due.</summary>
     public Task<VerificationReport> VerifyAsync(AppliedUpdate applied, ImmutableArray<DeploymentUpdate> updates, CancellationToken stop)
     {
         var before = updates.KeysByName(update => update.Before);
         var recorded = updates.KeysByName(update => applied.AcceptsLoss || update.AcceptsLoss ? null : update.Expected);
         var requests = from deployment in applied.Deployments
                        where deployment.IsVerified
-                       select (deployment.Running, applied.RequestFor(deployment) with { Journal = journal, Before = before, Recorded = recorded });
+                       select (deployment.Running, deployment.Request with { Journal = journal, Before = before, Recorded = recorded });
         return ShowAsync("verifying", () => run.RunAsync(requests, reporter, stop));
     }
 

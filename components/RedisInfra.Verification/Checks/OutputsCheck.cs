@@ -26,7 +26,7 @@ internal sealed class OutputsCheck() : Check(CheckName)
         if (await FindOtherPrimaryAsync(context) is { } primary)
         {
             var warning = $"{FixedAddress.Outputs} name {entry.Name}, which rejects writes, because {primary.Name} is the "
-                + $"primary. `redisinfra failover --deployment {deployment.Name} --to {entry.Name}` switches back. "
+                + $"primary. `redisinfra failover --node {entry.Name}` switches back. "
                 + FixedAddress.RemedyFor(context.Shape);
             return await TryUsersAsync(context, primary) with { Warning = warning };
         }

@@ -13,7 +13,8 @@ internal sealed class VerificationOutputs(StackConfig config, PreviousUpdate pre
     private const string DrillsOutput = "verifiedDrills";
 
     private bool HasDrillsOrWorkloads =>
-        !config.Verification.Drills.IsEmpty || !config.Verification.Workloads.IsEmpty || config.Deployments.Any(d => d.Platform.AddsDrill);
+        !config.Verification.Drills.IsEmpty || !config.Verification.Workloads.IsEmpty
+        || config.Deployments.Any(d => !d.Platform.DrillsOf(d.Verification).FromHere.IsEmpty);
 
     public void AddTo(IDictionary<string, object?> outputs)
     {

@@ -16,7 +16,7 @@ public sealed class DockerHandlerTests : IDisposable
     {
         Assert.Empty((await _rig.UpAsync()).Failures);
         Assert.Equal("text", DockerRig.RunDocker("exec", _rig.Container, "cat", "/uploaded"));
-        Assert.False((await _rig.UpAsync()).ChangedAnything);
+        Assert.All((await _rig.UpAsync()).Done, done => Assert.Equal(OperationKind.Same, done.Kind));
     }
 
     [DockerFact(DockerRig.Image)]

@@ -22,7 +22,7 @@ public sealed class EngineTests : IDisposable
         var second = await _rig.UpAsync(() => FileResource.Create(_rig, "a"));
 
         Assert.Equal(1, first.Count(OperationKind.Create));
-        Assert.False(second.ChangedAnything);
+        Assert.All(second.Done, done => Assert.Equal(OperationKind.Same, done.Kind));
         Assert.Equal(["create a"], _rig.Log);
         Assert.Equal("one", _rig.FileContents["a"]);
     }
@@ -123,7 +123,7 @@ public sealed class EngineTests : IDisposable
     {
         void Program() => FileResource.Create(_rig, "a", probe: "test -e \"$THING\"");
         await _rig.UpAsync(Program);
-        Assert.False((await _rig.UpAsync(Program)).ChangedAnything);
+        Assert.All((await _rig.UpAsync(Program)).Done, done => Assert.Equal(OperationKind.Same, done.Kind));
         File.Delete(_rig["things/a"]);
 
         var plan = await _rig.PlanAsync(Program);

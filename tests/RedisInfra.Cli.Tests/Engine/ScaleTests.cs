@@ -36,7 +36,7 @@ public sealed class ScaleTests
         var again = await rig.UpAsync(Program);
 
         Assert.Equal(8 * Deployments, up.Count(OperationKind.Create));
-        Assert.False(again.ChangedAnything);
+        Assert.All(again.Done, done => Assert.Equal(OperationKind.Same, done.Kind));
     }
 
     private sealed class Component(string name) : ComponentResource("redisinfra:index:Redis", name);

@@ -12,7 +12,15 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
     public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
 
     [RedisFact]
-    public async Task A_switchover_loses_nothing() => Expect.LossFree(await fixture.DrillAsync(DrillKind.Graceful));
+    public async Task A_switchover_loses_nothing_and_the_primary_gets_its_role_back()
+    {
+        var deployment = await fixture.RunningAsync();
+        using var nodes = new RedisNodes(deployment, TimeProvider.System);
+        var before = Assert.Single(await Shard.FindAsync(deployment, nodes)).Primary;
+
+        Expect.LossFree(await fixture.DrillAsync(DrillKind.Graceful));
+        Assert.True((await nodes.ReplicationAsync(before)).IsPrimary);
+    }
 
     [RedisFact(Effort.Ci)]
     public async Task A_frozen_primary_is_replaced_and_resumes_as_a_replica() => Expect.Thawed(await fixture.DrillAsync(DrillKind.Freeze));

@@ -30,6 +30,22 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
     }
 
     [RedisFact]
+    public async Task The_outputs_check_writes_as_each_user_and_fails_if_the_primary_Service_leads_to_a_replica()
+    {
+        var deployment = await fixture.RunningAsync();
+        using var nodes = new RedisNodes(deployment, TimeProvider.System);
+        Task<Finding> CheckWithServiceAtAsync(RunningNode node)
+        {
+            var shape = deployment.Shape with { HasPrimaryService = true };
+            var served = deployment with { Shape = shape, PrimaryService = node.Address };
+            return new OutputsCheck().RunOnceAsync(new(served, nodes) { ConnectAsync = () => throw new NotSupportedException() });
+        }
+
+        MessageAssert.Contains("7 users ... 4 wrote", (await CheckWithServiceAtAsync(deployment.Nodes[0])).Detail);
+        MessageAssert.Contains("shop ... READONLY ... [write-failed]", (await CheckWithServiceAtAsync(deployment.Nodes[1])).Detail);
+    }
+
+    [RedisFact]
     public async Task The_users_check_does_not_delete_a_key_that_an_ACL_names_exactly()
     {
         var deployment = await fixture.RunningAsync();

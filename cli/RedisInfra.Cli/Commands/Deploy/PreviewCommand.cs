@@ -3,6 +3,7 @@ using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine;
 using RedisInfra.Engine.Core;
+using RedisInfra.Engine.Verifying;
 
 namespace RedisInfra.Cli.Commands;
 
@@ -56,7 +57,8 @@ internal static class PreviewCommand
         EmbeddedPreflight.Enforce(session, verdict);
         foreach (var confirmation in verdict.Unconfirmed)
             session.Warn(confirmation.ToString());
-        var preview = new Preview(file, plan, await session.AnalyzeAsync(plan, file, config, state), verdict.Advice);
+        var drills = new StackDrills(request, plan, state, config.Verification.ToRequest(), skips: false, wholeStack: false);
+        var preview = new Preview(file, plan, await session.AnalyzeAsync(plan, file, config, state, drills), verdict.Advice);
         if (json)
         {
             var document = RunJson.Of(session.Stack, plan);

@@ -4,6 +4,7 @@ using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
+using RedisInfra.Engine.Verifying;
 using RedisInfra.Stacks;
 using RedisInfra.Verification;
 
@@ -20,11 +21,12 @@ internal sealed class TerminalUpdate : EmbeddedUpdate
 
     protected override void CheckPlan(Plan plan, StackFile file) => _options.SavedPlan?.Check(_session.Stack, plan, file);
 
-    protected override async Task<bool> ConfirmAsync(Plan plan, StackFile file, StackConfig config, StackState state, ImmutableArray<Confirmation> unconfirmed)
+    protected override async Task<bool> ConfirmAsync(
+        Plan plan, StackFile file, StackConfig config, StackState state, StackDrills drills, ImmutableArray<Confirmation> unconfirmed)
     {
         if (!_options.Json)
         {
-            var impacts = await _session.AnalyzeAsync(plan, file, config, state);
+            var impacts = await _session.AnalyzeAsync(plan, file, config, state, drills);
             PlanText.Write(_session.Console, plan);
             ChangeText.Write(_session.Console, impacts);
         }

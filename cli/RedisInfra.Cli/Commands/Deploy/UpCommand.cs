@@ -10,7 +10,7 @@ internal static class UpCommand
     {
         var common = new CommonOptions();
         var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask before a deployment loses its data. Required for such a change when there is no terminal" };
-        var skipDrills = new Option<bool>("--skip-drills") { Description = "Run the checks, but skip drills and workloads" };
+        var skipDrills = new Option<bool>("--skip-drills") { Description = "Run the checks, and leave the drills and workloads to the next update" };
         var json = new Option<bool>("--json") { Description = "Print the changes and verification results as JSON. Progress goes to stderr" };
         var data = DeleteDataOption.Create();
         var acceptLoss = new Option<bool>("--accept-loss") { Description = "Accept the current key count after an earlier run reported lost keys" };
@@ -42,6 +42,7 @@ internal static class UpCommand
             {
                 DeleteData = parsed.GetValue(data),
                 AcceptLoss = parsed.GetValue(acceptLoss),
+                DrillsWholeStack = proof.IsGiven(parsed.CommandResult),
                 Canary = parsed.GetValue(canary),
                 SavedPlan = parsed.GetValue(savedPlan) is { } path ? PlanFile.Read(Path.GetFullPath(path, services.WorkingDirectory)) : null,
                 Reports = reports.Open(parsed, services, await proof.OpenAsync(parsed, session)),

@@ -163,12 +163,15 @@ public abstract record AzurePlatform : ServicePlatform
     public override RedisPlan Plan(string name, RedisArgs args) =>
         PlanOf(name, args.Topology, args.Settings).Complete(base.Plan(name, args));
 
+    internal override bool StatesSize => Sku is not null;
+
     internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan)
     {
         var service = PlanOf(plan.Deployment, topology, settings);
         return base.Describe(topology, settings, plan) with
         {
             DataName = service.ServiceName,
+            ServiceSize = $"{service.SkuName}, {service.SkuReason}",
             Rules = Queries is null ? new PlatformChangeRules() : new AzureChangeRules(service, Queries),
         };
     }

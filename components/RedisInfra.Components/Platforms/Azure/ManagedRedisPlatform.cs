@@ -45,5 +45,7 @@ public sealed record ManagedRedisPlatform : AzurePlatform
     protected override ServiceEndpoint Order(PlatformRequest request) =>
         new ManagedRedisResources(request, PlanOf(request.Name, request.Args.Topology, request.Args.Settings)).Register();
 
+    internal override bool OffersDrill(DrillKind drill) => false;
+
     internal override IServiceReader ReaderOf(AzurePlan plan, Pulumi.InvokeOptions queries) => new ManagedRedisReader((ManagedRedisPlan)plan, queries);
 }

@@ -281,8 +281,6 @@ public sealed record KubernetesPlatform : NodePlatform
 
     internal override bool VerifiesInside => VerificationImage is not null;
 
-    internal override bool AddsDrill => DrillHandover && !VerifiesInside;
-
     internal override bool NeedsPulumi => true;
 
     internal override string LookupNamespace => Namespace;
@@ -367,8 +365,22 @@ public sealed record KubernetesPlatform : NodePlatform
     internal override PlatformAccess? AccessOf(RunningDeployment running) =>
         Cluster is not null && running.Platform == Kind ? KubernetesAccess.Of(Cluster, running) : base.AccessOf(running);
 
-    internal override Task<AppliedDeployment> PrepareVerificationAsync(Redis redis, AppliedDeployment applied, ChangeDetector change) =>
-        KubernetesVerification.PrepareAsync(this, redis, applied, change);
+    internal override bool OffersDrill(DrillKind drill)
+    {
+        var jobLacksRights = VerifiesInside && !DrillPods && PodDrills.SendsSignals(drill);
+        return drill == DrillKind.Restore || (PodDrills.CanRun(drill) && !jobLacksRights);
+    }
+
+    internal override (ImmutableArray<DrillKind> Inside, ImmutableArray<DrillKind> FromHere) DrillsOf(
+        VerificationSettings verification)
+    {
+        // A verification Job may not start the pod of the restore drill.
+        var inJob = KubernetesDrills.Of(this, verification).ToLookup(drill => VerifiesInside && drill != DrillKind.Restore);
+        return ([.. inJob[true]], [.. inJob[false]]);
+    }
+
+    internal override Task<AppliedDeployment> PrepareVerificationAsync(Redis redis, AppliedDeployment applied, DrillSchedule drills) =>
+        KubernetesVerification.PrepareAsync(this, redis, applied, drills);
 
     internal override IEnumerable<SettingError> ValidateProduction(string? consent) => KubernetesProductionRules.Validate(this, consent);
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Pulumi;
-using RedisInfra.Components.Kubernetes;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
@@ -12,7 +10,7 @@ namespace RedisInfra.Components;
 internal static class KubernetesVerification
 {
     /// <summary>Returns the deployment with a gateway to its pods, and with the drills that run from this machine. Does nothing under mocks.</summary>
-    public static async Task<AppliedDeployment> PrepareAsync(KubernetesPlatform platform, Redis redis, AppliedDeployment target, ChangeDetector change)
+    public static async Task<AppliedDeployment> PrepareAsync(KubernetesPlatform platform, Redis redis, AppliedDeployment target, DrillSchedule drills)
     {
         if (redis.Args.Checked?.Update is not { } update)
             return target;
@@ -27,11 +25,8 @@ internal static class KubernetesVerification
         try
         {
             await access.RequirePortForwardAsync(target.Running);
-
-            // A verification Job has already run the drills, but it may not start the pod of the restore drill.
-            var owed = KubernetesDrills.Of(platform, redis.Args.Settings.Verification).Where(drill => !platform.VerifiesInside || drill == DrillKind.Restore);
-            var drills = await AllowedAsync(access, owed, change);
-            return target with { Running = await access.AttachAsync(target.Running), IsVerified = true, Drills = drills };
+            await PostponeForbiddenAsync(access, target.Running.Shape, drills);
+            return drills.ApplyTo(await access.AttachAsync(target.Running)) with { IsVerified = true };
         }
         catch (CommandException e)
         {
@@ -46,22 +41,15 @@ internal static class KubernetesVerification
         }
     }
 
-    private static async Task<ImmutableArray<DrillKind>> AllowedAsync(KubernetesAccess access, IEnumerable<DrillKind> drills, ChangeDetector change)
+    private static async Task PostponeForbiddenAsync(KubernetesAccess access, ExpectedShape shape, DrillSchedule drills)
     {
-        var allowed = ImmutableArray.CreateBuilder<DrillKind>();
-        foreach (var drill in drills.Where(change.Needs))
+        foreach (var drill in drills.Due)
         {
-            if (await PodDrills.FindMissingRightAsync(access, drill) is { } right)
+            if (await PodDrills.FindMissingRightAsync(access, drill, shape) is { } right)
             {
-                change.Postpone(drill);
+                drills.Postpone(drill);
                 Log.Warn($"{access.Name}: the `{WireName.Of(drill)}` drill does not run, because it needs {right}. Grant that right, or remove the drill [drill-not-permitted]");
             }
-            else
-            {
-                allowed.Add(drill);
-            }
         }
-
-        return allowed.ToImmutable();
     }
 }

@@ -5,6 +5,8 @@ namespace RedisInfra.Topology;
 /// <summary>How much memory one data node may use, and what happens when it is full.</summary>
 public sealed record MemorySettings
 {
+    private readonly MemorySize? _limit;
+
     /// <summary>The total memory of one data node. Default 128Mi.</summary>
     /// <remarks>
     /// <para>
@@ -12,7 +14,7 @@ public sealed record MemorySettings
     /// after the service's reserve of 20%.
     /// </para>
     /// </remarks>
-    public MemorySize Limit { get; init; } = MemorySize.Mebibytes(128);
+    public MemorySize Limit { get => _limit ?? MemorySize.Mebibytes(128); init => _limit = value; }
 
     /// <summary>Redis' <c>maxmemory</c>. Default: derived from <see cref="Limit"/>, leaving room for the process, buffers and forks.</summary>
     /// <remarks>
@@ -61,4 +63,6 @@ public sealed record MemorySettings
 
     /// <summary>Whether the policy may evict keys without a TTL, so that a full node still accepts every write.</summary>
     public bool EvictsAnyKey => Policy is EvictionPolicy.AllKeysLru or EvictionPolicy.AllKeysLfu or EvictionPolicy.AllKeysRandom;
+
+    internal bool IsLimitStated => _limit is not null;
 }

@@ -10,6 +10,9 @@ internal sealed class CrashDrill : DrillScript
 {
     public override DrillKind Kind => DrillKind.Crash;
 
+    public override string Effect =>
+        "kills a primary; writes fail until it is replaced or restarted, and the latest may be lost";
+
     public override Fault Faults => Fault.Kill;
 
     public override bool FailsOver => true;

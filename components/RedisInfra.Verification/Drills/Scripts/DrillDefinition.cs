@@ -22,6 +22,9 @@ internal abstract class DrillDefinition
     /// <summary>The drill's name in settings, flags and reports.</summary>
     public string Name => WireName.Of(Kind);
 
+    /// <summary>What the drill does to the nodes and their clients. A preview prints it after the drill's name.</summary>
+    public abstract string Effect { get; }
+
     /// <summary>The faults that the drill injects. It runs only where all of them are available.</summary>
     public abstract Fault Faults { get; }
 

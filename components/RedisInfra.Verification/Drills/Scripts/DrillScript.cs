@@ -6,12 +6,15 @@ namespace RedisInfra.Verification;
 /// <summary>Defines a drill that injects faults, with its steps.</summary>
 internal abstract class DrillScript : DrillDefinition
 {
+    /// <summary>Decides from the plan alone whether the drill suits the deployment.</summary>
+    public Applicability Suits(RunningDeployment deployment) => FailsOver && deployment.Shape.ReplicasPerPrimary == 0
+        ? Applicability.No("there is no replica to take over [no-replica]")
+        : ApplicabilityTo(deployment);
+
     /// <summary>Decides whether the drill suits the deployment, and whether its faults can be injected.</summary>
     public virtual async Task<Applicability> CheckApplicabilityAsync(VerificationContext context, CancellationToken cancellation)
     {
-        if (FailsOver && context.Shape.ReplicasPerPrimary == 0)
-            return Applicability.No("there is no replica to take over [no-replica]");
-        if (ApplicabilityTo(context.Deployment) is { Applies: false } notApplicable)
+        if (Suits(context.Deployment) is { Applies: false } notApplicable)
             return notApplicable;
         return await FaultSupport.CheckAsync(Faults, [.. PossibleTargets(context.Deployment)], context.Commands, cancellation);
     }

@@ -11,6 +11,9 @@ internal sealed class FreezeDrill : DrillScript
 {
     public override DrillKind Kind => DrillKind.Freeze;
 
+    public override string Effect =>
+        "suspends a primary; writes fail until it is replaced, and the latest may be lost";
+
     public override Fault Faults => Fault.Freeze;
 
     public override bool FailsOver => true;

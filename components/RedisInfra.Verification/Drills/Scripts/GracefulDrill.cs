@@ -7,6 +7,9 @@ internal sealed class GracefulDrill : DrillScript
 {
     public override DrillKind Kind => DrillKind.Graceful;
 
+    public override string Effect =>
+        "switches a primary over, usually by restarting it; writes pause, and clients reconnect";
+
     public override Fault Faults => Fault.Switchover;
 
     public override bool FailsOver => true;

@@ -13,6 +13,9 @@ internal sealed class PartitionDrill : DrillScript
 
     public override DrillKind Kind => DrillKind.Partition;
 
+    public override string Effect =>
+        "cuts a primary off; writes fail until it is replaced, and those that it still accepts are lost";
+
     public override Fault Faults => Fault.Partition;
 
     public override bool FailsOver => true;

@@ -10,6 +10,9 @@ internal sealed class RebirthDrill : DrillScript
 {
     public override DrillKind Kind => DrillKind.Rebirth;
 
+    public override string Effect =>
+        "kills a primary and deletes its files; writes fail until it is replaced, and the latest may be lost";
+
     public override Fault Faults => Fault.Rebirth;
 
     public override bool FailsOver => true;

@@ -7,6 +7,9 @@ internal sealed class RestartDrill : DrillScript
 {
     public override DrillKind Kind => DrillKind.Restart;
 
+    public override string Effect =>
+        "kills all nodes; requests fail until the data is loaded, and writes not yet on disk are lost";
+
     public override Fault Faults => Fault.Kill;
 
     public override bool FailsOver => false;

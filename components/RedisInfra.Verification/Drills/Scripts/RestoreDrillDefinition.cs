@@ -7,6 +7,9 @@ internal sealed class RestoreDrillDefinition : DrillDefinition
 {
     public override DrillKind Kind => DrillKind.Restore;
 
+    public override string Effect =>
+        "loads a snapshot into a temporary server, without disturbing clients";
+
     public override Fault Faults => Fault.None;
 
     public override bool FailsOver => false;

@@ -11,6 +11,9 @@ internal sealed class ZoneDrill : DrillScript
 
     public override DrillKind Kind => DrillKind.Zone;
 
+    public override string Effect =>
+        "suspends the nodes of one zone; writes fail until its primaries are replaced, and the latest may be lost";
+
     public override Fault Faults => Fault.Freeze;
 
     public override bool FailsOver => true;

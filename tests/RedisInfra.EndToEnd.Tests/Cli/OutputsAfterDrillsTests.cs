@@ -1,0 +1,46 @@
+namespace RedisInfra.EndToEnd.Tests;
+
+/// <summary>What the preview and the update report agrees with a plain client that has only the outputs.</summary>
+public sealed class OutputsAfterDrillsTests
+{
+    [RedisFact(Effort.Ci)]
+    public async Task Drills_are_announced_and_leave_the_fixed_address_on_the_primary()
+    {
+        await using var project = new TestProject(Stack(cache: "noeviction", other: "noeviction"));
+        MessageAssert.Contains("graceful drill", (await project.Up()).Output);
+        Assert.Equal("OK", await WriteToFirstNodeAsync(project));
+
+        var outputs = await project.Succeeds("outputs");
+        MessageAssert.Contains("cache: REDIS_URL ... SENTINEL_ADDRS ... [fixed-address]", outputs.Error);
+        MessageAssert.Contains("cache.nodes[0].role = primary (planned)", outputs.Output);
+
+        project.WriteStack(Stack(cache: "allkeys-lru", other: "noeviction"));
+        var preview = (await project.Succeeds("preview")).Output;
+        MessageAssert.Contains("graceful drill", preview);
+        Assert.DoesNotContain("not affected", preview, StringComparison.Ordinal);
+
+        var servers = project.ServerIds();
+        project.WriteStack(Stack(cache: "noeviction", other: "allkeys-lru"));
+        Assert.DoesNotContain("graceful drill", (await project.Up()).Output, StringComparison.Ordinal);
+        Assert.Equal(servers, project.ServerIds());
+
+        await project.Succeeds("failover", "--node", "cache-node-1", "--yes");
+        MessageAssert.Contains("[fixed-address]", (await project.Succeeds("verify")).ToString());
+        MessageAssert.Contains("READONLY", await WriteToFirstNodeAsync(project));
+    }
+
+    private static Task<string> WriteToFirstNodeAsync(TestProject project) =>
+        project.RedisCli("cache-node-0", "cache", "SET", "order", "paid");
+
+    private static string Stack(string cache, string other) => $$"""
+        config:
+          redisinfra:verification: { drills: [graceful], budgets: { writeGap: 3m } } # other tests run beside this one
+          redisinfra:defaults: { platform: { kind: local } }
+          redisinfra:deployments:
+            cache:
+              topology: { kind: sentinel, replicas: 1 }
+              networking: { port: 12100, sentinelPort: 12190 }
+              memory: { policy: {{cache}} }
+            other: { topology: { kind: standalone }, networking: { port: 12200 }, memory: { policy: {{other}} } }
+        """;
+}
