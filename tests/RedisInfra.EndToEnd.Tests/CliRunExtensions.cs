@@ -5,10 +5,11 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Runs the CLI in a project directory and reads or asserts the outcome. A failed assertion shows the CLI's output.</summary>
 internal static class CliRunExtensions
 {
-    public static async Task Succeeds(this TestProject project, params string[] arguments)
+    public static async Task<ProcessResult> Succeeds(this TestProject project, params string[] arguments)
     {
         var run = await project.Run(arguments);
         Assert.True(run.ExitCode == 0, run.ToString());
+        return run;
     }
 
     /// <summary>Applies the stack file without drills.</summary>

@@ -7,7 +7,7 @@ public sealed class OutputsAfterDrillsTests
     public async Task Drills_are_announced_and_leave_the_fixed_address_on_the_primary()
     {
         await using var project = new TestProject(Stack(cache: "noeviction", other: "noeviction"));
-        MessageAssert.Contains("graceful drill", (await project.Up()).Output);
+        MessageAssert.Contains("graceful drill", (await project.Succeeds("up")).Output);
         Assert.Equal("OK", await WriteToFirstNodeAsync(project));
 
         var outputs = await project.Succeeds("outputs");
@@ -21,7 +21,7 @@ public sealed class OutputsAfterDrillsTests
 
         var servers = project.ServerIds();
         project.WriteStack(Stack(cache: "noeviction", other: "allkeys-lru"));
-        Assert.DoesNotContain("graceful drill", (await project.Up()).Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("graceful drill", (await project.Succeeds("up")).Output, StringComparison.Ordinal);
         Assert.Equal(servers, project.ServerIds());
 
         await project.Succeeds("failover", "--node", "cache-node-1", "--yes");

@@ -42,7 +42,7 @@ internal sealed class FakeNodes : IRedisNodes
 
     public Task<DateTimeOffset> ReadCertificateExpiryAsync(RunningNode node) => AnswerAsync<DateTimeOffset>(node, ["certificate"]);
 
-    /// <summary>The reply to every command on a raw connection. Default: an error that takes no effect.</summary>
+    /// <summary>The reply on a raw connection, except for the key of a check. Default: an error that takes no effect.</summary>
     public string RawReply { get; set; } = "-ERR fake nodes store nothing";
 
     public Task<IRawConnection> DialAsync(RunningNode node, TimeSpan timeout) => Task.FromResult<IRawConnection>(new FixedReply(RawReply));
@@ -66,7 +66,16 @@ internal sealed class FakeNodes : IRedisNodes
 
     private sealed class FixedReply(string reply) : IRawConnection
     {
-        public Task<string> AskAsync(params string[] words) => Task.FromResult(reply);
+        private string _value = "";
+
+        public Task<string> AskAsync(params string[] words)
+        {
+            if (words is not [_, var key, ..] || !key.StartsWith("redisinfra:check:", StringComparison.Ordinal))
+                return Task.FromResult(reply);
+            if (words is ["SET", _, var value, ..])
+                _value = value;
+            return Task.FromResult(words[0] == "GET" ? $"${_value.Length}" : "+OK");
+        }
 
         public void Dispose()
         {

@@ -1,7 +1,7 @@
-using RedisInfra.Operations;
+using RedisInfra.Stacks;
 using RedisInfra.Topology;
 
-namespace RedisInfra.Stacks.Tests;
+namespace RedisInfra.Cli.Tests.Rendering;
 
 /// <summary>What a preview says about the deployment that will run, and about its drills.</summary>
 public sealed class PreviewOutlineTests
