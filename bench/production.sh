@@ -1,19 +1,30 @@
 #!/bin/sh
-# usage: production.sh [sentinel|cluster MEBIBYTES]
-# Fills the deployments of Pulumi.prod.yaml on this machine, and changes them under a steady writer. Fails if a step fails or
-# loses a write. Without arguments it runs both, at full size and at a tenth of it, which needs 16 GiB of memory and 40 GB of disk.
+# usage: production.sh [changes|kill] [sentinel|cluster MEBIBYTES]
+# Fills the deployments of Pulumi.prod.yaml on this machine, and runs two cases under a steady writer:
+#   changes   changes the deployment, and fails if a step fails or loses a write
+#   kill      kills a primary that returns at once: without and with failover.fast, and then as plain Redis
+# By default it runs both deployments, at full size and at a tenth of it, which needs 16 GiB of memory and 40 GB of disk.
+# If REDISINFRA_TEST_CLI names a redisinfra.dll, it measures that CLI and builds nothing, so the tests must be built already.
 set -eu
 cd "$(dirname "$0")/.."
+case ${1:-} in
+  changes) tests=A_full_busy && shift ;;
+  kill) tests=A_killed && shift ;;
+  *) tests='A_full_busy A_killed' ;;
+esac
 case $#:${1:-} in
   0: | 2:sentinel | 2:cluster) ;;
-  *) echo "usage: production.sh [sentinel|cluster MEBIBYTES]" >&2 && exit 2 ;;
+  *) echo "usage: production.sh [changes|kill] [sentinel|cluster MEBIBYTES]" >&2 && exit 2 ;;
 esac
 
 project=tests/RedisInfra.EndToEnd.Tests
 sh build/prerequisites.sh prometheus-redis-exporter ip
-sh build/packages.sh
-sh build/cli.sh
-dotnet build "$project" -v quiet --nologo >&2
+if [ -z "${REDISINFRA_TEST_CLI:-}" ]; then
+  sh build/packages.sh
+  sh build/cli.sh
+  dotnet build "$project" -v quiet --nologo >&2
+fi
+cli=$(realpath -e "${REDISINFRA_TEST_CLI:-artifacts/command/redisinfra.dll}")
 
 table=$(mktemp)
 trap 'rm -f "$table"' EXIT
@@ -21,9 +32,10 @@ tail --follow --pid $$ "$table" &
 
 # measure TOPOLOGY MEBIBYTES
 measure() {
-  CI=true THOROUGH=true REDISINFRA_TEST_CLI=$PWD/artifacts/command/redisinfra.dll \
-    REDISINFRA_BENCH_LIMIT=${2}Mi REDISINFRA_BENCH_TABLE=$table \
-    sh build/server.sh default sh build/tests.sh "$project" --filter "ProductionTests.A_full_busy_$1" >&2
+  for test in $tests; do
+    CI=true THOROUGH=true REDISINFRA_TEST_CLI=$cli REDISINFRA_BENCH_LIMIT=${2}Mi REDISINFRA_BENCH_TABLE=$table \
+      sh build/server.sh default sh build/tests.sh "$project" --filter "ProductionTests.${test}_$1" >&2
+  done
 }
 
 if [ $# -gt 0 ]; then

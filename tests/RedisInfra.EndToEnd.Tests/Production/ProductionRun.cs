@@ -39,7 +39,7 @@ internal sealed class ProductionRun(TestProject project, string deployment, Stea
         |---|---|---|---|---|
         """);
 
-    private static Task PrintAsync(string text) =>
+    public static Task PrintAsync(string text) =>
         ProductionScale.Table is { } file ? File.AppendAllLinesAsync(file, [text]) : Task.CompletedTask;
 
     private async Task<(ProcessResult Result, double Seconds, PeakMemory? Memory)> MeasureAsync(string name, string[] command)

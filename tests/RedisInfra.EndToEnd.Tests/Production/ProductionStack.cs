@@ -48,6 +48,8 @@ internal sealed class ProductionStack
 
     public void ChangeStartupDirective() => _settings["redis"] = new JsonObject { ["tcp-backlog"] = 512 };
 
+    public void EnableFastFailover() => _settings["failover"] = new JsonObject { ["fast"] = true };
+
     public void AddReplica() => Increase(ReplicasSetting);
 
     public void AddShard() => Increase("shards");

@@ -11,14 +11,41 @@ public sealed class ProductionTests
     [RedisFact(Effort.Thorough, "prometheus-redis-exporter")]
     public Task A_full_busy_cluster_is_changed_without_losing_a_write() => RunAsync("events");
 
+    [RedisFact(Effort.Thorough, "prometheus-redis-exporter")]
+    public Task A_killed_sentinel_primary_returns_at_once() => KillAsync("sessions");
+
+    [RedisFact(Effort.Thorough, "prometheus-redis-exporter")]
+    public Task A_killed_cluster_primary_returns_at_once() => KillAsync("events");
+
+    private static async Task KillAsync(string deployment)
+    {
+        var stack = new ProductionStack(deployment);
+        await using var project = new TestProject(stack.Yaml);
+        using var bulk = await DeployAsync(project, deployment);
+        var data = await PlanDataAsync(project);
+        await data.FillAsync(bulk.Database);
+        await data.MakeRoomForWritesAsync(bulk.Database);
+
+        using var application = await HostedClient.ConnectAsync(project, deployment);
+        await using var writer = new SteadyWriter(application.Database);
+        var primary = new ReturningPrimary(project, deployment, writer, application);
+        await primary.PrintHeadingAsync(data.KeyCount);
+        await primary.MeasureAsync("RedisInfra");
+
+        stack.EnableFastFailover();
+        project.WriteStack(stack.Yaml);
+        await project.Succeeds("up", "--yes", "--skip-drills");
+        await primary.MeasureAsync("RedisInfra with `failover.fast`");
+
+        await primary.RemoveScriptsAsync();
+        await primary.MeasureAsync("Plain Redis");
+    }
+
     private static async Task RunAsync(string deployment)
     {
         var stack = new ProductionStack(deployment);
         await using var project = new TestProject(stack.Yaml);
-        if (ProductionScale.IsScaledDown)
-            SlowServer.Install(project);
-        await project.Up();
-        using var bulk = await HostedClient.ConnectAsync(project, deployment, options => options.AsyncTimeout = 60_000);
+        using var bulk = await DeployAsync(project, deployment);
         var data = await PlanDataAsync(project);
         await data.FillAsync(bulk.Database);
         await project.Succeeds("verify");
@@ -58,6 +85,15 @@ public sealed class ProductionTests
 
         await run.RestoreAsync();
         await data.AssertIntactAsync(bulk.Database);
+    }
+
+    /// <returns>A client that waits long enough for bulk requests.</returns>
+    private static async Task<HostedClient> DeployAsync(TestProject project, string deployment)
+    {
+        if (ProductionScale.IsScaledDown)
+            SlowServer.Install(project);
+        await project.Up();
+        return await HostedClient.ConnectAsync(project, deployment, options => options.AsyncTimeout = 60_000);
     }
 
     private static async Task AssertLoadsSlowlyAsync(TestProject project, string deployment, string node) => Assert.EndsWith(
