@@ -9,6 +9,7 @@ internal sealed class CompareCommand : Command
 {
     private readonly Argument<int[]> _seeds = new("seeds") { Arity = ArgumentArity.OneOrMore };
     private readonly Option<bool> _tell = new("--tell") { Description = "Print the histories without running them" };
+    private readonly Option<bool> _large = new("--large") { Description = "Run the histories with slow loads, saves and syncs" };
     private readonly Option<int?> _step = new("--step") { Description = "Interrupt hand-overs at this step" };
 
     private readonly Option<string[]> _settings = new("--setting")
@@ -34,10 +35,10 @@ internal sealed class CompareCommand : Command
     };
 
     public CompareCommand()
-        : base("compare", "Runs each seed with and without the node scripts, and fails if they erase writes that plain Redis keeps")
+        : base("compare", "Runs each seed with and without the node scripts, and fails if they do worse than plain Redis")
     {
         Add(_seeds);
-        foreach (var option in new Option[] { _tell, _step, _settings, _parallel, _cli.AcceptExistingOnly(), _output })
+        foreach (var option in new Option[] { _tell, _large, _step, _settings, _parallel, _cli.AcceptExistingOnly(), _output })
             Add(option);
         SetAction((parsed, _) => RunAsync(parsed));
     }
@@ -49,9 +50,12 @@ internal sealed class CompareCommand : Command
         var parallel = parsed.GetValue(_parallel);
         if (seeds.Min() < 0 || step < 1 || parallel < 1)
             return Refuse("a seed must be at least 0, and --step and --parallel at least 1");
+        var series = new Series(parsed.GetValue(_large), step);
+        if (series is { IsLarge: true, Step: not null })
+            return Refuse("--step does not apply to --large, whose histories interrupt no hand-over");
         if (parsed.GetValue(_tell))
         {
-            seeds.ForEach(seed => Console.WriteLine($"seed {seed}, {new History(seed, step)}"));
+            seeds.ForEach(seed => Console.WriteLine($"seed {seed}, {series.HistoryOf(seed)}"));
             return 0;
         }
 
@@ -59,7 +63,7 @@ internal sealed class CompareCommand : Command
             return Refuse("compare needs root on Linux, because each node runs in a group of its own");
         var output = parsed.GetValue(_output) ?? Directory.CreateTempSubdirectory("redisinfra-compare-").FullName;
         var cli = parsed.GetRequiredValue(_cli).FullName;
-        await using var comparison = new Comparison(cli, parsed.GetValue(_settings) ?? [], step, output);
+        await using var comparison = new Comparison(cli, series.AddDefaults(parsed.GetValue(_settings) ?? []), series, output);
         try
         {
             return await comparison.RunAsync(seeds, parallel) ? 0 : 1;

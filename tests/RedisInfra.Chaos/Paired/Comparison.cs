@@ -5,9 +5,9 @@ using System.Text.Json;
 namespace RedisInfra.Chaos.Paired;
 
 /// <summary>Runs seeds with and without the scripts. It stores each pair, so that an interrupted comparison resumes.</summary>
-internal sealed class Comparison(string cli, IReadOnlyList<string> settings, int? step, string output) : IAsyncDisposable
+internal sealed class Comparison(string cli, IReadOnlyList<string> settings, Series series, string output) : IAsyncDisposable
 {
-    /// <summary>Redis' elections are random, so plain Redis must keep the writes in this many runs before a seed fails.</summary>
+    /// <summary>Redis' elections are random, so plain Redis must do better in this many runs before a seed fails.</summary>
     private const int PlainRuns = 3;
 
     private readonly Dictionary<Shape, Template> _templates = [];
@@ -46,7 +46,7 @@ internal sealed class Comparison(string cli, IReadOnlyList<string> settings, int
             await File.WriteAllTextAsync($"{PairFile(seed)}.new", JsonSerializer.Serialize(pair));
             File.Move($"{PairFile(seed)}.new", PairFile(seed));
             var plain = string.Concat(pair.Plain.Select(outcome => $"\n  plain: {outcome}"));
-            Console.WriteLine($"seed {seed}, {new History(seed, step)}\n  ours:  {pair.Ours}{plain}");
+            Console.WriteLine($"seed {seed}, {series.HistoryOf(seed)}\n  ours:  {pair.Ours}{plain}");
         }
         catch (ScenarioFailedException e)
         {
@@ -57,7 +57,7 @@ internal sealed class Comparison(string cli, IReadOnlyList<string> settings, int
     private async Task<Pair> RunPairAsync(int seed)
     {
         var template = _templates[Shape.Of(seed)];
-        RunRequest Side(string name) => new(seed, step, HasScripts: name == "ours", Path.Combine(_directory, $"{seed}", name));
+        RunRequest Side(string name) => new(seed, series, HasScripts: name == "ours", Path.Combine(_directory, $"{seed}", name));
 
         var sides = await Task.WhenAll(template.RunAsync(Side("ours")), template.RunAsync(Side("plain")));
         var pair = new Pair(seed, sides[0], [sides[1]]);
@@ -97,7 +97,7 @@ internal sealed class Comparison(string cli, IReadOnlyList<string> settings, int
         foreach (var assembly in product.Append(typeof(Comparison).Assembly.Location))
             hash.AppendData(await File.ReadAllBytesAsync(assembly));
         var server = await Tool.RunCheckedAsync("redis-server", "--version");
-        hash.AppendData(Encoding.UTF8.GetBytes($"{server} {step} {string.Join('\n', settings)}"));
+        hash.AppendData(Encoding.UTF8.GetBytes($"{server} {series} {string.Join('\n', settings)}"));
         return Convert.ToHexStringLower(hash.GetHashAndReset())[..8];
     }
 }

@@ -17,12 +17,14 @@ internal sealed class HistoryRun(Shard shard, RunRequest run)
     public static async Task<int> RunAsync(string requestJson)
     {
         var request = JsonSerializer.Deserialize<RunRequest>(requestJson)!;
-        var history = new History(request.Seed, request.Step);
+        var history = request.Series.HistoryOf(request.Seed);
         var nodes =
             from home in Directory.GetDirectories(Path.GetFullPath(Template.NodesDirectory)).Order(StringComparer.Ordinal)
             where File.Exists(Path.Combine(home, "conf", "node.env"))
             select new StageNode(home, request);
         await Partition.InstallAsync(nodes.Select(node => node.Port));
+        if (request.Series.IsLarge)
+            await LargeData.ConfigureAsync(nodes);
         var shard = await Shard.StartAsync([.. nodes], history.Shape, request.HasScripts);
         var outcome = await new HistoryRun(shard, request).PlayAsync(history);
         await File.WriteAllTextAsync(request.OutcomeFile, JsonSerializer.Serialize(outcome));
@@ -35,6 +37,10 @@ internal sealed class HistoryRun(Shard shard, RunRequest run)
         var watching = Task.WhenAll(_voters.RunAsync(stop.Token), _writer.RunAsync(stop.Token));
         if (!await AwaitHealthAsync(stableSeconds: 0))
             throw new ScenarioFailedException("the shard was not healthy before the first fault");
+
+        if (run.Series.IsLarge)
+            await LargeData.FillAsync(shard);
+        var detectionSeconds = await shard.ReadDetectionSecondsAsync();
 
         var began = Timeline.Seconds;
         var stage = new Stage(shard, _voters, _writer, run);
@@ -51,7 +57,12 @@ internal sealed class HistoryRun(Shard shard, RunRequest run)
         await watching;
         var writes = await CheckWritesAsync(hasRecovered);
         var outcome = Outcome.Of([.. writes.Where(write => write.At >= began)], history.Events.Count, began, ended);
-        return outcome with { HasRecovered = hasRecovered, HasInterruptedHandover = stage.HasInterruptedHandover };
+        return outcome with
+        {
+            HasRecovered = hasRecovered,
+            HasInterruptedHandover = stage.HasInterruptedHandover,
+            DetectionSeconds = detectionSeconds,
+        };
     }
 
     private Task<bool> AwaitHealthAsync(int stableSeconds)

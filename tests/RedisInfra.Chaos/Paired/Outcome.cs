@@ -14,6 +14,9 @@ internal sealed record Outcome(
 
     public bool HasInterruptedHandover { get; init; }
 
+    /// <summary>How long the voters let a primary be silent.</summary>
+    public double DetectionSeconds { get; init; }
+
     public static Outcome Of(IReadOnlyList<Write> writes, int events, double began, double ended)
     {
         var byEvent = writes.Where(write => write.IsByVotersPrimary).ToLookup(write => write.Event);

@@ -17,6 +17,11 @@ internal sealed record Pair(int Seed, Outcome Ours, IReadOnlyList<Outcome> Plain
                 yield return $"erased {erased} writes of event {index} that plain Redis keeps";
         }
 
+        // Lost writes do not end an outage, so plain Redis gains nothing from writes that it accepts and then loses.
+        var plainOutage = Plain.Max(plain => plain.OutageSeconds);
+        if (Ours.OutageSeconds > plainOutage + Ours.DetectionSeconds)
+            yield return $"had an outage of {Ours.OutageSeconds:0.0} s, and plain Redis at most {plainOutage:0.0} s";
+
         if (!Ours.HasRecovered && Plain.All(plain => plain.HasRecovered))
             yield return "did not recover, although plain Redis does";
     }

@@ -1,8 +1,7 @@
 namespace RedisInfra.Chaos.Paired;
 
 /// <summary>Asks a child process to run one side of a seed.</summary>
-/// <param name="Step">The step at which to interrupt a hand-over, or null for the seed's own.</param>
-internal sealed record RunRequest(int Seed, int? Step, bool HasScripts, string LogDirectory)
+internal sealed record RunRequest(int Seed, Series Series, bool HasScripts, string LogDirectory)
 {
     /// <summary>The environment variable that holds the request as JSON, and makes the program such a child.</summary>
     public const string Variable = "REDISINFRA_CHAOS_RUN";

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace RedisInfra.Chaos.Paired;
 
 /// <summary>The shard that a history writes to, with the roles before the first fault. In a cluster it owns slot 0.</summary>
@@ -55,6 +57,16 @@ internal sealed record Shard(IReadOnlyList<StageNode> Nodes, IReadOnlyList<Stage
         return views.All(view => view.Contains($"\nport\n{primary}\n") && !view.Contains("failover_in_progress"));
     }
 
+    public async Task<double> ReadDetectionSecondsAsync()
+    {
+        var (command, name) = Voters[0].Files.IsSentinel
+            ? ("SENTINEL MASTER mymaster", "down-after-milliseconds")
+            : ("CONFIG GET cluster-node-timeout", "cluster-node-timeout");
+        var reply = await Voters[0].Link.AskAsync(command);
+        var milliseconds = reply.Split('\n').SkipWhile(line => line != name).ElementAt(1);
+        return double.Parse(milliseconds, CultureInfo.InvariantCulture) / 1000;
+    }
+
     private static bool IsEligible(string info) => info.Contains("master_link_status:up") && !info.Contains("priority:0");
 
     private static int LinkedReplicas(string reply) => reply.AsSpan().Count("master-link-status\nok");
@@ -72,7 +84,8 @@ internal sealed record Shard(IReadOnlyList<StageNode> Nodes, IReadOnlyList<Stage
         return found;
     }
 
-    private static async Task ExpectAsync(IEnumerable<StageNode> nodes, string command, Func<string, bool> isReady)
+    /// <summary>Waits for each node to give such a reply, and ends the run if it does not.</summary>
+    public static async Task ExpectAsync(IEnumerable<StageNode> nodes, string command, Func<string, bool> isReady)
     {
         foreach (var node in nodes)
         {

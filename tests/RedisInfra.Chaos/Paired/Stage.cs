@@ -7,6 +7,7 @@ internal sealed class Stage(Shard shard, VoterWatch voters, ShardWriter writer, 
     private const int ElectionSeconds = 12;
 
     private readonly Partition _partition = new();
+    private readonly Saturation _saturation = new();
 
     /// <summary>Whether a fault came at its step, and not only after the hand-over.</summary>
     public bool HasInterruptedHandover { get; private set; }
@@ -17,14 +18,38 @@ internal sealed class Stage(Shard shard, VoterWatch voters, ShardWriter writer, 
 
     public Task RecoverAsync(Role role) => RecoverAsync(Find(role));
 
-    public Task RecoverAllAsync() => Task.WhenAll(shard.Nodes.Concat(shard.Voters).Select(RecoverAsync));
+    public Task RecoverAllAsync() =>
+        Task.WhenAll([_saturation.EndAsync(), .. shard.Nodes.Concat(shard.Voters).Select(RecoverAsync)]);
+
+    public async Task KillAndRestartAsync(IEnumerable<Role> roles)
+    {
+        var nodes = roles.Select(Find).ToList();
+        await Task.WhenAll(nodes.Select(node => InjectAsync(Fault.KillNode, node)));
+        await Task.WhenAll(nodes.Select(node => node.StartAsync()));
+    }
+
+    public Task SaturatePrimaryAsync() => _saturation.BeginAsync(Find(Role.Primary));
+
+    public Task FollowPrimaryAsync() => Follower.AttachAsync(Find(Role.Primary), run.LogDirectory);
+
+    /// <summary>Begins an orderly stop of the primary, and waits for a successor. The old primary may still be saving then.</summary>
+    public async Task ReplacePrimaryAsync()
+    {
+        if (run.SwitchesOver)
+            await SwitchOverAsync();
+        var primary = Find(Role.Primary);
+        var stopping = primary.StopAsync();
+        await Timeline.WaitAsync(double.PositiveInfinity, () => stopping.IsCompleted || voters.Primary != primary.Port);
+        await AwaitPrimaryAsync();
+    }
 
     /// <summary>Waits until the voters' primary accepts writes on their side of any partition, if it soon does.</summary>
     public Task AwaitPrimaryAsync()
     {
         var began = Timeline.Seconds;
         bool IsServing(int primary) => !_partition.IsCutOff(primary) && writer.HasAcceptedSince(primary, began);
-        return Timeline.WaitAsync(ElectionSeconds, () => IsServing(voters.Primary));
+        var limit = ElectionSeconds + (run.Series.IsLarge ? LargeData.SyncSeconds : 0);
+        return Timeline.WaitAsync(limit, () => IsServing(voters.Primary));
     }
 
     /// <summary>Writes more than a paused replica's socket holds, so that later writes stay on the primary.</summary>
@@ -99,7 +124,7 @@ internal sealed class Stage(Shard shard, VoterWatch voters, ShardWriter writer, 
         await node.StartAsync();
     }
 
-    private StageNode Find(Role role) => role switch
+    public StageNode Find(Role role) => role switch
     {
         Role.Primary => shard.Nodes[0],
         Role.FirstReplica => shard.Nodes[1],

@@ -28,6 +28,27 @@ internal sealed class StageNode(string home, RunRequest run)
     public Task ResetManagedDirectivesAsync() =>
         File.AppendAllLinesAsync(Configuration, ["min-replicas-to-write 0", "replica-priority 100"]);
 
+    /// <summary>Adds directives that the settings do not accept, for every start with or without the scripts.</summary>
+    public async Task AddDirectivesAsync(IReadOnlyList<string> directives)
+    {
+        foreach (var file in new[] { Configuration, Path.Combine(home, "conf", "redis.conf") })
+            await File.WriteAllLinesAsync(file, [.. directives, .. await File.ReadAllLinesAsync(file)]);
+    }
+
+    public Task AwaitSyncAsync() => AwaitInfoAsync("master_link_status:up");
+
+    /// <summary>Waits until a rollout may go on. The scripts decide that themselves, and plain Redis waits for its AOF.</summary>
+    public async Task AwaitReadyAsync()
+    {
+        await AwaitSyncAsync();
+        if (run.HasScripts)
+            await RunVerbAsync("await-ready");
+        else
+            await AwaitRewriteAsync();
+    }
+
+    public Task AwaitRewriteAsync() => AwaitInfoAsync("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0");
+
     /// <summary>Waits for a stop that has begun, and then starts the node unless it is running.</summary>
     public async Task StartAsync()
     {
@@ -62,15 +83,21 @@ internal sealed class StageNode(string home, RunRequest run)
     private async Task RunStopAsync()
     {
         if (run.HasScripts)
-        {
-            var stop = await LaunchAsync($"NODE_HOME={home}", "SAVES_ON_STOP=yes", "sh", Script("node.sh"), "stop");
-            await Timeline.WaitAsync(GraceSeconds, () => !IsAlive(stop));
-        }
+            await RunVerbAsync("stop");
 
         Signal(SigTerm, pid => pid == _server);
         await Timeline.WaitAsync(GraceSeconds, () => !IsAlive(_server));
         await KillAsync();
         Timeline.Log($"{Port} has stopped");
+    }
+
+    private Task AwaitInfoAsync(params string[] fields) =>
+        Shard.ExpectAsync([this], "INFO replication persistence", info => fields.All(info.Contains));
+
+    private async Task RunVerbAsync(string verb)
+    {
+        var script = await LaunchAsync($"NODE_HOME={home}", "SAVES_ON_STOP=yes", "sh", Script("node.sh"), verb);
+        await Timeline.WaitAsync(GraceSeconds, () => !IsAlive(script));
     }
 
     private async Task<int> LaunchAsync(params string[] command)

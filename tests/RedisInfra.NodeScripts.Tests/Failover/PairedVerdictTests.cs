@@ -40,6 +40,30 @@ public sealed class PairedVerdictTests
         Assert.Empty(new Pair(0, stuck, [stuck]).Failures());
     }
 
+    [Theory]
+    [InlineData(41, 13, 13, true)]
+    [InlineData(18, 13, 13, false)]
+    [InlineData(20, 13, 16, false)]
+    public void An_outage_fails_if_it_exceeds_every_run_of_plain_Redis_by_the_detection_time(
+        int ours, int plain, int repeated, bool fails)
+    {
+        static Outcome Outage(int seconds) => Run() with { OutageSeconds = seconds, DetectionSeconds = 5 };
+
+        Assert.Equal(fails, new Pair(0, Outage(ours), [Outage(plain), Outage(repeated)]).Failures().Any());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_outage_is_excused_if_plain_Redis_loses_the_writes_of_that_time(bool isLost)
+    {
+        var writes = Writes(node: 1, from: 0, to: 30).Select(w => w with { IsLost = isLost && w.At is > 5 and < 25 });
+        var plain = Outcome.Of([.. writes], events: 1, began: 0, ended: 30);
+        var ours = Run() with { OutageSeconds = 20, DetectionSeconds = 5 };
+
+        Assert.Equal(!isLost, new Pair(0, ours, [plain]).Failures().Any());
+    }
+
     [Fact]
     public void Lost_writes_do_not_end_an_outage()
     {
