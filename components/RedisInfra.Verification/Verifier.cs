@@ -69,10 +69,10 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
         if (DrillDefinition.Of(kind) is not DrillScript)
             return new() { Name = WireName.Of(kind), Status = VerificationStatus.NotApplicable, Detail = "no backup can be taken from here" };
         using var nodes = new RedisNodes(deployment, time);
-        var budget = BudgetOf(deployment, kind);
         if (deployment.Service is not null)
-            return await new ServiceDrill(CreateContext(deployment, nodes), kind, budget, time).RunAsync(cancellation);
-        return await new Drill(CreateContext(deployment, nodes), kind, budget, _pause, time).RunAsync(cancellation);
+            return await new ServiceDrill(CreateContext(deployment, nodes), kind, BudgetOf(deployment, kind), time).RunAsync(cancellation);
+        var drill = new Drill(CreateContext(deployment, nodes), kind, ConfiguredBudgetOf(deployment, kind), _pause, time) { HasRealClock = true };
+        return await drill.RunAsync(cancellation);
     }
 
     /// <summary>Describes the deployment from its plan and from the nodes that answer.</summary>
@@ -166,7 +166,9 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     }
 
     internal DrillBudget BudgetOf(RunningDeployment deployment, DrillKind kind) =>
-        (budgets ?? deployment.Budgets).Of(kind).OrDefault(deployment, kind);
+        ConfiguredBudgetOf(deployment, kind).OrDefault(deployment, kind);
+
+    private DrillBudget ConfiguredBudgetOf(RunningDeployment deployment, DrillKind kind) => (budgets ?? deployment.Budgets).Of(kind);
 
     private INodeCommands CommandsOf(RunningDeployment deployment) => commands ?? new ShellCommands(time).For(deployment);
 

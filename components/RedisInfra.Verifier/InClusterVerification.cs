@@ -41,14 +41,21 @@ internal static class InClusterVerification
         {
             progress.Report($"running the {WireName.Of(kind)} drill");
             var drill = await verifier.DrillAsync(deployment, kind, stop);
-            failed |= Report(deployment, drill.Name, drill.Status, drill.WriteGapMs is { } gap
-                ? $"{drill.Detail}; write gap {gap:0} ms, {drill.TotalLost} of {drill.TotalAcknowledged} acknowledged writes lost"
-                : drill.Detail);
+            failed |= Report(deployment, drill.Name, drill.Status, DetailOf(drill));
         }
 
         if (!failed && !drills.IsEmpty)
             failed = Report(deployment, await verifier.CheckOutputsAsync(deployment, stop));
         return failed ? 1 : 0;
+    }
+
+    private static string DetailOf(DrillResult drill)
+    {
+        var detail = string.Join("; warning: ", [drill.Detail, .. drill.Warnings ?? []]);
+        if (drill.WriteGapMs is not { } gap)
+            return detail;
+        var limit = DrillNumber.WriteGap.LimitIn(drill);
+        return $"{detail}; write gap {gap:0} ms (limit {limit:0} ms), {drill.TotalLost} of {drill.TotalAcknowledged} acknowledged writes lost";
     }
 
     private static Task<ImmutableArray<CheckResult>> CheckAsync(Verification.Verifier verifier, RunningDeployment deployment, CancellationToken stop) =>

@@ -50,6 +50,9 @@ internal static class DisplayText
 
     public static string Of(DrillNumber number, double? value) => ResultText.Of(number, value);
 
+    public static string TitleOf(VerificationReport report) =>
+        report.Stack is null ? "Redis verification" : $"Redis verification of stack {report.Stack}";
+
     /// <summary>Formats a measurement with its unit, or as <c>-</c> if it was not measured.</summary>
     public static string Of(WorkloadNumber number, WorkloadResult result) =>
         number.Of(result) is { } v ? v.ToString("#,0.#", CultureInfo.InvariantCulture) + number.Unit : "-";

@@ -25,6 +25,7 @@ internal static class JUnitReport
         var facts = deployment.Facts;
         var properties = Properties(
         [
+            ("stack", report.Stack),
             ("topology", facts?.Topology),
             ("platform", facts?.Platform),
             ("route", facts?.Route),
@@ -37,8 +38,11 @@ internal static class JUnitReport
     private static XElement Run(string deployment, DrillSummary summary, DrillResult run, int number)
     {
         var name = summary.IsRepeated ? string.Create(CultureInfo.InvariantCulture, $"{summary.Name} {number} of {summary.Runs.Length}") : summary.Name;
-        var drill = Case(deployment, "drills", name, run.Status, run.Detail, ResultText.LossOf(run));
-        drill.AddFirst(Properties(DrillNumber.All.Select(n => (n.Name, n.Of(run)?.ToString(CultureInfo.InvariantCulture)))));
+        string?[] warnings = [ResultText.LossOf(run), .. run.Warnings ?? []];
+        var warning = string.Join('\n', warnings.OfType<string>());
+        var drill = Case(deployment, "drills", name, run.Status, run.Detail, warning.Length > 0 ? warning : null);
+        var figures = DrillNumber.All.SelectMany(n => new (string Name, double? Value)[] { (n.Name, n.Of(run)), ($"{n.Name}.limit", n.LimitIn(run)) });
+        drill.AddFirst(Properties(figures.Select(figure => (figure.Name, figure.Value?.ToString(CultureInfo.InvariantCulture)))));
         return drill;
     }
 

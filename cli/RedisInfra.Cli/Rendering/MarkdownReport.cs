@@ -16,7 +16,8 @@ internal static class MarkdownReport
     public static string Write(VerificationReport report)
     {
         var text = new StringBuilder();
-        text.AppendLine($"## {(report.Passed ? "✅ Redis verification passed" : "❌ Redis verification failed")}");
+        var title = MarkdownText.Escaped(DisplayText.TitleOf(report));
+        text.AppendLine(report.Passed ? $"## ✅ {title} passed" : $"## ❌ {title} failed");
         foreach (var (name, deployment) in report.Deployments)
         {
             text.AppendLine().AppendLine($"### {MarkdownText.Escaped(name)}");
@@ -46,7 +47,8 @@ internal static class MarkdownReport
     private static void AppendDrills(StringBuilder text, DeploymentReport deployment)
     {
         var drills = DrillSummary.Of(deployment);
-        var numbers = s_numbers.Where(n => drills.Any(d => d.Of(n) is not null)).ToList();
+        bool IsShown(DrillNumber n) => drills.Any(d => d.LimitOf(n) is not null || (s_numbers.Contains(n) && d.Of(n) is not null));
+        var numbers = DrillNumber.All.Where(IsShown).ToList();
         if (drills.IsEmpty)
             return;
         text.AppendLine();
@@ -56,6 +58,8 @@ internal static class MarkdownReport
             MarkdownText.Row(text, [MarkdownText.Escaped(drill.Name), Outcome(drill), .. numbers.Select(n => Cell(drill, n))]);
         if (drills.Any(d => d.IsRepeated))
             text.AppendLine().AppendLine("Repeated drills show the median, with the maximum in parentheses.");
+        foreach (var warning in deployment.DrillWarnings)
+            text.AppendLine().AppendLine($"Warning: {MarkdownText.Escaped(warning)}");
     }
 
     private static void AppendWorkloads(StringBuilder text, ImmutableArray<WorkloadResult> workloads)
@@ -86,7 +90,8 @@ internal static class MarkdownReport
         if (drill.Of(number) is not { } spread)
             return "-";
         var median = DisplayText.Of(number, spread.Median);
-        return drill.IsRepeated ? $"{median} ({DisplayText.Of(number, spread.Max)})" : median;
+        var figure = drill.IsRepeated ? $"{median} ({DisplayText.Of(number, spread.Max)})" : median;
+        return figure + ResultText.LimitSuffix(number, drill.LimitOf(number));
     }
 
     private static void AppendChecks(StringBuilder text, DeploymentReport deployment)

@@ -15,6 +15,8 @@ internal static class ReportText
 
     public static void Write(IAnsiConsole console, VerificationReport report)
     {
+        if (report.Stack is not null)
+            console.WriteLine(DisplayText.TitleOf(report));
         console.Write(ChecksAndDrills(report));
         if (report.Deployments.Values.Any(d => !d.Workloads.IsEmpty))
             console.Write(Workloads(report));
@@ -33,7 +35,7 @@ internal static class ReportText
         {
             table.AddRow([new Text(name), new Text(Checks(deployment)), Status(Worst(deployment.Checks.Select(c => c.Status)))]);
             foreach (var drill in deployment.Drills)
-                table.AddRow([new Text(name), new Text(drill.Name), Status(drill.Status), .. Numbers(n => n.Of(drill))]);
+                AddDrill(table, name, drill);
             foreach (var drill in DrillSummary.Of(deployment).Where(s => s.IsRepeated))
             {
                 table.AddRow([new Text(name), new Text($"{drill.Name} median"), PassedCount(drill), .. Numbers(n => drill.Of(n)?.Median)]);
@@ -42,6 +44,14 @@ internal static class ReportText
         }
 
         return table;
+    }
+
+    private static void AddDrill(Table table, string deployment, DrillResult drill)
+    {
+        var status = drill.Inconclusive is true ? new Markup("[yellow]inconclusive[/]") : Status(drill.Status);
+        table.AddRow([new Text(deployment), new Text(drill.Name), status, .. Numbers(n => n.Of(drill))]);
+        if (drill.Limits is { IsEmpty: false })
+            table.AddRow([Text.Empty, Text.Empty, new Text("limit"), .. Numbers(n => n.LimitIn(drill))]);
     }
 
     private static Table Workloads(VerificationReport report)
@@ -69,6 +79,8 @@ internal static class ReportText
             console.WriteLine($"failed: {name}: {failed}: {detail}");
         foreach (var check in deployment.Checks.Where(c => c.Warning is not null))
             console.WriteLine($"warning: {name}: {check.Name}: {check.Warning}");
+        foreach (var warning in deployment.DrillWarnings)
+            console.WriteLine($"warning: {name}: {warning}");
         foreach (var waiver in deployment.Facts?.WaiverNotes ?? [])
             console.WriteLine($"note: {name}: {waiver}");
         var skippedDrills = deployment.Drills.Where(d => d.Status == VerificationStatus.NotApplicable);

@@ -31,7 +31,7 @@ internal static class SwitchoverCosts
         {
             foreach (var drill in result.Drills)
             {
-                if (drill.Name == WireName.Of(DrillKind.Graceful) && drill.WriteGapMs is { } gapMs)
+                if (drill.Name == WireName.Of(DrillKind.Graceful) && drill is { WriteGapMs: { } gapMs, Inconclusive: not true })
                     measured.Add((name, gapMs));
             }
         }

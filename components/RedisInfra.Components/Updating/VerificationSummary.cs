@@ -51,6 +51,8 @@ internal static class VerificationSummary
                 Log.Warn($"{name} is not verified, and its drills run in the next update that reaches it: {reason} [not-verified]");
             foreach (var check in deployment.Checks.Where(c => c.Warning is not null))
                 Log.Warn($"{name}: {check.Name}: {check.Warning}");
+            foreach (var warning in deployment.DrillWarnings)
+                Log.Warn($"{name}: {warning}");
             foreach (var waiver in deployment.Facts?.WaiverNotes ?? [])
                 Log.Info($"{name}: {waiver}");
             if (deployment.Facts?.RouteNote is { } note && !(deployment.Drills.IsEmpty && deployment.Workloads.IsEmpty))
@@ -61,18 +63,13 @@ internal static class VerificationSummary
     private static string DrillLine(string deployment, DrillResult drill, DeploymentReport report)
     {
         var route = drill.WriteGapMs is null ? "" : RouteOf(report);
-        return $"{deployment} {drill.Name}: {ResultText.Of(drill.Status)}{DetailOf(drill)}{route}";
+        return $"{deployment} {drill.Name}: {ResultText.Of(drill)}{DetailOf(drill)}{route}";
     }
 
     private static string RouteOf(DeploymentReport report) => report.Facts?.RouteNote is { } note ? $" ({note})" : "";
 
-    private static string DetailOf(DrillResult drill)
-    {
-        var measured = s_summarizedNumbers.Where(number => number.Of(drill) is not null).ToList();
-        return measured.Count == 0
-            ? $" ({drill.Detail})"
-            : string.Concat(measured.Select(number => $", {number.Title.ToLowerInvariant()} {ResultText.Of(number, number.Of(drill))}"));
-    }
+    private static string DetailOf(DrillResult drill) =>
+        ResultText.FiguresOf(drill, s_summarizedNumbers) is { Length: > 0 } figures ? figures : $" ({drill.Detail})";
 
     // Returns the remark on a deployment that this process did not verify. A deployment that it verified has none.
     private static (string State, string Reason)? Remark(RedisPlatform platform, DeploymentReport? report)

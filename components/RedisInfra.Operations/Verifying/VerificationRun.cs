@@ -115,12 +115,13 @@ internal sealed class VerificationRun(
     {
         var began = time.GetUtcNow();
         var reports = await Task.WhenAll(requests.Select(
-            async each => (each.Deployment.Name, Report: await VerifyAsync(each.Deployment, each.Request, drills(each.Request), reporter, stop))));
+            async each => (each.Deployment, Report: await VerifyAsync(each.Deployment, each.Request, drills(each.Request), reporter, stop))));
         return new()
         {
+            Stack = reports.Select(r => r.Deployment.Stack).FirstOrDefault(stack => stack is not null),
             At = began,
             Version = Version,
-            Deployments = reports.ToImmutableSortedDictionary(r => r.Name, r => r.Report, StringComparer.Ordinal),
+            Deployments = reports.ToImmutableSortedDictionary(r => r.Deployment.Name, r => r.Report, StringComparer.Ordinal),
         };
     }
 
@@ -156,7 +157,9 @@ internal sealed class VerificationRun(
                 DataProgress.ReportTo(progress => reporter.SetCurrentStep(deployment.Name, $"{WireName.Of(kind)} ({progress})"));
                 var result = await DrillAsync(() => drill(deployment, kind, stop), kind, stop);
                 var loss = ResultText.LossOf(result) is { } lost ? $", {lost}" : "";
-                reporter.ReportResult($"drilled {deployment.Name}: {result.Name}: {ResultText.Of(result.Status)}{loss}");
+                var stack = deployment.Stack is null ? "" : $", in stack {deployment.Stack}";
+                var outcome = $"{ResultText.Of(result)}{loss}{ResultText.FiguresOf(result)}{stack}";
+                reporter.ReportResult($"drilled {deployment.Name}: {result.Name}: {outcome}");
                 drilled.Add(result);
             }
 

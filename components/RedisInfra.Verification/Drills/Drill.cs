@@ -3,6 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Injects a fault while an application writes and reads, and compares the effect with the drill's budget.</summary>
+/// <param name="budget">The limits that the user has set.</param>
 internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBudget budget, VotePause pause, TimeProvider time)
 {
     private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(15);
@@ -13,12 +14,27 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
     private readonly CheckRun _checks = new(context, time);
     private readonly DrillScript _script = (DrillScript)DrillDefinition.Of(kind);
 
+    /// <summary>Whether stalls and restarts can be timed. Every jump of a simulated clock would look like a stall.</summary>
+    public bool HasRealClock { get; init; }
+
     public async Task<DrillResult> RunAsync(CancellationToken cancellation)
     {
         var applicability = await _script.CheckApplicabilityAsync(context, cancellation);
         if (!applicability.Applies)
             return Result(VerificationStatus.NotApplicable, applicability.Reason);
 
+        var first = await AttemptAsync(cancellation);
+        // Without a count, a second attempt that passes could hide what the first has lost.
+        if (first is not { Inconclusive: true, TotalLost: not null })
+            return first;
+        var second = await AttemptAsync(cancellation);
+        var repeated = $"the drill ran twice, because its own connection stalled in the first run, which lost {first.TotalLost} "
+            + $"of {first.TotalAcknowledged} acknowledged writes [measurement-stalled]";
+        return second with { Warnings = [repeated, .. second.Warnings ?? []] };
+    }
+
+    private async Task<DrillResult> AttemptAsync(CancellationToken cancellation)
+    {
         try
         {
             await RequireHealthyAsync(cancellation);
@@ -51,7 +67,10 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         foreach (var shard in target.Shards)
             await pause.WaitAsync(context.Shape, shard.Primary, cancellation);
         var before = await CountAsync(cancellation);
-        await using var application = await DrillApplication.StartAsync(context, shards, time);
+        await using var application = await DrillApplication.StartAsync(context, shards, target.Shards, time);
+        var disturbed = _script.DisturbedNodes(context.Deployment, target).ToList();
+        await using var path = new PathWatch(context, HasRealClock ? context.Deployment.Nodes.Except(disturbed) : []);
+        await using var restarts = new RestartWatch(context, HasRealClock && _script.Faults.HasFlag(Fault.Kill) ? disturbed : []);
         await using var probe = new ShardProbe(context, targetShard, application, time);
         await using var run = new DrillRun(context, _checks, target, application, probe, time, cancellation);
         using var held = new HeldConnection(context, targetShard.Primary, $"{probe.KeyPrefix}:held", time);
@@ -64,58 +83,44 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         await run.ReturnRoleAsync();
         foreach (var shard in target.Shards)
             pause.RecordReplacement(shard.Primary);
+        await path.WaitUntilClearAsync(cancellation);
+        RestartTimes? restart = null;
+        await run.StepAsync(async () => restart = await restarts.ReadAsync(run.FaultAt!.Value, cancellation));
         await run.UndoFaultsAsync();
         await application.StopAsync();
         await probe.StopAsync();
-        return await EvaluateAsync(run, new DrillMeasurements(run, targetShard, application, probe, time), before, cancellation);
+
+        var measurements = new DrillMeasurements(run, targetShard, application, probe, time);
+        var measured = measurements.Measure(Result(VerificationStatus.Failed, ""), path.FindStalls(), restart);
+        var count = await CountLossesAsync(measurements, measured, before, cancellation);
+        return new DrillVerdict(_script, run, measurements, path.FindStalls(), restart).Judge(count, budget);
     }
 
     private Task<KeyCensus> CountAsync(CancellationToken cancellation) =>
         KeyCensus.TakeAsync(context.Deployment, context.Nodes, s_settleTimeout, time, cancellation);
 
     /// <param name="before">The key counts before the fault.</param>
-    private async Task<DrillResult> EvaluateAsync(DrillRun run, DrillMeasurements measurements, KeyCensus before, CancellationToken cancellation)
+    private async Task<LossCount> CountLossesAsync(
+        DrillMeasurements measurements, DrillResult result, KeyCensus before, CancellationToken cancellation)
     {
-        var problems = new List<string>();
-        if (run.HasFailed)
-            problems.Add(run.Problem);
-        var result = measurements.Measure(Result(VerificationStatus.Failed, ""));
-        long? durableLost = null;
-        var evicts = false;
         try
         {
             // Count before the drill deletes its own keys, so that those deletions cannot explain a loss.
             var beforeCleanup = await CountAsync(cancellation);
-            (result, durableLost) = await measurements.CountAsync(result);
-            evicts = beforeCleanup.HasEvictedSince(before);
+            var (counted, durableLost) = await measurements.CountAsync(result);
             var now = (await CountAsync(cancellation)).WithRemovalsOf(beforeCleanup);
             // After a break in the replication history, the number of keys that applications deleted is only an estimate. So the strict
             // comparison applies only if most keys are gone, or all keys of a shard.
             var isObviousLoss = now.Keys * 2 < before.Keys || before.ShardsWithReplicaData.Any(shard => now.Shards.GetValueOrDefault(shard)?.Keys == 0);
-            if (new KeyLoss(context.Deployment, now).Judge(isObviousLoss ? before : null, before) is { Status: VerificationStatus.Failed } lost)
-                problems.Add($"{lost.Name}: {lost.Detail}");
+            var keys = new KeyLoss(context.Deployment, now).Judge(isObviousLoss ? before : null, before);
+            var problem = keys.Status == VerificationStatus.Failed ? $"{keys.Name}: {keys.Detail}" : null;
+            return new(counted with { HasEvictions = beforeCleanup.HasEvictedSince(before) }, durableLost, problem);
         }
         catch (Exception e) when (RedisFailure.Is(e, cancellation))
         {
-            problems.Add($"the drill's writes can't be read back: {RedisFailure.ReasonOf(e)}");
+            var problem = $"the drill's writes can't be read back: {RedisFailure.ReasonOf(e)}";
+            return new(result, DurableLost: null, problem, time.GetTimestamp());
         }
-
-        // If a node evicted keys, lost writes and stale reads do not count, because eviction may have caused them regardless of the fault.
-        var limits = evicts ? budget with { StaleReads = null } : budget;
-        problems.AddRange(limits.ExceededBy(result, evicts ? null : durableLost));
-        var details = new List<string>(problems);
-        if (!run.HasFailed)
-        {
-            var evictionNote = evicts ? "; keys were evicted during the drill, which may explain missing writes" : "";
-            details.Insert(0, $"{_script.Summarize(run)}, {measurements.Summary}{evictionNote}");
-        }
-
-        return result with
-        {
-            Status = problems.Count == 0 ? VerificationStatus.Passed : VerificationStatus.Failed,
-            Detail = string.Join("; ", details),
-            HasEvictions = evicts,
-        };
     }
 
     private DrillResult Result(VerificationStatus status, string detail) => new() { Name = WireName.Of(kind), Status = status, Detail = detail };

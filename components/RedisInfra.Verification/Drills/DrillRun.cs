@@ -60,6 +60,8 @@ internal sealed class DrillRun(
     /// <summary>When the disturbed node was running again.</summary>
     public long? EndedAt { get; private set; }
 
+    public long? FailedAt { get; private set; }
+
     public long? HealthyAt { get; private set; }
 
     /// <summary>When the deployment was healthy after the switchover back. Clients notice that switchover too.</summary>
@@ -121,7 +123,7 @@ internal sealed class DrillRun(
         }
         catch (Exception e) when (e is DrillStepException or RedisNodeException)
         {
-            Problem = e.Message;
+            (Problem, FailedAt) = (e.Message, time.GetTimestamp());
         }
     }
 

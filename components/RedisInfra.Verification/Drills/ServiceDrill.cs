@@ -39,7 +39,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
     private async Task<DrillResult> MeasureAsync(string command, CancellationToken cancellation)
     {
         var shards = await Shard.FindAsync(context.Deployment, context.Nodes);
-        await using var application = await DrillApplication.StartAsync(context, shards, time);
+        await using var application = await DrillApplication.StartAsync(context, shards, targets: shards, time);
         if (!await WaitForWritesAsync(application, time.GetTimestamp(), cancellation))
             return Result(VerificationStatus.Failed, "not started: the application can't write");
 
@@ -90,6 +90,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
         return seen with
         {
             Status = problems.Count == 0 ? VerificationStatus.Passed : VerificationStatus.Failed,
+            Limits = budget.LimitsOf(seen, tally?.DurableLost),
             Detail = problems.Count == 0 ? summary : string.Join("; ", problems),
         };
     }

@@ -37,6 +37,13 @@ internal sealed class ApplicationClient : IApplicationClient
     public async Task<string?> GetAsync(string key) =>
         await _multiplexer.GetDatabase().StringGetAsync(key, CommandFlags.DemandMaster);
 
+    public Task SetRangeAsync(string key, int offset, string value) => _multiplexer.GetDatabase().StringSetRangeAsync(key, offset, value);
+
+    public async Task<string?> GetRangeAsync(string key, int first, int last) =>
+        await _multiplexer.GetDatabase().StringGetRangeAsync(key, first, last, CommandFlags.DemandMaster);
+
+    public Task ExpireAsync(string key, TimeSpan expiry) => _multiplexer.GetDatabase().KeyExpireAsync(key, expiry);
+
     public Task DeleteAsync(string key) => _multiplexer.GetDatabase().KeyDeleteAsync(key);
 
     public Task SubscribeAsync(string channel, Action<string?> receive) =>

@@ -12,6 +12,13 @@ internal interface IApplicationClient : IDisposable
     /// <summary>Reads from the primary; null where there is no such key.</summary>
     Task<string?> GetAsync(string key);
 
+    Task SetRangeAsync(string key, int offset, string value);
+
+    /// <summary>Reads the bytes between two offsets, inclusive, from the primary.</summary>
+    Task<string?> GetRangeAsync(string key, int first, int last);
+
+    Task ExpireAsync(string key, TimeSpan expiry);
+
     Task DeleteAsync(string key);
 
     /// <summary>Subscribes on the primary that would hold a key with the channel's name.</summary>

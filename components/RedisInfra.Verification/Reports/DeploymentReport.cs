@@ -29,6 +29,10 @@ public sealed record DeploymentReport
 
     internal bool HasRunDrills => Drills.Any(drill => drill.Status != VerificationStatus.NotApplicable);
 
+    /// <summary>The drills' warnings, each after its drill's name.</summary>
+    internal IEnumerable<string> DrillWarnings =>
+        Drills.SelectMany(drill => (drill.Warnings ?? []).Select(warning => $"{drill.Name}: {warning}"));
+
     /// <summary>The failed checks, drills and workloads, each with its reason.</summary>
     [JsonIgnore]
     public IEnumerable<(string Name, string Detail)> Failures =>

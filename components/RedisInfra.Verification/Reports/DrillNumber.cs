@@ -65,9 +65,18 @@ public sealed record DrillNumber(string Name, string Title, string Meaning, bool
     public static DrillNumber StaleReads { get; } =
         new("staleReads", "Stale reads", "Reads that missed a write acknowledged earlier", IsTime: false, d => d.StaleReads);
 
+    internal static DrillNumber Load { get; } =
+        new("loadMs", "Load", "Time that a killed server took to load its data", IsTime: true, d => d.LoadMs);
+
+    internal static DrillNumber Stalled { get; } =
+        new("stalledMs", "Stalled", "How long the drill's own connection stalled", IsTime: true, d => d.StalledMs);
+
     public static ImmutableArray<DrillNumber> All { get; } =
     [
         Detect, Promote, WriteGap, ServerGap, ReadGap, MessageGap, Redundancy, TwoPrimaries,
         TotalAcknowledged, TotalLost, Acknowledged, Lost, DirectLost, Confirmed, ConfirmedLost, Found, Reads, StaleReads,
+        Load, Stalled,
     ];
+
+    internal double? LimitIn(DrillResult run) => run.Limits is { } limits && limits.TryGetValue(Name, out var limit) ? limit : null;
 }

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace RedisInfra.Verification;
 
 /// <summary>The result of one drill run. Measurements that do not apply are null. Times are in milliseconds.</summary>
@@ -64,6 +66,21 @@ public sealed record DrillResult
 
     /// <summary>Reads that missed a write acknowledged earlier.</summary>
     public long? StaleReads { get; init; }
+
+    /// <summary>How long a killed server took to load its data. It may be up to a second too long.</summary>
+    public double? LoadMs { get; init; }
+
+    /// <summary>How long the drill's own connection to the deployment stalled; null if no stall was seen.</summary>
+    public double? StalledMs { get; init; }
+
+    /// <summary>True if the drill failed only because its own connection stalled, and otherwise null.</summary>
+    public bool? Inconclusive { get; init; }
+
+    /// <summary>The limits that applied, by the measurement's name in JSON, such as <c>writeGapMs</c>.</summary>
+    public ImmutableSortedDictionary<string, double>? Limits { get; init; }
+
+    /// <summary>Findings that do not fail the drill; null if there are none.</summary>
+    public ImmutableArray<string>? Warnings { get; init; }
 
     /// <summary>The run's timeline; null if nothing was measured.</summary>
     public DrillTimeline? Timeline { get; init; }

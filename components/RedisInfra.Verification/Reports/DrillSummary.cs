@@ -39,6 +39,9 @@ public sealed record DrillSummary(string Name, ImmutableArray<DrillResult> Runs)
 
     public NumberSpread? Of(DrillNumber number) => NumberSpread.Of(Runs.Select(number.Of));
 
+    /// <summary>Returns the limit of the run with the largest value, because a default limit can differ between runs.</summary>
+    internal double? LimitOf(DrillNumber number) => Runs.MaxBy(number.Of) is { } worst ? number.LimitIn(worst) : null;
+
     /// <summary>Summarizes a deployment's drills, in the order in which they first ran.</summary>
     public static ImmutableArray<DrillSummary> Of(DeploymentReport deployment) =>
         [.. deployment.Drills.GroupBy(d => d.Name, StringComparer.Ordinal).Select(g => new DrillSummary(g.Key, [.. g]))];

@@ -32,6 +32,7 @@ public static class ReportJson
     {
         Schema = 1,
         report.Passed,
+        report.Stack,
         Deployments = MapDeployments(report, d => new
         {
             d.Checks,
@@ -48,6 +49,9 @@ public static class ReportJson
                 r.Acknowledged,
                 r.AcknowledgedLost,
                 r.UnacknowledgedFound,
+                r.Limits,
+                r.Inconclusive,
+                r.Warnings,
             }),
         }),
     };
@@ -56,6 +60,7 @@ public static class ReportJson
     {
         Schema = 2,
         report.Passed,
+        report.Stack,
         report.At,
         report.Version,
         Deployments = MapDeployments(report, d => new

@@ -7,6 +7,9 @@ public sealed record VerificationReport
 {
     public bool Passed => Deployments.Values.All(d => d.Passed);
 
+    /// <summary>The name of the verified stack; null if not recorded.</summary>
+    public string? Stack { get; init; }
+
     /// <summary>The start time of the verification; null if not recorded.</summary>
     public DateTimeOffset? At { get; init; }
 

@@ -13,10 +13,10 @@ public sealed class DrillBudgetTests
     [InlineData("sentinel", DrillKind.Crash, 8.0, null)]
     [InlineData("replication", DrillKind.Crash, 8.0, null)]
     [InlineData("cluster", DrillKind.Crash, 10.5, null)]
-    [InlineData("sentinel", DrillKind.Restart, null, 0L)]
+    [InlineData("sentinel", DrillKind.Restart, 43.0, 0L)]
     [InlineData("sentinel", DrillKind.Freeze, 18.0, null)]
     [InlineData("cluster", DrillKind.Freeze, 20.5, null)]
-    [InlineData("cluster", DrillKind.Rebirth, null, 0L)]
+    [InlineData("cluster", DrillKind.Rebirth, 45.5, 0L)]
     public void Default_budgets_depend_on_the_topology_and_the_drill(string topology, DrillKind kind, double? gapSeconds, long? lost) => Assert.Equal(
         new DrillBudget { WriteGap = gapSeconds is { } gap ? TimeSpan.FromSeconds(gap) : null, AcknowledgedLost = lost },
         new DrillBudgets().Of(kind).OrDefault(Of(topology), kind));
@@ -68,10 +68,36 @@ public sealed class DrillBudgetTests
     }
 
     [Fact]
-    public void A_platform_restart_without_automatic_failover_has_no_default_write_gap_budget()
+    public void Every_drill_has_a_default_write_gap() => Assert.All(
+        from deployment in new[] { Deployments.Standalone, Deployments.Replication, Deployments.Sentinel, Deployments.Cluster }
+        from variant in new[] { deployment.Controlled("true", "true"), deployment.WithAutomaticRestarts() }
+        from script in DrillDefinition.All.OfType<DrillScript>()
+        select script.DefaultBudget(variant with { IsFastFailoverOff = true }),
+        budget => Assert.NotNull(budget.WriteGap));
+
+    [Theory]
+    [InlineData(0, 0, 20, 33)]
+    [InlineData(20, 1, 2, 36)] // the kubelet's back-off
+    [InlineData(0, 15, 20, 48)] // a check of large files
+    [InlineData(0, 25, 1, 15)] // a delay that the data does not explain
+    public void A_restart_extends_only_the_default_write_gap(int platform, int preparation, int load, int limit)
     {
-        Assert.Null(new DrillBudget().OrDefault(Deployments.Replication.WithAutomaticRestarts(), DrillKind.Crash).WriteGap);
-        Assert.Equal(TimeSpan.FromSeconds(8), new DrillBudget().OrDefault(Deployments.Sentinel.WithAutomaticRestarts(), DrillKind.Crash).WriteGap);
+        var deployment = Deployments.Sentinel with { IsFastFailoverOff = true };
+        var restart = new RestartTimes(platform * Second, preparation * Second, load * Second);
+        Assert.Equal(limit * Second, new DrillBudget().OrDefault(deployment, DrillKind.Crash, restart).WriteGap);
+        Assert.Equal(Second, new DrillBudget { WriteGap = Second }.OrDefault(deployment, DrillKind.Crash, restart).WriteGap);
+    }
+
+    [Theory]
+    [InlineData("sentinel", true, 7, true)]
+    [InlineData("sentinel", true, 5, false)]
+    [InlineData("sentinel", false, 60, false)]
+    [InlineData("cluster", true, 9, true)]
+    [InlineData("replication", true, 60, false)]
+    public void The_fast_failover_is_advised_if_a_load_outlasts_an_election(string topology, bool isOff, int load, bool isAdvised)
+    {
+        var advice = new RestartTimes(default, default, load * Second).AdviseOn(Of(topology) with { IsFastFailoverOff = isOff });
+        Assert.Equal(isAdvised, MessageAssert.Has("failover.fast ... [slow-load]", advice ?? ""));
     }
 
     [Fact]
@@ -79,7 +105,7 @@ public sealed class DrillBudgetTests
     {
         var deployment = Deployments.Sentinel with { IsFastFailoverOff = true };
         Assert.Equal(TimeSpan.FromSeconds(13), new DrillBudget().OrDefault(deployment, DrillKind.Crash).WriteGap);
-        Assert.Null(new DrillBudget().OrDefault(deployment.WithAutomaticRestarts(), DrillKind.Crash).WriteGap);
+        Assert.Equal(TimeSpan.FromSeconds(18), new DrillBudget().OrDefault(deployment.WithAutomaticRestarts(), DrillKind.Crash).WriteGap);
     }
 
     [Fact]

@@ -116,7 +116,6 @@ public sealed class DrillTests : IDisposable
     {
         var result = await RunAsync(Disturbable("echo no such process >&2; exit 3"), Deployments.Healthy(), DrillKind.Crash);
         Assert.Equal(VerificationStatus.Failed, result.Status);
-        // The fake clock jumps, so the detail may also report a write gap.
         MessageAssert.Contains("crash ... d-0 ... 3 ... no such process ... [fault-command-failed]", result.Detail);
         Assert.Single(await ReadCommandLogAsync());
     }
@@ -155,7 +154,7 @@ public sealed class DrillTests : IDisposable
     public async Task The_total_loss_includes_the_writes_of_raw_connections()
     {
         var nodes = Deployments.Healthy();
-        nodes.RawReply = "+OK"; // the fake nodes store nothing, so each of these writes is lost
+        nodes.RawReply = ":0"; // the fake nodes store nothing, so each of these writes is lost
         var result = await RunAsync(Disturbable("true"), nodes, DrillKind.Restart);
         Assert.Equal(0, result.AcknowledgedLost);
         Assert.True(result.DirectLost > 0, result.ToString());
@@ -222,7 +221,8 @@ public sealed class DrillTests : IDisposable
 
     private Task<string[]> ReadCommandLogAsync() => File.ReadAllLinesAsync(_commandLog);
 
+    // The fake clock's jumps would exceed the default write gap budget.
     private Task<DrillResult> RunAsync(RunningDeployment deployment, FakeNodes nodes, DrillKind kind, FakeClient? client = null) =>
-        new Drill(Deployments.Context(deployment, nodes, client), kind, new DrillBudget().OrDefault(deployment, kind), new VotePause(_time), _time)
+        new Drill(Deployments.Context(deployment, nodes, client), kind, new() { WriteGap = TimeSpan.FromDays(365) }, new VotePause(_time), _time)
             .RunAsync(CancellationToken.None);
 }

@@ -42,7 +42,7 @@ public sealed class IsolatedNodeConnectionTests
             await Assert.ThrowsAsync<IOException>(() => IsolatedNodeConnection.OpenAsync(client, "another"));
             using var authenticated = await IsolatedNodeConnection.OpenAsync(client, password);
             Assert.Equal("+OK", await authenticated.AskAsync("CONFIG", "SET", "maxmemory", "1"));
-            Assert.Equal("+OK", await TestWrite.SetAsync(authenticated, "key", "value", TimeSpan.FromMinutes(10)));
+            Assert.Equal(":3", await TestWrite.MarkAsync(authenticated, "key", offset: 2, Write.Mark));
             Assert.Equal("+OK", await authenticated.AskAsync("CONFIG", "SET", "requirepass", ""));
         }
 

@@ -4,10 +4,10 @@ namespace RedisInfra.Verification.Tests;
 public sealed class NodeProbeTests
 {
     [Theory]
-    [InlineData("+OK", ":2", true)]
-    [InlineData("+OK", ":1", false)]
-    [InlineData("+OK", ":0", false)]
-    [InlineData("+OK", "-ERR WAIT cannot be used with replica instances", false)]
+    [InlineData(":9", ":2", true)]
+    [InlineData(":9", ":1", false)]
+    [InlineData(":9", ":0", false)]
+    [InlineData(":9", "-ERR WAIT cannot be used with replica instances", false)]
     [InlineData("-READONLY You can't write against a read only replica.", ":2", false)]
     [InlineData("-MOVED 1 127.0.0.1:7000", ":2", false)]
     public async Task A_write_counts_when_the_node_took_it_and_all_replicas_have_it(string set, string wait, bool counts)
@@ -15,7 +15,7 @@ public sealed class NodeProbeTests
         var connection = new Connection(words => words is ["WAIT", "2", _] ? wait : set);
         var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 2, TimeProvider.System), connection);
         Assert.Equal(counts, writes.Any(w => w.Outcome == WriteOutcome.Acknowledged));
-        Assert.Equal(set is "+OK", writes.Count > 0); // a write that may have been applied is logged for deletion
+        Assert.Equal(set is ":9", writes.Count > 0); // a write that may have been applied is logged for deletion
     }
 
     [Fact]
@@ -25,12 +25,12 @@ public sealed class NodeProbeTests
         var connection = new Connection(words =>
         {
             if (dropped)
-                return "+OK";
+                return ":9";
             dropped = true;
             throw new IOException("the connection was closed");
         });
         var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 0, TimeProvider.System), connection);
-        Assert.Equal(WriteOutcome.Failed, writes.Single(w => w.Key == "keys:d-0:0").Outcome);
+        Assert.Equal(WriteOutcome.Failed, writes.Single(w => w is { Key: "keys:d-0", Offset: 0 }).Outcome);
         Assert.Contains(writes, w => w.Outcome == WriteOutcome.Acknowledged);
         Assert.Equal(2, connection.Dialled);
     }
@@ -38,7 +38,7 @@ public sealed class NodeProbeTests
     [Fact]
     public async Task A_timeout_is_not_recorded_as_a_rejected_write()
     {
-        var answers = new Queue<string?>(["+OK", null, "-NOREPLICAS Not enough good replicas to write."]);
+        var answers = new Queue<string?>([":9", ":1", null, "-NOREPLICAS Not enough good replicas to write."]);
         var connection = new Connection(_ => (answers.Count > 1 ? answers.Dequeue() : answers.Peek()) ?? throw new TimeoutException());
         var probe = new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 0, TimeProvider.System);
         var writes = await RunAsync(probe, connection);

@@ -63,7 +63,18 @@ public sealed class WriteLogTests
         var log = Log((10, true), (10, false));
         Assert.True(log.WroteSince(At(9)));
         Assert.False(log.WroteSince(At(10)));
-        Assert.False(new WriteLog(_time).WroteSince(0));
+        Assert.False(new WriteLog("key", _time).WroteSince(0));
+    }
+
+    [Theory]
+    [InlineData(0, 900, 20_000)] // too short to be a stall
+    [InlineData(2000, 4000, 16_000)]
+    [InlineData(2000, 16_000, 1000)]
+    [InlineData(20_000, 60_000, 20_000)] // after the gap
+    public void A_stall_explains_only_its_part_of_a_gap_and_a_reconnection(int from, int to, double unexplained)
+    {
+        var stalls = new PathStalls([At(from), At(to)], _time);
+        Assert.Equal(unexplained, Gaps.Longest([At(20_000)], 0, At(20_010), _time, stalls).TotalMilliseconds);
     }
 
     private static long At(int milliseconds) => milliseconds * TimeSpan.TicksPerMillisecond;
@@ -72,11 +83,11 @@ public sealed class WriteLogTests
 
     private WriteLog Log(params (int After, bool Acknowledged)[] writes)
     {
-        var log = new WriteLog(_time);
+        var log = new WriteLog("key", _time);
         foreach (var (after, acknowledged) in writes)
         {
             _time.Advance(TimeSpan.FromMilliseconds(after));
-            log.Add("key", acknowledged ? WriteOutcome.Acknowledged : WriteOutcome.Failed, began: 0);
+            log.Add(offset: 0, acknowledged ? WriteOutcome.Acknowledged : WriteOutcome.Failed, began: 0);
         }
 
         return log;

@@ -6,18 +6,17 @@ public sealed class WriteLoopTests
     private readonly JumpingTime _time = new();
 
     [Fact]
-    public async Task Every_write_has_a_key_of_its_own_and_is_acknowledged()
+    public async Task Every_write_has_a_byte_of_its_own_in_one_key()
     {
         using var client = new FakeClient();
         var writes = await RunAsync(client, writes: 5);
         Assert.All(writes, w => Assert.Equal(WriteOutcome.Acknowledged, w.Outcome));
-        Assert.Equal("redisinfra:drill:{tag}:run:0", writes[0].Key);
-        Assert.Equal(writes.Count, client.Keys.Count);
+        Assert.Equal(new string(Write.Mark[0], writes.Count), Assert.Single(client.Keys).Value);
         Assert.Equal(0, client.Refreshes);
     }
 
     [Fact]
-    public async Task A_failed_write_is_followed_by_the_next_key_without_refreshing_the_client()
+    public async Task A_failed_write_is_followed_by_the_next_without_refreshing_the_client()
     {
         using var client = new FakeClient { OnSet = FailingFirst(new ObjectDisposedException("connection")) };
         var writes = await RunAsync(client, writes: 3);
@@ -40,14 +39,14 @@ public sealed class WriteLoopTests
             },
         };
         using var stop = new CancellationTokenSource();
-        var loop = new WriteLoop(client, "tag", "run", TimeProvider.System);
-        var running = loop.RunAsync(stop.Token);
+        var loop = new WriteLoop(client, "key", TimeProvider.System);
+        var running = loop.RunAsync(Pace.Pause, stop.Token);
         await Eventually.TrueAsync(() => loop.Log.Snapshot().Count >= 3);
-        Assert.DoesNotContain(loop.Log.Snapshot(), w => w.Key.EndsWith(":0", StringComparison.Ordinal));
+        Assert.DoesNotContain(loop.Log.Snapshot(), w => w.Offset == 0);
         await stop.CancelAsync();
         held.SetResult();
         await running;
-        var late = loop.Log.Snapshot().Single(w => w.Key.EndsWith(":0", StringComparison.Ordinal));
+        var late = loop.Log.Snapshot().Single(w => w.Offset == 0);
         Assert.Equal(WriteOutcome.Acknowledged, late.Outcome);
         Assert.True(late.Ended > late.Began);
     }
@@ -59,6 +58,26 @@ public sealed class WriteLoopTests
         Assert.Equal(WriteOutcome.TimedOut, (await RunAsync(client, writes: 1))[0].Outcome);
     }
 
+    [Fact]
+    public async Task Requests_slow_down_while_too_many_are_unanswered()
+    {
+        var (replies, sent) = (new TaskCompletionSource(), new List<TimeSpan>());
+        using var stop = new CancellationTokenSource();
+        Task SendAsync(int number)
+        {
+            sent.Add(_time.GetElapsedTime(0));
+            if (number == Pace.Window + 1)
+                replies.SetResult();
+            return number == Pace.Window + 2 ? stop.CancelAsync() : replies.Task;
+        }
+
+        await Pace.RepeatAsync(SendAsync, Pace.Pause, _time, stop.Token);
+
+        Assert.Equal(
+            [.. Enumerable.Repeat(Pace.Pause, Pace.Window - 1), Pace.BlockedPause, Pace.BlockedPause, Pace.Pause],
+            sent.Zip(sent.Skip(1), (earlier, later) => later - earlier));
+    }
+
     private static Func<string, Task> FailingFirst(Exception error)
     {
         var failures = 0;
@@ -68,8 +87,8 @@ public sealed class WriteLoopTests
     private async Task<IReadOnlyList<Write>> RunAsync(FakeClient client, int writes)
     {
         using var stop = new CancellationTokenSource();
-        var loop = new WriteLoop(client, "tag", "run", _time);
-        var running = Task.Run(() => loop.RunAsync(stop.Token));
+        var loop = new WriteLoop(client, "key", _time);
+        var running = Task.Run(() => loop.RunAsync(Pace.Pause, stop.Token));
         SpinWait.SpinUntil(() => loop.Log.Snapshot().Count >= writes, TimeSpan.FromSeconds(10));
         await stop.CancelAsync();
         await running;

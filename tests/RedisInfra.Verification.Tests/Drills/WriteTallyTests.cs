@@ -8,7 +8,7 @@ public sealed class WriteTallyTests
     {
         using var client = new FakeClient();
         foreach (var key in new[] { "kept", "surprise" })
-            client.Keys[key] = key;
+            client.Keys[key] = Write.Mark;
         client.Keys["overwritten"] = "something else";
 
         var tally = await WriteTally.CountAsync(
@@ -44,7 +44,7 @@ public sealed class WriteTallyTests
         using var client = new FakeClient();
         var keys = Enumerable.Range(0, 1000).Select(i => $"k{i}").ToArray();
         foreach (var key in keys)
-            client.Keys[key] = key;
+            client.Keys[key] = Write.Mark;
 
         var tally = await WriteTally.CountAsync(client, keys.Select(k => Of(k, WriteOutcome.Acknowledged)), _ => false, TimeProvider.System);
 
@@ -52,5 +52,17 @@ public sealed class WriteTallyTests
         Assert.Empty(client.Keys);
     }
 
-    private static Write Of(string key, WriteOutcome outcome) => new(key, outcome, Began: 0, Ended: 0, Failure: null);
+    [Fact]
+    public async Task Later_writes_to_a_key_hide_no_loss()
+    {
+        using var client = new FakeClient();
+        client.Keys["key"] = "xx\0\0x";
+        var writes = Enumerable.Range(0, 6).Select(offset => Of("key", WriteOutcome.Acknowledged) with { Offset = offset });
+
+        var tally = await WriteTally.CountAsync(client, writes, _ => false, TimeProvider.System);
+
+        Assert.Equal((6, 3), (tally.Acknowledged, tally.AcknowledgedLost));
+    }
+
+    private static Write Of(string key, WriteOutcome outcome) => new(key, Offset: 0, outcome, Began: 0, Ended: 0, Failure: null);
 }

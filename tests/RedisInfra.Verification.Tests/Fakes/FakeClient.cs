@@ -12,7 +12,7 @@ internal sealed class FakeClient : IApplicationClient
     /// <summary>Runs before each write, and can delay it or make it fail.</summary>
     public Func<string, Task>? OnSet { get; init; }
 
-    /// <summary>Whether the server forgets a key that it acknowledged.</summary>
+    /// <summary>Whether the server forgets a write that it acknowledged, given as KEY or KEY:OFFSET.</summary>
     public Func<string, bool> Loses { get; init; } = _ => false;
 
     public Func<string, int> Slot { get; init; } = key => key.Length;
@@ -26,6 +26,20 @@ internal sealed class FakeClient : IApplicationClient
         if (!Loses(key))
             Keys[key] = value;
     }
+
+    public async Task SetRangeAsync(string key, int offset, string value)
+    {
+        if (OnSet is not null)
+            await OnSet(key);
+        string Overwrite(string old) => old.PadRight(offset + value.Length, '\0').Remove(offset, value.Length).Insert(offset, value);
+        if (!Loses($"{key}:{offset}"))
+            Keys.AddOrUpdate(key, _ => Overwrite(""), (_, old) => Overwrite(old));
+    }
+
+    public Task<string?> GetRangeAsync(string key, int first, int last) =>
+        Task.FromResult<string?>(Keys.TryGetValue(key, out var value) && last < value.Length ? value[first..(last + 1)] : "");
+
+    public Task ExpireAsync(string key, TimeSpan expiry) => Task.CompletedTask;
 
     public Task EvaluateAsync(string script, string key, params string[] arguments) =>
         throw new NotSupportedException("scripts are tested on real servers");

@@ -61,6 +61,13 @@ public sealed class RealDeployment : IAsyncDisposable
             : throw new InvalidOperationException($"exit {process.ExitCode} of {command}");
     }
 
+    /// <summary>Adds lines to the data nodes' configuration, for their next start.</summary>
+    public void AddDirectives(string lines)
+    {
+        foreach (var node in _plan.Nodes.Where(node => node.Kind == NodeKind.Data))
+            Write(Path.Combine(HomeOf(node), "conf", "redis.conf"), $"{lines}\n{node.Configuration}");
+    }
+
     public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(_plan.Nodes.Select(n => ShAsync(

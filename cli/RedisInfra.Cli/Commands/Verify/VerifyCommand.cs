@@ -135,6 +135,8 @@ internal static class VerifyCommand
         request = request with { Recorded = await KeyRecords.ReadAsync(session.FoundState, targets), Journal = session.DrillJournal };
         var report = await view.WhileAsync("verifying", () =>
             session.Services.Verification.RunAsync(targets, request, new(view.Print, view.Progress), stop));
+        if (stack.Source != StackSource.TargetsFile)
+            report = report with { Stack = report.Stack ?? session.Stack };
         if (deployment is null)
             report = await AddFailedUpdateAsync(stack, report);
         if (needsLock && stack.Source == StackSource.Embedded)

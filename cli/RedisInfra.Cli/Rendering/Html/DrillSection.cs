@@ -16,7 +16,10 @@ internal static class DrillSection
         var applicable = drills.Where(d => d.Status != VerificationStatus.NotApplicable).ToList();
         var table = applicable.Count == 0 ? null : Table(applicable);
         var notes = drills.Except(applicable).Select(d => Element.Of("p", "note", $"{d.Name}: not applicable: {d.Runs[0].Detail}"));
-        return Element.Section("Drills", table, notes, Figures(applicable, id));
+        var warnings = from run in drills.SelectMany(drill => drill.Runs)
+                       from warning in run.Warnings ?? []
+                       select Element.Of("p", "warning", $"Warning: {run.Name}: {warning}");
+        return Element.Section("Drills", table, notes, warnings, Figures(applicable, id));
     }
 
     /// <summary>Renders a row per measurement and a column per drill. A repeated drill has two columns: the median and the maximum.</summary>
@@ -47,9 +50,9 @@ internal static class DrillSection
     private static IEnumerable<XElement> Cells(DrillSummary drill, DrillNumber number)
     {
         var spread = drill.Of(number);
-        yield return Element.Cell(DisplayText.Of(number, spread?.Median));
         if (drill.IsRepeated)
-            yield return Element.Cell(DisplayText.Of(number, spread?.Max));
+            yield return Element.Cell(DisplayText.Of(number, spread?.Median));
+        yield return Element.Cell(DisplayText.Of(number, spread?.Max) + ResultText.LimitSuffix(number, drill.LimitOf(number)));
     }
 
     private static IEnumerable<XElement?> Figures(List<DrillSummary> drills, string id)

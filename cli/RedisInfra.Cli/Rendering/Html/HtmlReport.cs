@@ -17,7 +17,7 @@ internal static class HtmlReport
             Meta("name", "viewport", "width=device-width, initial-scale=1"),
             Meta("name", "color-scheme", "light dark"),
             Meta("http-equiv", "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'"),
-            Element.Of("title", "", $"Redis verification: {Verdict(report.Passed)}"),
+            Element.Of("title", "", $"{DisplayText.TitleOf(report)}: {Verdict(report.Passed)}"),
             Element.Of("style", "", s_style));
         var sections = report.Deployments.Select((d, index) => DeploymentSection.Of(d.Key, d.Value, index));
         var body = Element.Of("body", "", Element.Of("main", "", Header(report), sections, Footer(report)));
@@ -28,7 +28,7 @@ internal static class HtmlReport
     private static string Verdict(bool passed) => passed ? "passed" : "failed";
 
     private static XElement Header(VerificationReport report) => Element.Of("header", Verdict(report.Passed),
-        Element.Of("p", "eyebrow", "Redis verification"),
+        Element.Of("p", "eyebrow", DisplayText.TitleOf(report)),
         Element.Of("h1", "", report.Passed ? "Passed" : "Failed"),
         Element.Of("p", "lead", string.Join(" · ", Counts(report))),
         FailureList(report));

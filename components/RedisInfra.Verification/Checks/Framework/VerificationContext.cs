@@ -19,6 +19,8 @@ internal sealed record VerificationContext(RunningDeployment Deployment, IRedisN
     /// <summary>Null if the platform has one machine, or cannot be asked from here.</summary>
     public INodeLocator? Locator { get; init; }
 
+    public IContainerStarts? ContainerStarts => Commands as IContainerStarts ?? Deployment.Gateway as IContainerStarts;
+
     public ExpectedShape Shape => Deployment.Shape;
 
     public DataWait Wait => new(Deployment, Nodes, Commands, Time);

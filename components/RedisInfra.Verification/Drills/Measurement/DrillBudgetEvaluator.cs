@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
@@ -9,12 +10,35 @@ internal static class DrillBudgetEvaluator
     private static readonly TimeSpan s_tunnelAllowance = TimeSpan.FromSeconds(2);
 
     /// <summary>Fills in the drill's default budgets. A tunnel adds 2 s to the default write gap.</summary>
-    public static DrillBudget OrDefault(this DrillBudget budget, RunningDeployment deployment, DrillKind kind)
+    /// <param name="restart">The restart that clients had to wait for, because no replica was promoted.</param>
+    public static DrillBudget OrDefault(this DrillBudget budget, RunningDeployment deployment, DrillKind kind, RestartTimes? restart = null)
     {
         var defaults = DrillDefinition.Of(kind).DefaultBudget(deployment);
         if (deployment.Gateway is not null)
             defaults = defaults with { WriteGap = defaults.WriteGap + s_tunnelAllowance };
+        if (restart is not null)
+            defaults = defaults with { WriteGap = defaults.WriteGap + restart.Allowance };
         return budget.OrElse(defaults);
+    }
+
+    /// <summary>Returns the limit of each measurement that <see cref="ExceededBy"/> judges.</summary>
+    public static ImmutableSortedDictionary<string, double> LimitsOf(this DrillBudget budget, DrillResult result, long? durableLost)
+    {
+        var excusedByPersistence = result.AcknowledgedLost - durableLost;
+        (DrillNumber Number, double? Limit)[] limits =
+        [
+            (DrillNumber.WriteGap, budget.WriteGap?.TotalMilliseconds),
+            (DrillNumber.ServerGap, budget.ServerGap?.TotalMilliseconds),
+            (DrillNumber.ReadGap, budget.ReadGap?.TotalMilliseconds),
+            (DrillNumber.Redundancy, budget.Redundancy?.TotalMilliseconds),
+            (DrillNumber.TwoPrimaries, budget.TwoPrimaries?.TotalMilliseconds),
+            (DrillNumber.Lost, budget.AcknowledgedLost + excusedByPersistence),
+            (DrillNumber.TotalLost, durableLost is null ? null : budget.TotalLost),
+            (DrillNumber.StaleReads, budget.StaleReads),
+        ];
+        return limits
+            .Where(each => each.Limit is not null && each.Number.Of(result) is not null)
+            .ToImmutableSortedDictionary(each => each.Number.Name, each => Math.Round(each.Limit!.Value, 1), StringComparer.Ordinal);
     }
 
     /// <summary>Describes each budget that the drill exceeded.</summary>

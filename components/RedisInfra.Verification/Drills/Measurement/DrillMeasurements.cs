@@ -8,25 +8,38 @@ internal sealed class DrillMeasurements(DrillRun run, Shard targetShard, DrillAp
     public string Summary => $"healthy again after {Since(run.HealthyAt)?.TotalSeconds:0.0} s, "
         + (application.FailuresOf(targetShard) is { Length: > 0 } failures ? $"failed writes: {failures}" : "no write failed");
 
-    public DrillResult Measure(DrillResult result)
+    public DrillResult Measure(DrillResult result, PathStalls stalls, RestartTimes? restart)
     {
         if (run is not { FaultAt: { } fault, RequestedAt: { } requested })
             return result;
-        // Gaps count from the request, so that they include a switchover's failed attempts. A late fault adds no gap.
         var (reads, intervals) = (application.Reads, probe.PrimaryIntervals);
-        return result with
+        var stalled = stalls.Within(requested, _until);
+        return MeasureOutage(result, except: null) with
         {
             DetectMs = Milliseconds(Since(run.DetectedAt)),
             PromoteMs = Milliseconds(Since(run.PromotedAt)),
-            WriteGapMs = Milliseconds(run.Target.Shards.Max(shard => application.WriteGapOf(shard, requested, _until))),
-            ServerGapMs = Milliseconds(probe.Gap(requested, _until)),
-            ReadGapMs = Milliseconds(run.Target.Shards.Max(shard => application.ReadGapOf(shard, requested, _until))),
+            StalledMs = stalled > TimeSpan.Zero ? Milliseconds(stalled) : null,
+            LoadMs = Milliseconds(restart?.Load),
             MessageGapMs = Milliseconds(application.MessageGap(requested, run.ListenedUntil ?? _until)),
-            RedundancyMs = Milliseconds(Since(run.HealthyAt)),
             TwoPrimariesMs = Milliseconds(PrimaryInterval.Overlap(intervals.Select(r => r.Interval), time)),
             Reads = reads.Count(r => r.Answered),
             StaleReads = reads.Count(r => r.Stale),
             Timeline = new TimelineBuilder(fault, time).Build(run, application.WritesOf(targetShard), intervals),
+        };
+    }
+
+    /// <summary>Measures the times that have a budget, and that a stall of the path would lengthen.</summary>
+    public DrillResult MeasureOutage(DrillResult result, PathStalls? except)
+    {
+        if (run is not { FaultAt: { } fault, RequestedAt: { } requested })
+            return result;
+        // Gaps count from the request, so that they include a switchover's failed attempts. A late fault adds no gap.
+        return result with
+        {
+            WriteGapMs = Milliseconds(run.Target.Shards.Max(shard => application.WriteGapOf(shard, requested, _until, except))),
+            ServerGapMs = Milliseconds(probe.Gap(requested, _until, except)),
+            ReadGapMs = Milliseconds(run.Target.Shards.Max(shard => application.ReadGapOf(shard, requested, _until, except))),
+            RedundancyMs = Milliseconds(Since(run.HealthyAt) - (except?.Explain(fault, run.HealthyAt ?? _until) ?? TimeSpan.Zero)),
         };
     }
 

@@ -9,6 +9,7 @@ internal sealed class FailoverWatch : IAsyncDisposable
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(25);
 
     private readonly TimeProvider _time;
+    private readonly TimeSpan _pause;
     private readonly BackgroundTasks _running;
     private readonly Lock _lock = new();
     private long? _detected;
@@ -20,6 +21,7 @@ internal sealed class FailoverWatch : IAsyncDisposable
         VerificationContext context, Shard shard, ImmutableArray<Func<Task<bool>>> detectors, Func<Task<bool>>? hasRestarted, TimeProvider time)
     {
         _time = time;
+        _pause = Pace.ForObserving(context.Deployment, s_pause);
         var polls = new List<Func<CancellationToken, Task>>();
         foreach (var replica in shard.Replicas)
             polls.Add(PollUntil(async () => (await context.Nodes.ReplicationAsync(replica)).IsPrimary, at => _promoted ??= (replica, at)));
@@ -88,7 +90,7 @@ internal sealed class FailoverWatch : IAsyncDisposable
                 // An unreachable node counts as not having seen the event. Poll again.
             }
 
-            await Pace.PauseAsync(s_pause, _time);
+            await Pace.PauseAsync(_pause, _time);
         }
     };
 }

@@ -39,7 +39,7 @@ internal static class FailureDetectionQueries
         return async () => await ReadRunIdAsync(context, primary) != before && (await context.Nodes.ReplicationAsync(primary)).IsPrimary;
     }
 
-    private static async Task<string> ReadRunIdAsync(VerificationContext context, RunningNode node) =>
+    public static async Task<string> ReadRunIdAsync(VerificationContext context, RunningNode node) =>
         InfoReply.Parse(await context.Nodes.TextAsync(node, Login.Operator, "INFO", "server"))["run_id"];
 
     private static async Task<bool> SentinelNoticedAsync(VerificationContext context, RunningNode sentinel) =>

@@ -11,14 +11,19 @@ namespace RedisInfra.Verification;
 /// <param name="replicas">How many replicas must confirm a write (<c>WAIT</c>) before it counts as acknowledged.</param>
 internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> connect, string keyPrefix, int replicas, TimeProvider time)
 {
-    /// <summary>A write without a reply in this time counts as failed.</summary>
-    public static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(500);
+    public static readonly TimeSpan DirectTimeout = TimeSpan.FromMilliseconds(500);
 
-    private long _number;
+    private int _offset;
+
+    /// <summary>A write without a reply in this time counts as failed.</summary>
+    public TimeSpan Timeout { get; init; } = DirectTimeout;
+
+    /// <summary>The pause while the node accepts no writes.</summary>
+    public TimeSpan RetryPause { get; init; } = Pace.Pause;
 
     public RunningNode Node => node;
 
-    public WriteLog Log { get; } = new(time);
+    public WriteLog Log { get; } = new($"{keyPrefix}:{node.Name}", time);
 
     public async Task RunAsync(CancellationToken stop)
     {
@@ -29,8 +34,10 @@ internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> con
                 using var connection = await connect();
                 while (!stop.IsCancellationRequested)
                 {
-                    await WriteAsync(connection);
-                    await Pace.PauseAsync(Pace.Pause, time);
+                    var isApplied = await WriteAsync(connection);
+                    if (isApplied && Log.TryClaimExpiryRenewal())
+                        await TestWrite.ExpireAsync(connection, Log.Key, WriteLoop.Expiry).WaitAsync(Timeout, time);
+                    await Pace.PauseAsync(isApplied ? Pace.Pause : RetryPause, time);
                 }
             }
             catch (Exception e) when (e is RedisNodeException or IOException or TimeoutException)
@@ -38,27 +45,29 @@ internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> con
                 // The node accepts no writes at the moment, which is what the probe measures. Connect again.
             }
 
-            await Pace.PauseAsync(Pace.Pause, time);
+            await Pace.PauseAsync(RetryPause, time);
         }
     }
 
-    private async Task WriteAsync(IRawConnection connection)
+    private async Task<bool> WriteAsync(IRawConnection connection)
     {
-        var key = string.Create(CultureInfo.InvariantCulture, $"{keyPrefix}:{node.Name}:{_number++}");
         var began = time.GetTimestamp();
         string? answer = null;
         var outcome = WriteOutcome.Failed;
         try
         {
-            answer = await TestWrite.SetAsync(connection, key, key, WriteLoop.Expiry).WaitAsync(Timeout, time);
-            if (answer is "+OK" && (replicas == 0 || await IsConfirmedAsync(connection)))
+            answer = await TestWrite.MarkAsync(connection, Log.Key, _offset, Write.Mark).WaitAsync(Timeout, time);
+            if (answer is not [':', ..])
+                return false;
+            if (replicas == 0 || await IsConfirmedAsync(connection))
                 outcome = WriteOutcome.Acknowledged;
+            return true;
         }
         finally
         {
             // A write that was not rejected may have been applied, so log it for the final count to delete.
-            if (answer is null or "+OK")
-                Log.Add(key, outcome, began);
+            if (answer is null or [':', ..])
+                Log.Add(_offset++, outcome, began);
             else
                 Log.AddRefusal();
         }

@@ -21,10 +21,16 @@ internal sealed class ShardProbe : IAsyncDisposable
     {
         (_context, _primary, _time) = (context, shard.Primary, time);
         KeyPrefix = $"redisinfra:drill:{{{application.TagOf(shard)}}}:{application.Run}";
+        // A probe reconnects after a timeout, which would burden a tunnel that is already slow.
+        var timeout = context.Deployment.Gateway is null ? NodeProbe.DirectTimeout : GatewayTunnel.ConnectAllowance;
         ImmutableArray<NodeProbe> Probes(string kind, int replicas) =>
         [
             .. shard.Members.Select(node =>
-                new NodeProbe(node, () => context.Nodes.DialAsync(node, NodeProbe.Timeout), $"{KeyPrefix}:{kind}", replicas, time)),
+                new NodeProbe(node, () => context.Nodes.DialAsync(node, timeout), $"{KeyPrefix}:{kind}", replicas, time)
+                {
+                    Timeout = timeout,
+                    RetryPause = Pace.ForObserving(context.Deployment, Pace.Pause),
+                }),
         ];
         _plain = Probes("node", replicas: 0);
         // A lower count is not safe, because the replica that confirms may not be the one that is promoted. Nothing is confirmed while a node is down, so
@@ -46,8 +52,8 @@ internal sealed class ShardProbe : IAsyncDisposable
     public IEnumerable<Write> Confirmed => _confirming.SelectMany(p => p.Log.Snapshot());
 
     /// <summary>Returns the longest time in which no node acknowledged a write. The isolated client's writes do not count.</summary>
-    public TimeSpan Gap(long from, long to) =>
-        Gaps.Longest(_plain.SelectMany(p => p.Log.Acknowledgements).Order(), from, to, _time);
+    public TimeSpan Gap(long from, long to, PathStalls? except) =>
+        Gaps.Longest(_plain.SelectMany(p => p.Log.Acknowledgements).Order(), from, to, _time, except);
 
     /// <summary>
     /// Returns when the last write was sent that the original primary acknowledged in this period; null if there is none. The

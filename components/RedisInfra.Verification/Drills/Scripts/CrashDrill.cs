@@ -44,15 +44,14 @@ internal sealed class CrashDrill : DrillScript
         deployment.Shape.Failover == FailoverMode.Manual
         && deployment.DataNodes.Any(node => node.Control is { Failover: null, Return: null });
 
-    private static TimeSpan? WriteGapOf(RunningDeployment deployment)
+    private static TimeSpan WriteGapOf(RunningDeployment deployment)
     {
         var isReplacedAtOnce = deployment.Shape.Failover != FailoverMode.Manual && !deployment.IsFastFailoverOff;
         // This includes the detection time, because the fast failover falls back to it.
         if (isReplacedAtOnce || deployment.Service is not null)
             return FailoverTimes.AfterCrash(deployment.Shape);
 
-        // A primary that restarts in time keeps its role. The gap then depends on how much data it loads.
         var restartsByItself = deployment.DataNodes.Any(node => node.Control?.Return is not null);
-        return restartsByItself || IsDownUntilRevived(deployment) ? null : FailoverTimes.AfterCrashWithElection(deployment.Shape);
+        return restartsByItself ? FailoverTimes.AfterCrashWithRestart(deployment.Shape) : FailoverTimes.AfterCrashWithElection(deployment.Shape);
     }
 }

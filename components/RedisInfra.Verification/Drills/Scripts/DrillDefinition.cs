@@ -36,6 +36,7 @@ internal abstract class DrillDefinition
 
     public static DrillDefinition Of(DrillKind kind) => All.Single(drill => drill.Kind == kind);
 
-    /// <summary>Returns the limits that apply if the user sets none. By default, no durable write may be lost, and the duration is not limited.</summary>
-    public virtual DrillBudget DefaultBudget(RunningDeployment deployment) => new() { AcknowledgedLost = 0 };
+    /// <summary>Returns the limits that apply if the user sets none. By default, no durable write may be lost.</summary>
+    public virtual DrillBudget DefaultBudget(RunningDeployment deployment) =>
+        new() { WriteGap = FailoverTimes.AfterColdStart(deployment.Shape), AcknowledgedLost = 0 };
 }

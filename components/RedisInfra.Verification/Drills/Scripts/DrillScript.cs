@@ -27,6 +27,10 @@ internal abstract class DrillScript : DrillDefinition
     public virtual Task<DrillTarget> ChooseTargetAsync(VerificationContext context, ImmutableArray<Shard> shards, CancellationToken cancellation) =>
         Task.FromResult(new DrillTarget([shards.MinBy(s => s.Epoch)!]));
 
+    /// <summary>Returns the nodes that the fault stops or cuts off.</summary>
+    public virtual IEnumerable<RunningNode> DisturbedNodes(RunningDeployment deployment, DrillTarget target) =>
+        target.Shards.Select(shard => shard.Primary).Union(target.NodesInZone);
+
     /// <summary>Runs the steps. The run records the first problem and skips the remaining steps.</summary>
     public abstract Task RunAsync(DrillRun run);
 

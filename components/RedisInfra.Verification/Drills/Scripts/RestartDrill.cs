@@ -14,6 +14,8 @@ internal sealed class RestartDrill : DrillScript
 
     public override bool FailsOver => false;
 
+    public override IEnumerable<RunningNode> DisturbedNodes(RunningDeployment deployment, DrillTarget target) => deployment.Nodes;
+
     public override async Task RunAsync(DrillRun run)
     {
         await run.StepAsync(run.WaitForDurableWritesAsync);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
@@ -15,7 +16,12 @@ internal sealed class DrillApplication : IAsyncDisposable
     private readonly ImmutableArray<MessageLoop> _messages;
     private readonly BackgroundTasks _running;
 
-    private DrillApplication(ImmutableArray<IApplicationClient> clients, IEnumerable<Shard> shards, TimeProvider time)
+    private DrillApplication(
+        RunningDeployment deployment,
+        ImmutableArray<IApplicationClient> clients,
+        IEnumerable<Shard> shards,
+        ImmutableArray<Shard> targets,
+        TimeProvider time)
     {
         (_clients, _time) = (clients, time);
         Run = Guid.NewGuid().ToString("N", CultureInfo.InvariantCulture)[..8];
@@ -23,20 +29,32 @@ internal sealed class DrillApplication : IAsyncDisposable
         [
             .. from shard in shards
                from index in Enumerable.Range(0, clients.Length)
-               let writes = new WriteLoop(clients[index], SlotTag.For(shard, clients[index], index), Run, time)
+               let key = $"redisinfra:drill:{{{SlotTag.For(shard, clients[index], index)}}}:{Run}:client-{index}"
+               let writes = new WriteLoop(clients[index], key, time)
                select (shard, writes, new ReadLoop(clients[index], writes.Log, time)),
         ];
         _messages = [.. _loops.Select(l => l.Shard).Distinct().SelectMany(MessageLoopsOf)];
-        _running = new(_loops
-            .SelectMany(l => new Func<CancellationToken, Task>[] { l.Writes.RunAsync, l.Reads.RunAsync })
-            .Concat(_messages.Select(loop => (Func<CancellationToken, Task>)loop.RunAsync)));
+
+        var observing = Pace.ForObserving(deployment, Pace.Pause);
+        var tasks = new List<Func<CancellationToken, Task>>();
+        foreach (var (shard, writes, reads) in _loops)
+        {
+            tasks.Add(stop => writes.RunAsync(targets.Contains(shard) ? Pace.Pause : observing, stop));
+            tasks.Add(stop => reads.RunAsync(observing, stop));
+        }
+
+        foreach (var messages in _messages)
+            tasks.Add(stop => messages.RunAsync(Pace.ForObserving(deployment, MessageLoop.Pause), stop));
+        _running = new(tasks);
     }
 
     /// <summary>The unique ID that is part of every key of this drill.</summary>
     public string Run { get; }
 
-    public static async Task<DrillApplication> StartAsync(VerificationContext context, IEnumerable<Shard> shards, TimeProvider time) =>
-        new([await context.ConnectAsync(), await context.ConnectAsync()], shards, time);
+    /// <param name="targets">The shards that may lose their primary.</param>
+    public static async Task<DrillApplication> StartAsync(
+        VerificationContext context, IEnumerable<Shard> shards, ImmutableArray<Shard> targets, TimeProvider time) =>
+        new(context.Deployment, [await context.ConnectAsync(), await context.ConnectAsync()], shards, targets, time);
 
     /// <summary>Returns a hash tag that maps keys to the shard.</summary>
     public string TagOf(Shard shard) => SlotTag.For(shard, _clients[0]);
@@ -45,12 +63,12 @@ internal sealed class DrillApplication : IAsyncDisposable
     public bool WroteSince(long timestamp) => _loops.All(l => l.Writes.Log.WroteSince(timestamp));
 
     /// <summary>Returns the longest time that any of the shard's write loops went without an acknowledged write.</summary>
-    public TimeSpan WriteGapOf(Shard shard, long from, long to) =>
-        LoopsOf(shard).Max(l => Gaps.Longest(l.Writes.Log.Acknowledgements, from, to, _time));
+    public TimeSpan WriteGapOf(Shard shard, long from, long to, PathStalls? except = null) =>
+        LoopsOf(shard).Max(l => Gaps.Longest(l.Writes.Log.Acknowledgements, from, to, _time, except));
 
     /// <summary>Returns the longest time that any of the shard's read loops went without a reply.</summary>
-    public TimeSpan ReadGapOf(Shard shard, long from, long to) =>
-        LoopsOf(shard).Max(l => Gaps.Longest(l.Reads.Snapshot().Where(r => r.Answered).Select(r => r.Ended), from, to, _time));
+    public TimeSpan ReadGapOf(Shard shard, long from, long to, PathStalls? except = null) =>
+        LoopsOf(shard).Max(l => Gaps.Longest(l.Reads.Snapshot().Where(r => r.Answered).Select(r => r.Ended), from, to, _time, except));
 
     /// <summary>Returns whether every subscriber that ever received a message has received one since the timestamp.</summary>
     public bool ReceivedSince(long timestamp) => _messages.All(loop => loop.Snapshot() is not [.., var last] || last > timestamp);

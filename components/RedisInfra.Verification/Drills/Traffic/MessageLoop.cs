@@ -4,17 +4,17 @@ namespace RedisInfra.Verification;
 /// <remarks>Two loops share a channel in opposite directions, as the servers of a SignalR backplane do.</remarks>
 internal sealed class MessageLoop(IApplicationClient publisher, IApplicationClient subscriber, string channel, TimeProvider time)
 {
-    private const int PausesPerMessage = 5;
+    public static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private readonly string _message = Guid.NewGuid().ToString();
     private readonly List<long> _received = [];
     private readonly Lock _lock = new();
     private volatile bool _isDenied;
 
-    public async Task RunAsync(CancellationToken stop)
+    public async Task RunAsync(TimeSpan pause, CancellationToken stop)
     {
         await TryAsync(() => subscriber.SubscribeAsync(channel, Receive));
-        await Pace.RepeatAsync(PublishAsync, time, stop);
+        await Pace.RepeatAsync(_ => PublishAsync(), pause, time, stop);
     }
 
     /// <summary>Returns the timestamps of the received messages. There are none if the server refuses Pub/Sub.</summary>
@@ -24,8 +24,8 @@ internal sealed class MessageLoop(IApplicationClient publisher, IApplicationClie
             return [.. _received];
     }
 
-    private Task PublishAsync(long number) =>
-        _isDenied || number % PausesPerMessage != 0 ? Task.CompletedTask : TryAsync(() => publisher.PublishAsync(channel, _message));
+    private Task PublishAsync() =>
+        _isDenied ? Task.CompletedTask : TryAsync(() => publisher.PublishAsync(channel, _message));
 
     private void Receive(string? message)
     {

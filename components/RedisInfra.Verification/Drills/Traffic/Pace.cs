@@ -1,3 +1,5 @@
+using RedisInfra.Topology;
+
 namespace RedisInfra.Verification;
 
 /// <summary>
@@ -6,25 +8,41 @@ namespace RedisInfra.Verification;
 /// </summary>
 internal static class Pace
 {
+    /// <summary>With this many operations in flight, more would only queue, and delay the replies further.</summary>
+    public const int Window = 8;
+
     public static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+
+    /// <summary>The pause while the window is full. Stopping would miss that the client has found a new primary.</summary>
+    public static readonly TimeSpan BlockedPause = TimeSpan.FromMilliseconds(100);
+
+    private static readonly TimeSpan s_tunnelPause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>A delay that overruns by this much shows that the host is overloaded. The deployment's nodes may run on the same host.</summary>
     private static readonly TimeSpan s_overloadThreshold = TimeSpan.FromMilliseconds(20);
 
     private static readonly TimeSpan s_maxBackoff = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>Lengthens the pause of requests that only observe, because a tunnel costs far more than the server.</summary>
+    public static TimeSpan ForObserving(RunningDeployment deployment, TimeSpan pause) =>
+        deployment.Gateway is null ? pause : s_tunnelPause;
+
     /// <summary>Starts operations until it is stopped, then waits for those in progress.</summary>
-    /// <param name="begin">Starts one operation, given its sequence number from 0.</param>
-    public static async Task RepeatAsync(Func<long, Task> begin, TimeProvider time, CancellationToken stop)
+    /// <param name="begin">Starts one operation, given its sequence number from 0. It must time out by itself.</param>
+    public static async Task RepeatAsync(Func<int, Task> begin, TimeSpan pause, TimeProvider time, CancellationToken stop)
     {
-        const int pruneThreshold = 1000;
         var inFlight = new List<Task>();
-        for (var number = 0L; !stop.IsCancellationRequested; number++)
+        var (number, lastBegan) = (0, 0L);
+        while (!stop.IsCancellationRequested)
         {
-            inFlight.Add(begin(number));
-            if (inFlight.Count >= pruneThreshold)
-                inFlight.RemoveAll(task => task.IsCompleted);
-            await PauseAsync(Pause, time);
+            inFlight.RemoveAll(task => task.IsCompletedSuccessfully);
+            if (inFlight.Count < Window || time.GetElapsedTime(lastBegan) >= BlockedPause)
+            {
+                lastBegan = time.GetTimestamp();
+                inFlight.Add(begin(number++));
+            }
+
+            await PauseAsync(pause, time);
         }
 
         await Task.WhenAll(inFlight);

@@ -1,12 +1,12 @@
 namespace RedisInfra.Verification;
 
-/// <summary>Repeatedly reads the key that a write loop most recently had acknowledged.</summary>
+/// <summary>Repeatedly reads the write that a write loop most recently had acknowledged.</summary>
 internal sealed class ReadLoop(IApplicationClient client, WriteLog written, TimeProvider time)
 {
     private readonly List<Read> _reads = [];
     private readonly Lock _lock = new();
 
-    public Task RunAsync(CancellationToken stop) => Pace.RepeatAsync(_ => ReadAsync(), time, stop);
+    public Task RunAsync(TimeSpan pause, CancellationToken stop) => Pace.RepeatAsync(_ => ReadAsync(), pause, time, stop);
 
     public IReadOnlyList<Read> Snapshot()
     {
@@ -16,12 +16,13 @@ internal sealed class ReadLoop(IApplicationClient client, WriteLog written, Time
 
     private async Task ReadAsync()
     {
-        if (written.LastAcknowledged is not { } key)
+        if (written.LastAcknowledged is not { } number)
             return;
         var (answered, stale) = (false, false);
         try
         {
-            (answered, stale) = (true, await client.GetAsync(key).WaitAsync(WriteLoop.Timeout, time) is null);
+            var found = await client.GetRangeAsync(written.Key, number, number).WaitAsync(WriteLoop.Timeout, time);
+            (answered, stale) = (true, found is not Write.Mark);
         }
         catch (Exception e) when (RedisFailure.Is(e))
         {

@@ -1,21 +1,26 @@
 namespace RedisInfra.Verification;
 
 /// <summary>Records the outcomes of a write loop or probe, in order of completion. It is thread-safe.</summary>
-internal sealed class WriteLog(TimeProvider time)
+internal sealed class WriteLog(string key, TimeProvider time)
 {
+    private static readonly TimeSpan s_expiryInterval = TimeSpan.FromSeconds(1);
+
     private readonly List<Write> _writes = [];
     private readonly Lock _lock = new();
 
-    private (string Key, long At)? _last;
+    private (int Offset, long At)? _last;
     private long? _refused;
+    private long? _expirySet;
 
-    /// <summary>The key that was acknowledged last; null before the first.</summary>
-    public string? LastAcknowledged
+    public string Key => key;
+
+    /// <summary>The offset that was acknowledged last; null before the first.</summary>
+    public int? LastAcknowledged
     {
         get
         {
             lock (_lock)
-                return _last?.Key;
+                return _last?.Offset;
         }
     }
 
@@ -42,18 +47,30 @@ internal sealed class WriteLog(TimeProvider time)
     /// <summary>Whether a write was acknowledged after the timestamp.</summary>
     public bool WroteSince(long timestamp) => LastAt > timestamp;
 
-    public void Add(string key, WriteOutcome outcome, long began, string? failure = null)
+    /// <summary>Returns true once a second. The TTL needs renewing, because a write recreates a lost key without one.</summary>
+    public bool TryClaimExpiryRenewal()
+    {
+        lock (_lock)
+        {
+            if (_expirySet is { } at && time.GetElapsedTime(at) < s_expiryInterval)
+                return false;
+            _expirySet = time.GetTimestamp();
+            return true;
+        }
+    }
+
+    public void Add(int offset, WriteOutcome outcome, long began, string? failure = null)
     {
         lock (_lock)
         {
             var now = time.GetTimestamp();
-            _writes.Add(new Write(key, outcome, began, now, failure));
+            _writes.Add(new Write(key, offset, outcome, began, now, failure));
             if (outcome == WriteOutcome.Acknowledged)
-                _last = (key, now);
+                _last = (offset, now);
         }
     }
 
-    /// <summary>Records a rejected write. It cannot have been applied, so its key is not kept for the final count.</summary>
+    /// <summary>Records a rejected write. It cannot have been applied, so it is not kept for the final count.</summary>
     public void AddRefusal()
     {
         lock (_lock)

@@ -1,9 +1,7 @@
-using System.Globalization;
-
 namespace RedisInfra.Verification;
 
-/// <summary>Writes a new key at a steady rate. A failed write is recorded and not retried, so the log shows what users would see.</summary>
-internal sealed class WriteLoop(IApplicationClient client, string tag, string run, TimeProvider time)
+/// <summary>Writes at a steady rate. A failed write is recorded and not retried, so the log shows what users would see.</summary>
+internal sealed class WriteLoop(IApplicationClient client, string key, TimeProvider time)
 {
     /// <summary>The keys' TTL. It must outlast the drill and the final count, which can take long on a large data set.</summary>
     public static readonly TimeSpan Expiry = TimeSpan.FromHours(2);
@@ -11,22 +9,25 @@ internal sealed class WriteLoop(IApplicationClient client, string tag, string ru
     /// <summary>A fallback timeout for commands that StackExchange.Redis never completes. The library's own timeout is shorter.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    public WriteLog Log { get; } = new(time);
+    public WriteLog Log { get; } = new(key, time);
 
-    public Task RunAsync(CancellationToken stop) => Pace.RepeatAsync(
-        number => WriteAsync(string.Create(CultureInfo.InvariantCulture, $"redisinfra:drill:{{{tag}}}:{run}:{number}")), time, stop);
+    public Task RunAsync(TimeSpan pause, CancellationToken stop) => Pace.RepeatAsync(WriteAsync, pause, time, stop);
 
-    private async Task WriteAsync(string key)
+    private async Task WriteAsync(int offset)
     {
         var began = time.GetTimestamp();
         try
         {
-            await TestWrite.SetAsync(client, key, key, Expiry).WaitAsync(Timeout, time);
-            Log.Add(key, WriteOutcome.Acknowledged, began);
+            await TestWrite.MarkAsync(client, key, offset, Write.Mark).WaitAsync(Timeout, time);
         }
         catch (Exception e) when (RedisFailure.Is(e))
         {
-            Log.Add(key, RedisFailure.IsTimedOut(e) ? WriteOutcome.TimedOut : WriteOutcome.Failed, began, RedisFailure.WordOf(e));
+            Log.Add(offset, RedisFailure.IsTimedOut(e) ? WriteOutcome.TimedOut : WriteOutcome.Failed, began, RedisFailure.WordOf(e));
+            return;
         }
+
+        Log.Add(offset, WriteOutcome.Acknowledged, began);
+        if (Log.TryClaimExpiryRenewal())
+            await client.ExpireAsync(key, Expiry).WaitAsync(Timeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }

@@ -2,11 +2,10 @@ using StackExchange.Redis;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Counts a drill's writes by whether they were acknowledged and whether their keys exist afterwards.</summary>
+/// <summary>Counts a drill's writes by whether they were acknowledged and whether they exist afterwards.</summary>
 internal sealed record WriteTally(long Acknowledged, long AcknowledgedLost, long Unacknowledged, long UnacknowledgedFound)
 {
-    private const int BatchSize = 200;
-    private const int Attempts = 5;
+    private const int Attempts = 20;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
 
@@ -19,28 +18,28 @@ internal sealed record WriteTally(long Acknowledged, long AcknowledgedLost, long
         IApplicationClient client, IEnumerable<Write> writes, Func<Write, bool> excused, TimeProvider time)
     {
         var tally = new WriteTally(0, 0, 0, 0);
-        foreach (var batch in writes.Chunk(BatchSize))
+        foreach (var ofKey in writes.GroupBy(write => write.Key, StringComparer.Ordinal))
         {
-            var values = await RepeatAsync(() => Task.WhenAll(batch.Select(w => client.GetAsync(w.Key))), time).Unwrap();
-            foreach (var (write, value) in batch.Zip(values))
-                tally = tally.Add(write.Outcome == WriteOutcome.Acknowledged, string.Equals(value, write.Key, StringComparison.Ordinal), excused(write));
-            await RepeatAsync(() => Task.WhenAll(batch.Select(w => client.DeleteAsync(w.Key))), time);
+            var value = await RepeatAsync(() => client.GetAsync(ofKey.Key), time).Unwrap();
+            foreach (var write in ofKey)
+                tally = tally.Add(write.Outcome == WriteOutcome.Acknowledged, write.IsIn(value), excused(write));
+            await RepeatAsync(() => client.DeleteAsync(ofKey.Key), time);
         }
 
         return tally;
     }
 
-    // The client has an application's timeout of one second, which a whole batch can exceed on a busy machine. Returns the batch that succeeded.
-    private static async Task<TBatch> RepeatAsync<TBatch>(Func<TBatch> send, TimeProvider time)
-        where TBatch : Task
+    // The client has an application's timeout of one second, which a busy machine or tunnel can exceed. Returns the request that succeeded.
+    private static async Task<TRequest> RepeatAsync<TRequest>(Func<TRequest> send, TimeProvider time)
+        where TRequest : Task
     {
         for (var attempt = 1; ; attempt++)
         {
             try
             {
-                var batch = send();
-                await batch.WaitAsync(s_timeout, time);
-                return batch;
+                var request = send();
+                await request.WaitAsync(s_timeout, time);
+                return request;
             }
             catch (Exception e) when (e is RedisTimeoutException or RedisConnectionException && attempt < Attempts)
             {
