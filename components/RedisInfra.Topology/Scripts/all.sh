@@ -10,6 +10,7 @@
 . "$SCRIPTS/lib.sh"
 . "$SCRIPTS/fields.sh"
 . "$SCRIPTS/replies.sh"
+. "$SCRIPTS/title.sh"
 . "$SCRIPTS/server-condition.sh"
 . "$SCRIPTS/addresses.sh"
 . "$SCRIPTS/replica-link.sh"
@@ -41,6 +42,7 @@
 . "$SCRIPTS/aof-replay.sh"
 . "$SCRIPTS/aof-strict-load.sh"
 . "$SCRIPTS/resume.sh"
+. "$SCRIPTS/former-primary.sh"
 . "$SCRIPTS/rdb-version.sh"
 . "$SCRIPTS/modules-and-databases.sh"
 
@@ -52,7 +54,9 @@
 . "$SCRIPTS/fence-verdict.sh"
 . "$SCRIPTS/fast-failover.sh"
 . "$SCRIPTS/switchover.sh"
+. "$SCRIPTS/durable-candidates.sh"
 . "$SCRIPTS/manual-failover.sh"
+. "$SCRIPTS/promotion-note.sh"
 . "$SCRIPTS/sentinel-repair.sh"
 
 # Handover

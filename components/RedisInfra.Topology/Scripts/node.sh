@@ -22,7 +22,7 @@
 #   node.sh monitor-server PID  background loop: watch the role and the replication link, or a sentinel's elections
 #   node.sh monitor-pod [PID]   background loop for a server whose address can change: keep it connected to its peers until PID exits
 #   node.sh ready           exit 0 if the node can serve clients and, in a pod, could take over from its primary
-#   node.sh await-ready     wait until the node has loaded its data and synchronized, or until that has stopped advancing
+#   node.sh await-ready     wait until the node has synchronized and written its AOF, or until that has stopped advancing
 #   node.sh same-transport  exit 0 if the server last started with the planned address, TLS and auth settings
 #   node.sh progress [all]  print how far the data files are read or written; with "all", also what the servers load, synchronize and save
 #   node.sh apply OLD_CONF  apply the configuration changes since OLD_CONF; exit 3 if a restart is needed

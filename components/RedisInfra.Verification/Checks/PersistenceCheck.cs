@@ -28,7 +28,11 @@ internal sealed class PersistenceCheck() : Check("persistence")
         var quarantined = await FindQuarantinedFilesAsync(context, nodes);
         if (quarantined.Count == 0)
             return finding;
-        return finding with { Warning = $"damaged files were quarantined; remove them when you no longer need them: {string.Join(", ", quarantined)}" };
+        return finding with
+        {
+            Warning = "damaged files, or a second primary's data, were quarantined; "
+                + $"remove them when you no longer need them: {string.Join(", ", quarantined)}",
+        };
     }
 
     /// <summary>Lists the places that hold quarantined files.</summary>

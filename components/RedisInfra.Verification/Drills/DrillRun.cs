@@ -134,11 +134,12 @@ internal sealed class DrillRun(
         if (context.Shape.Failover != FailoverMode.Manual || RestartsAutomatically)
             return;
         await WaitUntilAsync(() => DetectedAt is not null, $"{TargetNode.Name} still answers after its crash");
-        var replicas = await NodeReading.OfAsync(context.Nodes, target.Shards[0].Replicas);
-        var candidate = FailoverCandidate.Choose(replicas)?.Node
-            ?? throw new DrillStepException($"no replica of {TargetNode.Name} answers [no-promotion]");
-        var timeout = StepTimeoutFor(context.Shape);
-        if (await context.Commands.RunAsync(candidate.Control!.Failover!, timeout, cancellation) is { } failure)
+        var readings = await NodeReading.OfAsync(context.Nodes, target.Shards[0].Replicas);
+        var replicas = readings.Where(reading => reading.IsReplica).Select(reading => reading.Node).ToList();
+        if (replicas.Count == 0)
+            throw new DrillStepException($"no replica of {TargetNode.Name} answers [no-promotion]");
+        var (candidate, failure) = await ForcedPromotion.RunAsync(replicas, context.Commands, StepTimeoutFor(context.Shape), cancellation);
+        if (failure is not null)
             throw new DrillStepException($"{candidate.Name} could not be promoted: {failure}");
     }
 

@@ -8,6 +8,8 @@ internal sealed record NodeReading(RunningNode Node, InfoReply? Info, RedisNodeE
     /// <summary>The replication state; null for a sentinel, and for a node that did not reply.</summary>
     public ReplicationInfo? Replication { get; } = Info is null || Node.Kind != NodeKind.Data ? null : ReplicationInfo.Of(Info);
 
+    public bool IsReplica => Replication is { IsPrimary: false };
+
     public bool IsLoading => Info?["loading"] is "1";
 
     /// <summary>Queries all nodes at the same time.</summary>

@@ -99,7 +99,7 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
 
     private IEnumerable<string> OfUnplannedPrimaries()
     {
-        if (!context.Shape.NeedsFailback)
+        if (!context.Shape.NeedsFailback || Primaries.Count() > 1)
             yield break;
         foreach (var reading in Primaries.Where(r => r.Node.Role != NodeRole.Primary))
             yield return $"{reading.Node.Name} is the primary, but applications write to the planned primary. Run the update to switch back [wrong-primary]";
@@ -114,14 +114,21 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
             var linked = shard.Count(r => r.Replication?.LinkUp == true);
             if (primaries.Count == 0)
             {
-                var remedy = FailoverCandidate.Choose(shard) is null
-                    ? ""
-                    : ". Start the primary again or, if it is lost for good, run `redisinfra failover`";
+                var remedy = shard.Any(r => r.IsReplica)
+                    ? ". Start the primary again or, if it is lost for good, run `redisinfra failover`"
+                    : "";
                 yield return $"no primary{where}{remedy} [no-primary]";
             }
             else if (primaries.Count > 1)
             {
-                yield return string.Create(CultureInfo.InvariantCulture, $"{primaries.Count} primaries{where}");
+                var names = string.Join(", ", primaries.Select(r => r.Node.Name));
+                var remedy = context.Shape.Failover == FailoverMode.Manual
+                    ? "Their writes cannot be merged. The update keeps the node that `redisinfra failover` promoted, "
+                        + "and saves a copy of the other's data. First read"
+                    : "If that lasts, see";
+                yield return string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{primaries.Count} primaries{where}: {names}. {remedy} docs/runbooks.md#redistwoprimaries [two-primaries]");
             }
             else
             {

@@ -64,6 +64,27 @@ public sealed class MonitorLoopTests
             for second in $(seq 100); do watch_link slave up 0 100 steady; done
             """));
 
+    [RedisTheory(Effort.Everyday)]
+    [InlineData("yes", "a", "no")] // it synchronized before the first sample
+    [InlineData("yes", "none none", "restarted")]
+    [InlineData("yes", "none a", "no")]
+    [InlineData("", "a a", "restarted")] // an earlier loop found it stale
+    [InlineData("", "a b", "no")]
+    public async Task A_replica_that_synchronized_between_two_samples_is_eligible(string isFirstLoop, string histories, string stale) =>
+        Assert.Equal(stale, await Functions.Run("sh", $$"""
+            IS_FIRST_LOOP={{isFirstLoop}} RESUMED=yes
+            clear_stale() { STALE=no; }
+            begin_watching_link
+            STALE=restarted
+            for history in {{histories}}; do
+              begin_sample
+              add_to_sample master_replid "$history"
+              [ "$history" != none ] || add_to_sample master_link_down_since_seconds -1
+              watch_history
+            done
+            echo "$STALE"
+            """));
+
     [RedisFact(Effort.Thorough)]
     public async Task A_chained_replica_moves_to_the_primary_long_after_its_link_has_changed()
     {

@@ -50,6 +50,41 @@ public sealed class SplitBrainTests
         await AssertResolved(lab, lab.Nodes[1], loser: lab.First, leads: lab.First);
     }
 
+    [RedisTheory(Effort.Ci)]
+    [InlineData("promoted", "aof")]
+    [ThoroughData("old", "aof")]
+    [ThoroughData("old", "rdb")]
+    [ThoroughData("neither", "none")]
+    public async Task An_operators_promotion_outranks_a_higher_offset_and_the_other_data_is_kept(string restarted, string mode)
+    {
+        using var lab = await Lab.Manual(nodes: 2).WithPersistence(mode).Up();
+        var (old, promoted) = (lab.First, lab.Nodes[1]);
+        old.Freeze();
+        Assert.Equal(0, (await promoted.Run("failover")).ExitCode);
+        old.Thaw();
+        await WriteWhenAccepted(promoted, "orders");
+        Assert.Equal("OK", old.Ask("CONFIG", "SET", "min-replicas-to-write", "0"));
+        Assert.Equal("OK", old.Ask("SET", "stray-write", new string('x', 20_000)));
+        if (restarted is not "neither")
+        {
+            var node = restarted is "old" ? old : promoted;
+            node.Ask("SHUTDOWN", "SAVE");
+            await Eventually.Equal(false, () => node.Running);
+            node.Start();
+        }
+
+        await lab.Form();
+
+        Assert.All(lab.Nodes, node => Assert.Equal("orders", node.Ask("KEYS", "*")));
+        var copy = Assert.Single(Directory.GetDirectories(old.DataDirectory, "*-2*Z"));
+        var files = Directory.GetFiles(copy, "*", SearchOption.AllDirectories);
+        Assert.Contains(files, file => File.ReadAllText(file).Contains("stray-write", StringComparison.Ordinal));
+        await Eventually.Equal(false, () => lab.Nodes.Exists(HasPromotionNote), story: lab.Logs);
+    }
+
+    private static bool HasPromotionNote(Node node) =>
+        node.Ask("CONFIG", "GET", "proc-title-template")?.Contains("promoted=", StringComparison.Ordinal) is not false;
+
     private static async Task AssertResolved(Lab lab, Node winner, Node loser, Node? leads = null)
     {
         var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["form"]);

@@ -162,6 +162,7 @@ public sealed class DecisionTests
         await Functions.Run(shell, """
             FAILOVER=manual ORDER="$ME a:1 b:1" HANDOVER_SECONDS=60 REQUEST_TIMEOUT=1
             await_candidates() { REPLICAS='a:1 b:1' WAIT_START=$(now); }
+            is_durable_replica() { :; }
             hand_over() { [ "$2" = b:1 ]; }
             await_followers() { echo "$1 leads"; }
             switch_over

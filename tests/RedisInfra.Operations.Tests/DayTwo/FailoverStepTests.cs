@@ -3,7 +3,7 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Operations.Tests;
 
-/// <summary>Which replica a manual failover promotes, and when it refuses.</summary>
+/// <summary>To which replicas a manual failover offers the role, and when it refuses.</summary>
 public sealed class FailoverStepTests
 {
     private const string Keys = "db0:keys=5,expires=0";
@@ -23,22 +23,37 @@ public sealed class FailoverStepTests
     };
 
     [Theory]
-    [InlineData("silent stale fresh", null, "node-2", true)]
+    [InlineData("silent stale fresh", null, "node-1 node-2", true)]
     [InlineData("silent fresh fresh", 2, "node-2", true)]
-    [InlineData("silent fresh flushed", null, "node-2", true)]
-    [InlineData("silent restarted stale", null, "node-2", true)]
+    [InlineData("silent empty flushed", null, "node-2", true)]
+    [InlineData("silent restarted silent", null, "node-1", true)]
     [InlineData("silent empty", 1, "node-1", true)]
     [InlineData("linked primary", 0, "node-0", false)]
     [InlineData("primary linked", null, null, null)]
     [InlineData("primary linked", 0, null, null)]
-    public void The_replica_with_the_most_data_is_promoted(string nodes, int? wanted, string? promoted, bool? isForced)
+    public void The_role_is_offered_to_the_replicas_that_have_data(string nodes, int? wanted, string? candidates, bool? isForced)
     {
         var step = Decide(nodes, wanted);
-        Assert.Equal((promoted, isForced), (step?.Node.Name, step?.IsForced));
+        var names = step is null ? null : string.Join(' ', step.Nodes.Select(node => node.Name));
+        Assert.Equal((candidates, isForced), (names, step?.IsForced));
     }
 
     [Theory]
-    [InlineData("silent stale fresh", 1, "replica-behind")]
+    [InlineData("replica-behind", "node-1", true)]
+    [InlineData("primary-running", "node-0", false)]
+    public async Task The_next_replica_is_asked_only_if_the_first_is_behind(string refusal, string last, bool isPromoted)
+    {
+        string[] scripts = [$"echo '[no-answer]' >&2; echo '[{refusal}]' >&2; exit 1", "true", "false"];
+        var replicas = scripts
+            .Select((script, index) => ReadingOf("fresh", index).Node with { Control = new() { Crash = "", Restart = "", Failover = script } })
+            .ToList();
+
+        var (node, failure) = await ForcedPromotion.RunAsync(replicas, new ShellCommands(TimeProvider.System), TimeSpan.FromMinutes(1), default);
+
+        Assert.Equal((last, isPromoted), (node.Name, failure is null));
+    }
+
+    [Theory]
     [InlineData("silent stale loading", null, "replica-behind")]
     [InlineData("busy fresh", null, "peer-overloaded")]
     [InlineData("silent empty", null, "no-candidate")]

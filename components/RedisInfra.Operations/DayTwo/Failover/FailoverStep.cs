@@ -5,27 +5,28 @@ using RedisInfra.Verification;
 namespace RedisInfra.Operations;
 
 /// <summary>The promotion of one replica, as decided from the state of its shard.</summary>
-internal sealed record FailoverStep(ShardState Shard, NodeReading Candidate)
+/// <param name="Candidates">The replicas that may be promoted. Their node scripts choose the one with the most data.</param>
+internal sealed record FailoverStep(ShardState Shard, IReadOnlyList<NodeReading> Candidates)
 {
-    public RunningNode Node => Candidate.Node;
+    public IReadOnlyList<RunningNode> Nodes => [.. Candidates.Select(candidate => candidate.Node)];
 
     /// <summary>Whether no primary takes part, so that writes can be lost.</summary>
     public bool IsForced => Shard.Primary is null;
 
     /// <summary>Returns null if the shard needs no change.</summary>
     /// <param name="wanted">The node that the user named, if any.</param>
-    /// <exception cref="CommandException">The promotion cannot work, or would lose data that a running node has.</exception>
+    /// <exception cref="CommandException">The promotion cannot work, or a running node does not say what data it has.</exception>
     public static FailoverStep? Decide(ExpectedShape shape, ShardState shard, RunningNode? wanted)
     {
         var named = shard.Members.FirstOrDefault(member => member.Node.Name == wanted?.Name);
         if (named?.Failure is { } failure)
             throw CommandException.Failed("no-candidate", $"{failure.Message}. Only a replica that answers can be promoted");
         if (shard.Primary is null)
-            return new(shard, ChooseSuccessor(shard, named));
+            return new(shard, FindCandidates(shard, named));
         if (named is null || named == shard.Primary)
             return null;
         RequireSwitchoverWorks(shape, named);
-        return new(shard, named);
+        return new(shard, [named]);
     }
 
     /// <summary>Says what the step does, and what it may lose.</summary>
@@ -33,49 +34,57 @@ internal sealed record FailoverStep(ShardState Shard, NodeReading Candidate)
     {
         if (Shard.Primary is { } primary)
         {
-            yield return $"{primary.Node.Name} will switch over to {Node.Name}. No write is lost, but clients reconnect.";
+            yield return $"{primary.Node.Name} will switch over to {Nodes[0].Name}. No write is lost, but clients reconnect.";
             yield break;
         }
 
-        var keys = FailoverCandidate.KeysOf(Candidate).ToString("#,0", CultureInfo.InvariantCulture);
-        yield return $"{Node.Name} will be promoted without a vote. It has {keys} keys, and {DescribeLink()}.";
-        yield return "  Writes that did not reach it are lost, even if the old primary returns with them.";
+        yield return Candidates.Count == 1
+            ? $"{Nodes[0].Name} will be promoted without a vote."
+            : "The replica with the latest data will be promoted without a vote.";
+        foreach (var candidate in Candidates)
+        {
+            var keys = KeysOf(candidate).ToString("#,0", CultureInfo.InvariantCulture);
+            yield return $"  {candidate.Node.Name} has {keys} keys, and {DescribeLink(candidate)}.";
+        }
+
+        yield return "  Writes that did not reach the promoted node are lost, even if the old primary returns with them.";
         foreach (var silent in Shard.SilentNodes)
             yield return $"  {silent} does not answer. Make sure that it is stopped, or two primaries may accept writes.";
     }
 
-    private string DescribeLink()
+    private static long KeysOf(NodeReading reading) => KeyCount.Of(reading.Node, reading.Info!).Keys;
+
+    private static string DescribeLink(NodeReading replica)
     {
-        if (ShardState.DisconnectedFor(Candidate) is { } time)
+        if (ShardState.DisconnectedFor(replica) is { } time)
             return $"lost its primary {Duration.Format(time)} ago";
-        return Candidate.Replication!.LinkUp
-            ? $"last heard from its primary {Candidate.Info!["master_last_io_seconds_ago"]}s ago"
+        return replica.Replication!.LinkUp
+            ? $"last heard from its primary {replica.Info!["master_last_io_seconds_ago"]}s ago"
             : "has not synchronized with its primary, so its data may be old";
     }
 
-    private static NodeReading ChooseSuccessor(ShardState shard, NodeReading? named)
+    private static List<NodeReading> FindCandidates(ShardState shard, NodeReading? named)
     {
         RequireComparable(shard);
-        var best = FailoverCandidate.Choose(shard.Members.OrderBy(member => member != named));
-        if (best is null)
+        var replicas = shard.Replicas.ToList();
+        if (replicas.Count == 0)
         {
             var names = string.Join(", ", shard.Members.Select(member => member.Node.Name));
             throw CommandException.Failed(
                 "no-candidate", $"{names}: no primary or replica answers. Start the nodes, or see docs/runbooks.md#recover-lost-data");
         }
 
-        var name = best.Node.Name;
-        if (named is not null && named != best)
-            throw CommandException.Failed("replica-behind", $"{named.Node.Name}: {name} has more data. Promote that node instead");
+        if (named is { IsReplica: false })
+            throw CommandException.Failed("replica-behind", $"{named.Node.Name}: has not joined its shard. Promote a replica instead");
+        if (named is not null)
+            return [named];
 
-        var hasSynchronized = best.Replication!.LinkUp || ShardState.DisconnectedFor(best) is not null;
-        if (named is null && !hasSynchronized && FailoverCandidate.KeysOf(best) == 0)
-        {
-            throw CommandException.Failed(
-                "no-candidate", $"{name}: is empty, and has never synchronized. To give up the primary's data, add --node {name}");
-        }
-
-        return best;
+        var candidates = replicas.FindAll(replica => ShardState.HasSynchronized(replica) || KeysOf(replica) > 0);
+        if (candidates.Count > 0)
+            return candidates;
+        var name = replicas[0].Node.Name;
+        throw CommandException.Failed(
+            "no-candidate", $"{name}: is empty, and has never synchronized. To give up the primary's data, add --node {name}");
     }
 
     private static void RequireComparable(ShardState shard)

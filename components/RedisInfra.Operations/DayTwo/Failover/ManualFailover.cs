@@ -71,8 +71,11 @@ internal sealed class ManualFailover(RunningDeployment deployment, RunningNode? 
         // A link to a lost host stays up for a minute. A live primary pings its replicas every ten seconds.
         bool IsLongOrphaned(NodeReading replica) =>
             ShardState.DisconnectedFor(replica) > wait || replica.Info!.Number("master_last_io_seconds_ago") > s_longestWait.TotalSeconds;
-        bool IsSettled(ShardState state) =>
-            state.Primary is not null || (FailoverCandidate.Choose(state.Members) is { } best && IsLongOrphaned(best));
+        bool IsSettled(ShardState state)
+        {
+            var witnesses = state.Replicas.Where(ShardState.HasSynchronized).ToList();
+            return state.Primary is not null || (witnesses.Count > 0 && witnesses.TrueForAll(IsLongOrphaned));
+        }
 
         return Polling.UntilAsync(() => ShardState.ReadAsync(deployment, shard, connections), IsSettled, wait, s_pause, time, stop);
     }
@@ -92,23 +95,33 @@ internal sealed class ManualFailover(RunningDeployment deployment, RunningNode? 
     {
         // While the user decided, the primary may have returned. An earlier step may also have restored a cluster's majority.
         async Task<RunningNode?> FindOtherOutcomeAsync() => step.IsForced && wanted is null
-            ? (await ShardState.ReadAsync(deployment, step.Node.Shard, connections)).Primary?.Node
+            ? (await ShardState.ReadAsync(deployment, step.Nodes[0].Shard, connections)).Primary?.Node
             : null;
 
         if (await FindOtherOutcomeAsync() is { } present)
             return present;
-        var command = step.IsForced ? step.Node.Control!.Failover! : step.Node.Control!.Switchover!;
-        var timeout = TimeSpan.FromMinutes(3) + deployment.Shape.Handover;
-        if (await new ShellCommands(time).For(deployment).RunAsync(command, timeout, stop) is not { } failure)
-            return step.Node;
+        var (node, failure) = await RunScriptAsync(step, connections, stop);
+        if (failure is null)
+            return node;
         if (await FindOtherOutcomeAsync() is { } elected)
             return elected;
 
         var printedUsage = failure.Contains("node.sh formed", StringComparison.Ordinal);
         _problems.Add(printedUsage
-            ? $"{step.Node.Name}: has the scripts of an earlier release. Run the update first [promotion-failed]"
-            : $"the promotion of {step.Node.Name} failed: {failure}");
+            ? $"{node.Name}: has the scripts of an earlier release. Run the update first [promotion-failed]"
+            : $"the promotion of {node.Name} failed: {failure}");
         return null;
+    }
+
+    private async Task<(RunningNode Node, string? Failure)> RunScriptAsync(FailoverStep step, RedisNodes connections, CancellationToken stop)
+    {
+        var timeout = TimeSpan.FromMinutes(3) + deployment.Shape.Handover;
+        if (step.IsForced)
+            return await ForcedPromotion.RunAsync(step.Nodes, new ShellCommands(time).For(deployment), timeout, stop);
+
+        // A switchover first waits until the replica has written its data files.
+        var node = step.Nodes[0];
+        return (node, await new DataWait(deployment, connections, time).StartAsync(node, node.Control!.Switchover!, timeout, stop));
     }
 
     private string DescribeResult(RunningNode primary) => deployment.Shape.NeedsFailback && primary.Role != NodeRole.Primary

@@ -7,6 +7,8 @@ namespace RedisInfra.Operations;
 /// <param name="Primary">Null if no node answers as the shard's primary.</param>
 internal sealed record ShardState(IReadOnlyList<NodeReading> Members, NodeReading? Primary)
 {
+    public IEnumerable<NodeReading> Replicas => Members.Where(member => member.IsReplica);
+
     public IEnumerable<string> SilentNodes => Members.Where(member => member.Info is null).Select(member => member.Node.Name);
 
     public static async Task<ShardState> ReadAsync(RunningDeployment deployment, int? shard, IRedisNodes connections)
@@ -25,6 +27,8 @@ internal sealed record ShardState(IReadOnlyList<NodeReading> Members, NodeReadin
     /// <summary>Returns how long a replica has had no link. Null if it has one, or has had none since it started.</summary>
     public static TimeSpan? DisconnectedFor(NodeReading replica) =>
         replica.Info?.Number("master_link_down_since_seconds") is >= 0 and var seconds ? TimeSpan.FromSeconds(seconds) : null;
+
+    public static bool HasSynchronized(NodeReading replica) => replica.Replication!.LinkUp || DisconnectedFor(replica) is not null;
 
     // A cluster node that starts empty calls itself a primary until it has joined its shard.
     private static async Task<bool> IsKnownToOwnNoSlotAsync(RunningNode node, IRedisNodes connections)

@@ -34,6 +34,7 @@ promote_replicas_of_dropped() {
     candidates=$(replicas_of "$id")
     [ -n "$candidates" ] || continue
     candidate=$(best_of $candidates)
+    is_durable_replica "$(info "$candidate")" || continue
     log "promoting $candidate to replace node $id, which is being removed [switchover]"
     hand_over planned "$candidate" || :
   done

@@ -13,14 +13,15 @@ switch_over_to_this_node() {
   (PROMOTABLE=$ME && switch_over_from "$primary" "$ORDER") || :
   own=$(require_own_info) || return 1
   if is_primary "$own"; then return 0; fi
-  log "the switchover from $primary did not succeed. It needs a synchronized replica, and most voters [promotion-failed]"
+  log "the switchover from $primary did not succeed. It needs most voters, and a replica that has synchronized" \
+    "and written its data files [promotion-failed]"
   return 1
 }
 
 # fail_over_to_this_node: replaces a lost primary without a vote. The operator vouches that the nodes that do not answer
 # are gone. Fails without a change if a node that runs may have more data. Safe to repeat.
 fail_over_to_this_node() {
-  local own peers lost='' WAIT_START IS_MANUAL_FAILOVER=yes
+  local own peers lost='' time=0 WAIT_START IS_MANUAL_FAILOVER=yes
   WAIT_START=$(now)
   while :; do
     own=$(require_own_info) || return 1
@@ -30,7 +31,8 @@ fail_over_to_this_node() {
     require_most_data $peers || return 1
     # Sentinels know the lost primary better than a replica that may have missed a failover.
     [ "$FAILOVER" = sentinel ] || lost=$(primary_of "$own")
-    if hand_over forced "$ME" "$lost"; then break; fi
+    if [ "$FAILOVER" = manual ] && ! leads_all_peers; then time=$(date +%s); fi
+    if promote_with_note "$ME" "$time" hand_over forced "$ME" "$lost"; then break; fi
     if waited "$MANUAL_FAILOVER_SECONDS"; then
       log "the promotion was not confirmed. Check the roles, and run this command again [promotion-failed]"
       return 1

@@ -4,15 +4,16 @@
 # switch_over: switches over if ME is a primary. Fails only if there was a candidate and the switchover did not succeed. Sets REPLICAS and WAIT_START,
 # SWITCHOVER_SECONDS to the timeout in seconds, and DEADLINE to the deadline.
 switch_over() {
-  local candidates candidate successor
+  local candidates candidate successor CANDIDATES
   SWITCHOVER_SECONDS=$((HANDOVER_SECONDS + $(slack_seconds)))
   await_candidates || return 1
+  await_durable_candidates || return 1
   [ -n "$REPLICAS" ] || return 0
   # A pod's grace period has extra time for that wait.
   [ -z "${IN_POD-}" ] || WAIT_START=$(now)
-  DEADLINE=$((WAIT_START + SWITCHOVER_SECONDS)) candidates=$(ordered_candidates)
+  DEADLINE=$((WAIT_START + SWITCHOVER_SECONDS)) candidates=$(among "$(ordered_candidates)" "$CANDIDATES")
   while :; do
-    for candidate in ${candidates:-$REPLICAS}; do
+    for candidate in ${candidates:-$CANDIDATES}; do
       in_time || return 1
       log "switching over to $candidate [switchover]"
       if hand_over planned "$candidate" "$ME"; then await_followers "$candidate" && return; fi

@@ -79,7 +79,7 @@ demote() {
   bytes=$(divergent_bytes "$loser" "$(info "$2")")
   [ "$bytes" != 0 ] || return 0
   log "$1 was a second primary and is now a replica of $2." \
-    "Any writes that only it accepted are lost${bytes:+, at most $bytes bytes} [split-brain]"
+    "Any writes that only it accepted are no longer served${bytes:+, at most $bytes bytes} [split-brain]"
 }
 
 # may_demote LOSER WINNER: whether both nodes answer as primaries, and the loser cannot be the sentinels' choice.

@@ -12,9 +12,17 @@ hand_over() {
   case $FAILOVER/$1 in
     cluster/*) hand_over_in_cluster "$@" ;;
     sentinel/*) hand_over_with_sentinels "$@" ;;
-    */planned) exchange_roles "$2" "$3" && finish_exchange "$2" "$3" ;;
+    */planned) switch_without_voters "$2" "$3" ;;
     *) make_primary "$2" may_promote "$2" "${3-}" && attach_peers "$2" "${3-}" ;;
   esac
+}
+
+# switch_without_voters CANDIDATE PRIMARY: the planned hand-over. An operator's promotion passes on with the role.
+switch_without_voters() {
+  local promoted
+  promoted=$(note_of "$2" promoted) || return 1
+  promote_with_note "$1" "$promoted" exchange_roles "$1" "$2" || return 1
+  finish_exchange "$1" "$2"
 }
 
 # exchange_roles CANDIDATE PRIMARY: runs FAILOVER. The primary pauses writes until the candidate has them all, becomes

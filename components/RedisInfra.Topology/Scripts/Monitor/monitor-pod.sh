@@ -131,13 +131,13 @@ join_shard() {
 # shellcheck disable=SC1091
 has_primary_service() (unset PRIMARY_SERVICE && . "$CONF_DIR/node.env" && [ -n "${PRIMARY_SERVICE-}" ])
 
-# fail_back: switches over to this node if it is the planned primary and has synchronized. Without sentinels or a primary Service, clients write only to the
+# fail_back: switches over to this node if it is the planned primary and is durable. Without sentinels or a primary Service, clients write only to the
 # planned primary.
 fail_back() {
   local reply primary
   [ "$FIRST" = "$ME" ] || return 0
   if { read_sample && [ "$SAMPLE_ROLE" = master ]; } || has_primary_service; then return 0; fi
-  reply=$(info "$ME") && link_is_up "$reply" || return 0
+  reply=$(info "$ME") && is_durable_replica "$reply" || return 0
   primary=$(primary_of "$reply")
   within "$primary" "$PEERS" || return 0
   log "taking the primary role back from $primary [failback]"

@@ -14,11 +14,24 @@ CHAIN_CHECK_SECONDS=30
 #   CHAIN_CHECK_AT, CHAIN_CHECK_PAUSE       the time of the next check for a chain, and the seconds to pause after it
 #   DETACHED_AT, ORPHANED_AT                when the replica became detached, or lost its primary
 #   STALE, STALE_OFFSET                     "yes" if it lacks the writes after that offset, "restarted" if it was excluded before this loop, or "no"
+#   HISTORY                                 the replication ID of the last sample, "none" before the first sync, or empty if unknown
 #   SYNCS_BEFORE, SYNC_PAUSE, SYNCS_FROM    see limit_full_syncs, and the link that they refer to
 begin_watching_link() {
   LINK_SEEN='' LINK_REVISION=0 LINK_REVIEWS=0 REVIEW_AT='' DETACHED_AT='' ORPHANED_AT=''
   STALE=no STALE_OFFSET=0 SYNCS_BEFORE='' SYNC_PAUSE='' SYNCS_FROM=''
-  CHAIN_CHECK_AT=0 CHAIN_CHECK_PAUSE=2
+  CHAIN_CHECK_AT=0 CHAIN_CHECK_PAUSE=2 HISTORY=${IS_FIRST_LOOP:+none}
+}
+
+# watch_history: makes this replica eligible if it has taken over a primary's replication ID since the last sample. It
+# has synchronized then, even if the primary died before a sample showed the link. Updates HISTORY.
+watch_history() {
+  [ "$RESUMED" = yes ] || return 0
+  if [ "$INFO_NEVER_LINKED" = yes ]; then HISTORY=none && return; fi
+  if [ "$STALE" != no ] && [ "${HISTORY:-$INFO_REPLID}" != "$INFO_REPLID" ]; then
+    clear_stale
+    [ "$STALE" = no ] || return 0
+  fi
+  HISTORY=$INFO_REPLID
 }
 
 # watch_link ROLE STATUS OFFSET PRIORITY UPSTREAM: takes one sample. UPSTREAM is any text that changes with the link. While nothing changes, only

@@ -46,11 +46,14 @@ on_sample() {
   guard_writes
   read_failover 2>/dev/null <"$CONF_DIR/node.env"
   [ "$FAILOVER" != manual ] || persist_promotion
+  expire_promotion
   [ "$INFO_CONNECTIONS" -lt "$INFO_MAXCLIENTS" ] || raise_maxclients
   watch_primary "$INFO_ROLE" "$INFO_LINK" "$INFO_HOST:$INFO_PORT" "$INFO_REPLID"
   watch_replica_links
   watch_disk
+  watch_saves
   record_aof_offset
+  watch_history
   watch_link "$INFO_ROLE" "$INFO_LINK" "$INFO_REPLICA_OFFSET" "$INFO_PRIORITY" "$INFO_HOST:$INFO_PORT $INFO_SILENT $INFO_REPLID"
   report_alive armed
 }

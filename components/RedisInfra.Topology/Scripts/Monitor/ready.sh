@@ -18,6 +18,7 @@ check_ready() {
   ! is_loading "$own" || not_ready "the server is loading its data [loading]" || return 1
   is_replica "$own" || return 0
   ! never_linked "$own" || not_ready "this replica has not synchronized since it started [not-synchronized]" || return 1
+  ! awaits_first_aof "$own" || not_ready "this replica has not written its append-only file yet [not-durable]" || return 1
   [ -z "${IN_POD-}" ] || { require_dns_name && check_candidate "$own"; }
 }
 

@@ -8,7 +8,7 @@ spread_primaries() {
   local table="$1" id address flags primary slots where owners='' replicas='' hosts='' zones='' moves='' own='' move
   ! echo "$table" | grep -q ' [a-z,]*\(,fail\|handshake\|noaddr\|disconnected\)' || return 0
   [ -n "$(primary_id_of "$table")" ] || { BALANCED=yes && return; }
-  [ "$BALANCED" = no ] && link_is_up "$(info "$ME")" || return 0
+  [ "$BALANCED" = no ] && is_durable_replica "$(info "$ME")" || return 0
   while read -r id address flags primary _ _ _ _ slots; do
     address=${address#*,}
     where=$(setting "${address%%,*}:$PORT" proc-title-template)

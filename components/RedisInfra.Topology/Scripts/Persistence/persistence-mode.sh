@@ -174,6 +174,19 @@ aof_is_complete() {
   ! has_field "$1" aof_last_rewrite_time_sec:-1 || has_field "$1" aof_rewrite_in_progress:0 aof_rewrite_scheduled:0
 }
 
+# awaits_first_aof INFO: whether this node's server is about to write, or is writing, an AOF that it cannot load yet.
+awaits_first_aof() {
+  if has_field "$1" aof_enabled:0; then
+    # The server started from a snapshot, and finish_startup turns the AOF on.
+    [ "$PLANNED_FILES" = aof ] || return 1
+    grep -qs '^appendonly no' "$DATA_DIR/redis.conf" && grep -qs '^appendonly yes' "$CONF_DIR/redis.conf"
+  elif has_field "$1" aof_rewrite_in_progress:1; then
+    [ -e "$DATA_DIR/$TEMP_AOF" ]
+  else
+    has_field "$1" aof_rewrite_scheduled:1
+  fi
+}
+
 # stop_appending HOST:PORT: turns the AOF off and records that in one transaction, so that a crash keeps both or neither.
 stop_appending() {
   case $(printf '%s\n' MULTI 'CONFIG SET appendonly no' 'CONFIG REWRITE' EXEC | call "$1") in *QUEUED*QUEUED*) return 0 ;; esac

@@ -116,9 +116,18 @@ repair_around_primary() {
   [ -z "$SENTINELS" ] || sentinels_are_consistent || { repair_sentinel_disagreement && return 0; }
   for node in $(without "$PRIMARIES" "$NODES"); do
     upstream=$(primary_of "$(last_reply "$node")")
+    if may_follow_lost_successor "$(last_reply "$node")"; then continue; fi
     [ -z "$upstream" ] || [ "$upstream" = "$PRIMARIES" ] || make_replica "$node" "$PRIMARIES" || :
   done
   repair_sentinels
+}
+
+# may_follow_lost_successor INFO: whether that replica may have the last copy of a promoted node's writes, because its
+# own primary is silent, and the primary that answers lacks its history.
+may_follow_lost_successor() {
+  [ "$FAILOVER" = manual ] && holds_data "$1" || return 1
+  within "$(primary_of "$1")" "$SILENT" || return 1
+  ! has_history "$(last_reply "$PRIMARIES")" "$(field "$1" master_replid)"
 }
 
 # sentinels_are_consistent: whether UNMET reports no sentinel that disagrees or whose clock was set back.

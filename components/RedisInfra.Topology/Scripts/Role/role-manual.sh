@@ -7,8 +7,7 @@ decide_without_failover() {
   # If its recorded primary now replicates from it, this node was promoted and exited before that was saved.
   ! within "$LAST" "$FOLLOWERS" || LAST=primary
   if [ -n "$PRIMARIES" ]; then
-    # One that is still loading is not chosen.
-    ROLE=$(choose_candidate $PRIMARIES) ROLE=${ROLE:-${PRIMARIES##* }}
+    decide_among_primaries
   elif [ -n "$UNPLANNED_PRIMARY" ]; then
     # That primary is being removed, and keeps its role until `form` makes it switch over.
     ROLE=$UNPLANNED_PRIMARY
@@ -26,6 +25,31 @@ decide_without_failover() {
   else
     WAITS_FOR="$MISSING to answer"
   fi
+}
+
+# decide_among_primaries: sets ROLE or WAITS_FOR when other nodes are primaries.
+decide_among_primaries() {
+  WAITS_FOR="an answer from$PRIMARIES"
+  ROLE=$(latest_promoted $PRIMARIES) || return 0
+  # One that is still loading is not chosen by its data.
+  ROLE=${ROLE:-$(choose_candidate $PRIMARIES)}
+  ROLE=${ROLE:-${PRIMARIES##* }}
+  if outranks "$ROLE"; then
+    log "staying a primary beside $ROLE, because an operator promoted this node. Run the update [two-primaries]"
+    ROLE=primary
+  elif ! keep_unreplicated_files; then
+    ROLE='' WAITS_FOR="disk space for a copy of this former primary's data"
+  fi
+}
+
+# outranks PRIMARY: whether an operator promoted this starting node, and that primary is not known to be a later one.
+outranks() {
+  local own other end
+  own=$(saved_promotion)
+  [ -n "$own" ] && [ "$LAST/$EMPTY" = primary/no ] || return 1
+  other=$(note_of "$1" promoted) || return 0
+  end=$(end_of_files)
+  [ "$own" -gt "$other" ] && ! has_field "$(info "$1")" "master_replid2:${end% *}"
 }
 
 # primary_wait_seconds: prints how long a former primary waits for peers that do not answer. If two nodes were last primaries, the planned first node has the

@@ -68,7 +68,7 @@ back_off_after_failed_starts() {
 # write_conf: writes the server's own copy of the configuration: the plan, the persistence mode of the files on disk, paths, secrets and the role.
 # Redis rewrites this copy, so the role survives a restart.
 write_conf() {
-  local files appendonly title kept empty_start
+  local files appendonly title kept empty_start promoted
   files=$(choose_files_to_load)
   check_configuration # again, because the files may have been replaced while the node waited for its role
   {
@@ -93,6 +93,8 @@ write_conf() {
     title=''
     for kept in "$DATA_DIR"/damaged-*; do [ ! -d "$kept" ] || title=' beside damaged files'; done
     ! read -r empty_start 2>/dev/null <"$DATA_DIR/empty-start" || title="$title empty-start=$empty_start"
+    promoted=$(saved_promotion)
+    [ "$FAILOVER/$ROLE/$EMPTY" != manual/primary/no ] || title="$title${promoted:+ promoted=$promoted}"
     [ -z "$AOF_END" ] || title="$title from $AOF_END"
     [ -z "$title${NODE_HOST-}" ] || echo "proc-title-template \"{title} {listen-addr} {server-mode} {config-file}$title${NODE_HOST:+ on $NODE_HOST}\""
     [ "$ROLE" = primary ] || echo "replicaof ${ROLE%:*} ${ROLE##*:}"

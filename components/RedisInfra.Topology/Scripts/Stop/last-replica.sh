@@ -40,8 +40,7 @@ planned_shard_peers() (
 # may_stop_replica PRIMARY SIBLINGS: whether another replica is synchronized, or waiting longer is of no use.
 may_stop_replica() {
   local reply sibling
-  # Half of a container's time to stop remains for saving.
-  if [ -n "${HAS_GRACE_PERIOD-}" ] && waited $((${STOP_SECONDS:-$DEFAULT_STOP_SECONDS} / 2)); then return 0; fi
+  if is_grace_period_short; then return 0; fi
   reply=$(info "$1") || return 1
   [ -z "$(synchronized_replicas "$reply" "$2")" ] || return 0
   # A node that has just been started does not listen yet, and one that loads its data answers late.

@@ -53,6 +53,8 @@ hand_off_data() {
   await_server && ! safe_elsewhere || return 0
   switch_over || :
   ! is_replica "$(own_info)" || return 0
+  # The planned nodes' data is from before an operator promoted this node.
+  [ -z "$(saved_promotion)" ] || return 1
   (
     use_deployment_settings
     ! all_empty "$PEERS"

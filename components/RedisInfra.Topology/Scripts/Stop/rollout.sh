@@ -14,7 +14,7 @@ keeps_transport() {
   [ "$(last_conf_has aclfile)" = "$AUTH" ]
 }
 
-# await_ready: waits until this node has loaded its data and synchronized, for as long as it or its shard makes
+# await_ready: waits until this node is synchronized and durable, for as long as it or its shard makes
 # progress. It never fails, because the update may be what repairs this node. Sets the variables of connect_as_started.
 await_ready() {
   # shellcheck disable=SC2034 # a server that loads its data or forks answers late

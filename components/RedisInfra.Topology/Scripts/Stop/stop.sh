@@ -71,7 +71,7 @@ stop() {
 # stop_from_hook LOG: like stop, but returns while the server still runs, because a hook that ends its own container counts as failed. The kubelet then
 # sends SIGTERM. Fails after a failed switchover, so that an event outlives the pod's log.
 stop_from_hook() {
-  local file="$1"
+  local file="$1" HAS_GRACE_PERIOD=yes
   # The kubelet discards a hook's own output.
   if [ -w "$file" ]; then exec 2>>"$file"; else file=/dev/null; fi
   prepare_stop || return 1
@@ -82,10 +82,11 @@ stop_from_hook() {
   [ "$SWITCHOVER" != failed ]
 }
 
-# prepare_stop: does everything before the shutdown. Sets SWITCHOVER to "failed" if one was due and failed. Fails if the server cannot be asked to shut down.
+# prepare_stop: does everything before the shutdown. Fails if the server cannot be asked to shut down. Sets STOP_BEGAN,
+# PLANNED_FILES, and SWITCHOVER to "failed" if one was due and failed.
 prepare_stop() {
   local pid
-  SWITCHOVER=''
+  SWITCHOVER='' STOP_BEGAN=$(now)
   # Keeps monitor-pod.sh from taking the primary role back while the node stops.
   [ -z "${IN_POD-}" ] || : >"$NODE_HOME/stopping"
   if ! await_server; then
@@ -93,6 +94,8 @@ prepare_stop() {
     # Without a process ID, the platform sends the signal as soon as this script has failed.
     if pid=$(server_pid); then kill "$pid"; elif [ "$CONDITION" != down ] && [ "$CONDITION" != loading ]; then return 1; fi
   elif [ "$NODE_KIND" = data ]; then
+    # In a rollout, the replicas already have the new plan.
+    PLANNED_FILES=$(newly_planned_files 2>/dev/null) || :
     # The platform allows only so much time, and the node saves its data in any case.
     { switch_over_dropped_primaries && switch_over; } || { SWITCHOVER=failed && log "the switchover failed, stopping anyway [switchover-failed]"; }
     [ -z "${STAYING-}" ] || [ "$FAILOVER" != sentinel ] || extend_sentinel_timeout
@@ -101,6 +104,20 @@ prepare_stop() {
     record_aof_offset_now
   fi
   return 0
+}
+
+# newly_planned_files: prints PLANNED_FILES of the plan with which this node starts next.
+newly_planned_files() (
+  unset CONF_DIR
+  load_facts node
+  echo "$PLANNED_FILES"
+)
+
+# is_grace_period_short: whether a stopping container must end its waits, so that half of its time to save remains.
+is_grace_period_short() {
+  [ -n "${HAS_GRACE_PERIOD-}" ] || return 1
+  local WAIT_START="${STOP_BEGAN:-$WAIT_START}"
+  waited $((${DNS_SECONDS:-0} + ${STOP_SECONDS:-$DEFAULT_STOP_SECONDS} / 2))
 }
 
 # report_unreplicated_writes: logs it if this primary stops while none of its planned replicas streams from it.
