@@ -24,6 +24,19 @@ public sealed class KubernetesSettingsTests
         Assert.InRange(size, 1, AnnotationLimit - RoomForMetadata);
     }
 
+    [Fact]
+    public void No_script_of_a_pod_calls_a_helper_that_is_left_out()
+    {
+        var helpers =
+            from file in KubernetesFiles.OmittedScripts
+            from line in InstalledScripts.Sources[file].Split('\n')
+            let parts = line.Split("() ")
+            where parts.Length > 1 && $"{parts[0]}.sh" != file
+            select parts[0];
+        var words = string.Concat(KubernetesFiles.AllScripts.Values).Split(" \n;|&()\"".ToCharArray());
+        Assert.Empty(helpers.Intersect(words, StringComparer.Ordinal));
+    }
+
     [Theory]
     [MemberData(nameof(Changes))]
     public async Task Changing_a_Jobs_spec_or_the_settings_it_applies_replaces_the_Job(string change)

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 
 /// <summary>Builds the shell scripts as the platforms install them: each entry point is one file that holds every file that it sources.</summary>
 /// <remarks>
-/// A script that starts during an update then never mixes two releases. Comments and indentation are removed, because <c>kubectl apply</c> copies the
+/// A script that starts during an update then never mixes two releases. Comments and spare spaces are removed, because <c>kubectl apply</c> copies the
 /// scripts' ConfigMap into an annotation of at most 256 KiB.
 /// </remarks>
 internal static partial class InstalledScripts
@@ -20,16 +20,37 @@ internal static partial class InstalledScripts
     [GeneratedRegex("""^\. ".*/(?<file>[a-z-]+\.sh)"$""", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex SourceLine { get; }
 
+    // Matches either text that must stay as it is, or a space beside an operator.
+    [GeneratedRegex(
+        """
+        (?<kept>
+            ^\#.* | \\. | '[^']*' | \$\{[^}]*\}
+          | <<(?<end>[A-Z]+)\n (.*\n)*? \k<end>$
+          | \$\( ('[^']*' | "[^"]*" | [^)])* \)
+          | " (\\. | \$\( ('[^']*' | "[^"]*" | [^)])* \) | [^"])* ")
+        | [ ](?=[|;]|&&) | (?<=[|;]|&&)[ ]
+        """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex SpareSpace { get; }
+
     /// <summary>Returns each entry point joined with the files that it sources, by file name. A line that sources node.sh stays, because that file is installed too.</summary>
     public static ImmutableSortedDictionary<string, string> Join(params IEnumerable<string> entries) =>
-        entries.ToImmutableSortedDictionary(entry => entry, entry => string.Concat(LinesOf(entry, [entry])), StringComparer.Ordinal);
+        entries.ToImmutableSortedDictionary(entry => entry, entry => JoinWithout(entry, []), StringComparer.Ordinal);
 
-    /// <summary>Returns a script's lines without comments, blank lines and indentation.</summary>
-    internal static IEnumerable<string> Compact(string script) =>
-        from line in script.Split('\n')
-        let code = line.TrimStart(' ')
-        where code.Length > 0 && (code[0] != '#' || IsShebangOrUsage(line))
-        select code;
+    /// <summary>Returns an entry point joined with the files that it sources, except for some that a platform never needs.</summary>
+    public static string JoinWithout(string entry, IEnumerable<string> omitted) => string.Concat(LinesOf(entry, [entry, .. omitted]));
+
+    /// <summary>Returns a script's lines without comments, blank lines, indentation and the spaces around operators.</summary>
+    internal static IEnumerable<string> Compact(string script)
+    {
+        var lines =
+            from line in script.Split('\n')
+            let code = line.TrimStart(' ')
+            where code.Length > 0 && (code[0] != '#' || IsShebangOrUsage(line))
+            select code;
+        return SpareSpace.Replace(string.Join('\n', lines), "${kept}").Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
 
     private static IEnumerable<string> LinesOf(string file, HashSet<string> joined) => Compact(Sources[file]).SelectMany(line =>
     {

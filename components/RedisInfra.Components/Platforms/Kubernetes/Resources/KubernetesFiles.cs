@@ -22,8 +22,13 @@ internal sealed class KubernetesFiles(
     /// <summary>The key of the exporters' passwords, by node.</summary>
     public const string ExporterKey = "exporter.json";
 
+    /// <summary>The files of the verbs that only Docker and <c>local</c> run. The scripts' ConfigMap has no room to spare.</summary>
+    public static ImmutableArray<string> OmittedScripts { get; } = ["run.sh", "leave.sh"];
+
     /// <summary>The node scripts, and those of this platform.</summary>
-    public static ImmutableSortedDictionary<string, string> AllScripts { get; } = InstalledScripts.OfNodes.AddRange(InstalledScripts.Join("pod.sh", "push.sh", "copy-client.sh"));
+    public static ImmutableSortedDictionary<string, string> AllScripts { get; } = InstalledScripts
+        .Join(NodeScripts.Rehearsal, "pod.sh", "push.sh", "copy-client.sh")
+        .Add(NodeScripts.Entry, InstalledScripts.JoinWithout(NodeScripts.Entry, OmittedScripts));
 
     private RedisSettings Settings => request.Args.Settings;
 
