@@ -44,8 +44,12 @@ demote_with_copy() {
   local gate
   gate=$(setting "$1" min-replicas-to-write)
   [ -n "$gate" ] && may_demote "$1" "$2" || return 0
-  if set_write_gate "$1" superseded && copy_own_writes "$1" "$2" && demote "$1" "$2"; then return 0; fi
-  set_write_gate "$1" confirmed "$gate" || :
+  if set_write_gate "$1" superseded && copy_own_writes "$1" "$2" && demote "$1" "$2"; then
+    # The node may be promoted again before its loop has seen it as a replica.
+    set_write_gate "$1" replica || :
+  else
+    set_write_gate "$1" confirmed "$gate" || :
+  fi
 }
 
 # copy_own_writes LOSER WINNER: fails unless the loser's writes are in the winner or in a copy. May set REFUSED.
