@@ -26,7 +26,9 @@ state_keep_unreplicated_files() {
   AOF_END="$A 101"; same replaced "$(keep_unreplicated_files)"
   AOF_END='' AOF_REPLID=$A; same replaced "$(keep_unreplicated_files)"
   AOF_END="$B 5"; same damaged "$(keep_unreplicated_files)"
-  ROLE=silent:1; fails keep_unreplicated_files
+  FAILOVER=sentinel; same damaged "$(keep_unreplicated_files)"
+  AOF_END="$A 101"; holds keep_unreplicated_files
+  FAILOVER=manual ROLE=silent:1; fails keep_unreplicated_files
   LAST=a:1; holds keep_unreplicated_files
 }
 

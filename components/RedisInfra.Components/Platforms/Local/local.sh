@@ -156,7 +156,10 @@ restart() {
   fi
   SAVES_ON_STOP=yes
   export SAVES_ON_STOP
-  halt stop
+  if running; then
+    halt stop
+    [ "$isolated" = yes ] || recall_primary
+  fi
   launch run
   [ "$isolated" = no ] && ! has_unverifiable_peer || return 0
   wait_until "$READY_SECONDS" deployment_progress serving && return

@@ -36,6 +36,18 @@ revive_planned() {
   done
 }
 
+# recall_primary: starts this stopped replica's primary if that has exited. The replica would otherwise wait for it in
+# vain, and then be promoted without the writes since its stop.
+recall_primary() {
+  local primary facts home
+  primary=$(sed -n 's/^replicaof \([^ ]*\) /\1:/p' "$NODE_HOME/data/redis.conf" 2>/dev/null) || return 0
+  within "$primary" "$(fact "$NODE_HOME/conf/node.env" PEERS)" || return 0
+  for facts in "$DEPLOYMENT_DIR"/*/conf/node.env; do
+    home=${facts%/conf/node.env}
+    [ "$(address_of "$home")" != "$primary" ] || sh "$BIN_DIR/local.sh" recall "$home" || :
+  done
+}
+
 # restart_exited_with_old_settings: acts once, if an update changes TLS or auth and also removes nodes. A node that is being removed keeps the old settings,
 # and may have the only copy of data that exited nodes lack. So the exited nodes first restart with their old settings and synchronize. Sets RESUME_DONE, and
 # RESUMED to their names.

@@ -22,6 +22,8 @@ keep_unreplicated_files() {
   if [ "$LAST" != primary ] || [ "$EMPTY" = yes ] || [ "$DATA_END" = nothing ]; then return 0; fi
   end=$(end_of_files)
   successor=$(info "$ROLE") || successor=''
+  # A copy after each automatic failover would fill the volume.
+  [ "$FAILOVER" = manual ] || is_unrelated_primary "$successor" || return 0
   if has_field "$successor" "master_replid2:${end% *}"; then
     if [ "${end#* }" != unknown ] && [ "${end#* }" -lt "$(field "$successor" second_repl_offset)" ]; then return 0; fi
     # Any failover can leave a few writes behind, so verification does not warn of this copy.
@@ -32,6 +34,9 @@ keep_unreplicated_files() {
     rdb) keep_copy "$prefix" dump.rdb ;;
   esac
 }
+
+# is_unrelated_primary INFO: whether that is a primary whose data is known not to continue this starting node's AOF.
+is_unrelated_primary() { [ -n "$AOF_END" ] && is_primary "$1" && ! has_history "$1" "${AOF_END% *}"; }
 
 # end_of_files: prints "REPLICATION_ID OFFSET" of the end of a starting node's files. Either can be "unknown".
 end_of_files() {

@@ -37,8 +37,6 @@ decide_among_primaries() {
   if outranks "$ROLE"; then
     log "staying a primary beside $ROLE, because an operator promoted this node. Run the update [two-primaries]"
     ROLE=primary
-  elif ! keep_unreplicated_files; then
-    ROLE='' WAITS_FOR="disk space for a copy of this former primary's data"
   fi
 }
 

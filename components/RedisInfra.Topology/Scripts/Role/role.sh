@@ -116,6 +116,7 @@ choose_role() {
       manual) decide_without_failover ;;
       *) ROLE=primary ;;
     esac
+    [ "${ROLE:-primary}" = primary ] || keep_unreplicated_files || ROLE='' WAITS_FOR="disk space for a copy of its data"
     [ -z "$ROLE" ] || break
     if [ $(($(now) - logged_at)) -ge 5 ]; then
       logged_at=$(now)
