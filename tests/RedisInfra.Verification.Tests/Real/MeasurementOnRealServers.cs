@@ -14,16 +14,22 @@ public sealed class MeasurementOnRealServers
     {
         await using var real = await RealDeployment.StartAsync(new SentinelTopology(), new(), 21940);
         var limit = TimeSpan.FromSeconds(15);
-        var switchovers = 0;
+        var faults = 0;
+        Task StallAfterAsync(string command)
+        {
+            var isFault = real.Running.Nodes.Any(node => node.Control!.Restart == command);
+            return isFault && ++faults <= stalls ? Task.Delay(limit * 1.05) : Task.CompletedTask;
+        }
+
         var deployment = real.Running with
         {
             Budgets = new() { All = new() { WriteGap = limit } },
-            Gateway = new StallingGateway(_ => ++switchovers <= stalls ? Task.Delay(limit * 1.05) : Task.CompletedTask),
+            Gateway = new StallingGateway(StallAfterAsync),
         };
 
         var drill = await _verifier.DrillAsync(deployment, DrillKind.Graceful, CancellationToken.None);
 
-        Assert.True(switchovers == 2, drill.ToString());
+        Assert.True(faults == 2, drill.ToString());
         Assert.True(drill.Status == (stalls == 1 ? VerificationStatus.Passed : VerificationStatus.Failed), drill.ToString());
         Assert.Equal(stalls == 2, drill.Inconclusive is true);
         MessageAssert.Contains("[measurement-stalled]", drill.Warnings!.Value[0]);
