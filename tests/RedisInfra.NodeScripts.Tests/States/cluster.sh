@@ -55,7 +55,17 @@ state_cluster_confirms_self() {
   owns_a_shard; reports "$ME" cluster_state:ok; fails cluster_confirms_self
   sees a:1 'master,fail?' master; fails cluster_confirms_self
   sees a:1 master master; holds cluster_confirms_self
+  tells a:1 "$(member "$A" "$ME" master,fail - 0)" "$(member "$B" a:1 myself,slave,nofailover "$A")"; holds cluster_confirms_self
   reports "$ME" cluster_state:fail; fails cluster_confirms_self
+}
+
+state_replicas_are_excluded() {
+  FORMER_ID=$A; fails replicas_are_excluded
+  owns_a_shard; fails replicas_are_excluded
+  tells a:1 "$(member "$B" a:1 myself,slave "$A")"; fails replicas_are_excluded
+  tells a:1 "$(member "$B" a:1 myself,slave,nofailover "$C")"; fails replicas_are_excluded
+  tells a:1 "$(member "$B" a:1 myself,slave,nofailover "$A")"; holds replicas_are_excluded
+  member "$C" b:1 slave "$A" >>"$IDENTITY"; fails replicas_are_excluded
 }
 
 state_settle_shard_primary() {

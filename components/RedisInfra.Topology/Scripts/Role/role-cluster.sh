@@ -106,11 +106,22 @@ is_marked_failed() {
   echo "$PEER_VIEW" | grep -q "^$FORMER_ID [^ ]* master,fail - [0-9]* [0-9]* [0-9]* [a-z]* [0-9]" && has_voting_majority "$VIEWING_PEER"
 }
 
-# cluster_confirms_self: whether the server reports a healthy cluster, which takes it two seconds, and a peer does not mark it as failing.
+# cluster_confirms_self: whether the server reports a healthy cluster, which takes it two seconds, and no election
+# can replace it. A loading node is silent on the bus, and stays marked as failed for twice the node timeout.
 cluster_confirms_self() {
   local PEER_VIEW VIEWING_PEER FORMER_ID
   read_former_id
-  [ "$(field "$(call "$LOOPBACK:$PORT" CLUSTER INFO)" cluster_state)" = ok ] && read_peer_view && ! echo "$PEER_VIEW" | grep -q "^$FORMER_ID [^ ]* [^ ]*fail[?, ]"
+  [ "$(field "$(call "$LOOPBACK:$PORT" CLUSTER INFO)" cluster_state)" = ok ] && read_peer_view || return 1
+  ! echo "$PEER_VIEW" | grep -q "^$FORMER_ID [^ ]* [^ ]*fail[?, ]" || replicas_are_excluded
+}
+
+# replicas_are_excluded: whether this node has replicas, and each reports that it stays out of elections.
+replicas_are_excluded() {
+  local peer=''
+  for peer in $(shard_peers); do
+    call "$peer" CLUSTER NODES | grep -q " myself,slave,nofailover $FORMER_ID " || return 1
+  done
+  [ -n "$peer" ]
 }
 
 # learn_addresses: copies the peers' current addresses from PEER_VIEW into nodes.conf. A server accepts writes two seconds after it starts. A replaced primary
