@@ -50,6 +50,33 @@ public sealed class TunnelVerificationTests
         });
     }
 
+    [ClusterFact(Effort.Thorough)]
+    public async Task The_outputs_work_after_a_drill_and_a_primary_Service_without_proxies_fails_the_check()
+    {
+        await using var stack = await PulumiDeployment.CreateAsync();
+        await stack.Namespace.WithDiagnosticsAsync(async () =>
+        {
+            await stack.UpAsync($$"""
+                config:
+                  redisinfra:defaults:
+                    platform: { kind: kubernetes, image: {{TestImage.Name}}, namespace: $NAMESPACE, storage: { size: 1Gi } }
+                    tls: { enabled: true }
+                    auth: { users: { shop: { keys: ["shop:*"] } } }
+                  redisinfra:verification: { drills: [graceful] }
+                  redisinfra:deployments:
+                    fixed: { topology: { kind: replication, replicas: 1 } }
+                    data: { topology: { kind: sentinel, replicas: 1 }, platform: { {{ProxiedDeployment.ProxySetting}} } }
+                """);
+            Assert.Equal("OK", await stack.Namespace.RedisCliAsync("fixed-node-0", "SET", "order", "paid"));
+            string[] verify = ["verify", "--deployment", "data", "--json", "-"];
+            MessageAssert.Contains("2 users connected to data-primary. ... 2 wrote", (await stack.RunAsync(verify)).Output);
+
+            await stack.Namespace.KubectlAsync("scale", "deployment/data-proxy", "--replicas", "0");
+            var broken = await stack.Namespace.UntilAsync(() => stack.RunAsync(verify), run => run.ExitCode == 1);
+            MessageAssert.Contains("the primary Service ... [unreachable]", broken.Output);
+        });
+    }
+
     // The budgets are wide because the timings of a saturated machine say nothing.
     private static string AllTopologies(string drills) => $$"""
         config:
