@@ -7,7 +7,7 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Sample deployments, and fake nodes that reply as healthy nodes do.</summary>
 internal static class Deployments
 {
-    public const string ArmedMonitor = "id=7 name=redisinfra-monitor:2:armed age=90 idle=1 cmd=client|setname user=operator\n";
+    public const string ArmedMonitor = "id=7 name=redisinfra-monitor:3:armed age=90 idle=1 cmd=client|setname user=operator\n";
 
     public static string PrimaryInfo { get; } = RecordedReplies.Info("primary", "offset=90 lag=1 master_repl_offset:100");
 

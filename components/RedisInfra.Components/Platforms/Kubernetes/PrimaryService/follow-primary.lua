@@ -49,6 +49,17 @@ local function log_in(socket)
   call(socket, "AUTH", os.getenv("REDIS_USER"), password)
 end
 
+-- A replica announces its host name, whose first label is the pod's name. Other followers, such as an import, do not count.
+local function count_replicas(info)
+  local count = 0
+  for pod in info:gmatch("\nslave%d+:[^\n]-ip=([%w-]+)") do
+    for _, node in ipairs(data_nodes) do
+      if node.name == pod then count = count + 1 end
+    end
+  end
+  return count
+end
+
 local function ask_data_node(socket)
   local info = call(socket, "INFO", "replication")
   local function field(name) return info:match("\n" .. name .. ":(%w+)") or error("INFO has no " .. name, 0) end
@@ -56,7 +67,7 @@ local function ask_data_node(socket)
     is_primary = field("role") == "master",
     replid = field("master_replid"),
     previous_replid = field("master_replid2"),
-    replicas = tonumber(field("connected_slaves")),
+    replicas = count_replicas(info),
     offset = tonumber(field("master_repl_offset")),
   }
 end
