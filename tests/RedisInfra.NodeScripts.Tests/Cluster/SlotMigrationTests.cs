@@ -143,6 +143,62 @@ public sealed class SlotMigrationTests
             for _ in 1 2 3; do rebalance_in_time a:1; done
             """));
 
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [InlineData("9.0.5", "4", "migrate")]
+    [InlineData("9.1.1", "4", "migrate")]
+    [InlineData("9.1.0", "", "migrate")]
+    [InlineData("9.1.0", "1", "atomic")]
+    [InlineData("9.0.6", "4", "atomic")]
+    [InlineData("9.1.10", "4", "atomic")]
+    public async Task Valkey_uses_MIGRATE_if_its_threads_could_break_a_migration(string version, string threads, string method) => Assert.Equal(
+        method,
+        await Functions.Run("sh", $$"""
+            move_status() { printf '%s\n' method:atomic valkey:{{version}}; }
+            setting() { echo {{threads}}; }
+            NODES=a:1 common_move_method a:1
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [InlineData("stuck_pid:$$", "USR1")]
+    [InlineData("stuck_pid:$PPID", "TERM")]
+    [InlineData("running:1", "TERM")]
+    public async Task Only_a_stuck_fork_of_the_node_s_own_server_is_ended(string status, string endedBy) => Assert.Equal(
+        endedBy,
+        await Functions.Run("sh", $$"""
+            LOOPBACK=127.0.0.1 title=valkey-slot-migration
+            move_status() { echo {{status}}; }
+            bash -c "exec -a $title-to-target sleep 600" &
+            until grep -qs '^Name:.sleep' "/proc/$!/status" && grep -qs "$title" "/proc/$!/cmdline"; do :; done
+            { end_stuck_fork; kill $! || :; wait $! || kill -l $?; } 2>/dev/null
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [InlineData("b", "moves on")]
+    [InlineData("other", "log s:1 a:1 [keys-not-moved]")]
+    public async Task A_move_waits_for_the_planned_replica_and_for_no_follower(string connected, string outcome) => Assert.Equal(
+        outcome,
+        await Functions.Run("sh", $$"""
+            NODES='s:1 a:1 b:1' SOURCE=s:1 TARGET=a:1
+            with() { printf '%s\n' master_repl_offset:9 "slave0:ip=$1,port=1,state=online,offset=9" slave1:ip=tool,port=0,state=online,offset=0; }
+            info() { with {{connected}}; }
+            pause_during_move() { false; }
+            if await_target_replicas "$(with b)"; then echo moves on; fi
+            """));
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [InlineData("0", "1", "a:1")]
+    [InlineData("1", "2", "a:1")]
+    [InlineData("2", "2", "")]
+    [InlineData("", "0", "")]
+    public async Task A_leaving_primary_with_only_a_follower_may_give_up_its_keys(string good, string required, string relaxed) => Assert.Equal(
+        relaxed,
+        await Functions.Run("sh", $$"""
+            call() { echo min_slaves_good_slaves:{{good}}; }
+            setting() { echo {{required}}; }
+            set_write_gate() { :; }
+            allow_writes_without_replica a:1
+            """));
+
     private static async Task Fill(Lab lab)
     {
         const int KeysPerScript = 3000;

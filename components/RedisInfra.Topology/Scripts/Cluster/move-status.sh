@@ -4,7 +4,7 @@
 # Lua, after LUA_OWN_SLOTS, that sets `migration` to the fields that move_status prints. It sends no command that the server lacks,
 # because that would count as an error in the metrics.
 LUA_MIGRATION='
-local report = redis.call("INFO", "server", "stats", "commandstats", "modules") .. "\n" .. redis.call("CLUSTER", "INFO")
+local report = redis.call("INFO", "server", "persistence", "stats", "commandstats", "modules") .. "\n" .. redis.call("CLUSTER", "INFO")
 local function reported(name) return report:match("\n" .. name .. ":([^\r]*)") end
 local function by_name(list)
   local record = {}
@@ -35,9 +35,12 @@ elseif reported("total_net_cluster_slot_import_bytes") then
   end
   if usable then migration.method = "valkey-" .. reported("valkey_version"):match("%d+%.%d+") end
   migration.error = by_name(jobs[1] or {}).message
+  migration.valkey = reported("valkey_version")
+  if not jobs.err and reported("slot_migration_fork_in_progress") == "1" then migration.stuck_pid = reported("process_id") end
   local ended = { success = true, failed = true, cancelled = true }
   for _, fields in ipairs(jobs) do
     local job = by_name(fields)
+    if job.state == "snapshotting" then migration.stuck_pid = nil end
     if not ended[job.state] then
       migration.running = 1
       if job.operation == "EXPORT" then migration.cancel = "CANCELSLOTMIGRATIONS" end
@@ -53,6 +56,8 @@ return lines'
 # move_status NODE: prints "name:value" lines, or fails if the node does not answer.
 #   method                         "migrate", or the server and version of its atomic migration, such as "redis-8.8". Valkey has none
 #                                  with a module that lacks support, or in 9.0.0, which needs more rights for the user `default`
+#   valkey                         Valkey's full version
+#   stuck_pid                      the server's process ID, if the fork of a migration has outlived that migration
 #   slots                          the number of slots that it owns
 #   running                        0 unless it takes part in an atomic migration
 #   retries, error                 of its latest atomic migration

@@ -258,6 +258,10 @@ failed_primaries() {
 # allow_writes_without_replica NODE: lets a primary whose replicas are gone write again, because it could not give up its keys otherwise. Prints NODE if it
 # did so.
 allow_writes_without_replica() {
-  has_field "$(call "$1" INFO replication)" min_slaves_good_slaves:0 || return 0
+  local good
+  good=$(field "$(call "$1" INFO replication)" min_slaves_good_slaves)
+  [ -n "$good" ] || return 0
+  # The server counts followers too, and the write gate requires that many more.
+  [ "$good" = 0 ] || [ "$good" -lt "$(setting "$1" min-replicas-to-write)" ] 2>/dev/null || return 0
   if set_write_gate "$1" resharding; then echo "$1"; fi
 }

@@ -4,7 +4,7 @@
 # watched_fields: passes on the lines that the loop uses. A shell reads one byte per system call, so the rest would double the CPU time of an idle loop.
 # BusyBox's grep cannot flush each line, and fails before it reads any.
 watched_fields() {
-  grep --line-buffered -E '^(sampler|loading:|rdb_(last_bgsave_s|saves:|bgsave_in)|aof_(rewrite_|last_bg|last_write|current_size|buffer)|connected|cluster|maxclients|role|master|min_slaves|slave)' \
+  grep --line-buffered -E '^(sampler|loading:|rdb_(last_bgsave_s|saves:|bgsave_in)|aof_(rewrite_|last_bg|last_write|current_size|buffer)|connected|cluster|maxclients|role|master|min_slaves|slot_mig|slave)' \
     2>/dev/null || cat
 }
 
@@ -22,7 +22,7 @@ begin_sample() {
   INFO_ACKNOWLEDGED=0 INFO_LAGGING=no INFO_UNREAD=0
   INFO_HOST='' INFO_PORT='' INFO_LINK='' INFO_SILENT=no INFO_REPLICA_OFFSET=0 INFO_PRIORITY=''
   INFO_STEADY=yes INFO_AOF_SIZE='' INFO_AOF_UNWRITTEN=0
-  INFO_SAVE_FAILED=no INFO_APPEND_FAILED=no INFO_SAVES=0 INFO_SAVING=0 INFO_NEVER_LINKED=no
+  INFO_SAVE_FAILED=no INFO_APPEND_FAILED=no INFO_SAVES=0 INFO_SAVING=0 INFO_NEVER_LINKED=no INFO_MIGRATION_FORK=0
 }
 
 # add_to_sample NAME VALUE: takes one field, and sets its INFO_* variable.
@@ -47,6 +47,7 @@ add_to_sample() {
     rdb_bgsave_in_progress) INFO_SAVING=$2 ;;
     rdb_last_bgsave_status) [ "$2" = ok ] || INFO_SAVE_FAILED=yes ;;
     aof_last_write_status) [ "$2" = ok ] || INFO_APPEND_FAILED=yes ;;
+    slot_migration_fork_in_progress) INFO_MIGRATION_FORK=$2 ;;
     aof_buffer_length) INFO_AOF_UNWRITTEN=$2 ;;
     loading | aof_rewrite_in_progress | aof_rewrite_scheduled) [ "$2" = 0 ] || INFO_STEADY=no ;;
     aof_last_bgrewrite_status) [ "$2" = ok ] || INFO_STEADY=no ;;

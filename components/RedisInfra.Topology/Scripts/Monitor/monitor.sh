@@ -52,6 +52,7 @@ on_sample() {
   watch_replica_links
   watch_disk
   watch_saves
+  if [ "$INFO_MIGRATION_FORK" = 1 ]; then end_stuck_fork </dev/null & fi
   record_aof_offset
   watch_history
   watch_link "$INFO_ROLE" "$INFO_LINK" "$INFO_REPLICA_OFFSET" "$INFO_PRIORITY" "$INFO_HOST:$INFO_PORT $INFO_SILENT $INFO_REPLID"
