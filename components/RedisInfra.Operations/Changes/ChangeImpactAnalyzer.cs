@@ -35,8 +35,10 @@ internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentS
 
     private static bool Stops(NodeChange node) => node.Action is NodeAction.Restarts or NodeAction.Leaves;
 
-    private static bool ChangesModules(SettingChange change) =>
-        change.Path == "modules" || (change.Path == "bundledModules" && (change.From == "true" || change.To == "true"));
+    private static bool AppliesAtStart(SettingChange change) =>
+        change.Path == "modules"
+        || change.Path.StartsWith($"{ExtraDirectiveRules.Setting}.", StringComparison.Ordinal)
+        || (change.Path == "bundledModules" && (change.From == "true" || change.To == "true"));
 
     private NodeChange? ChangeOf(NodeOperation operation)
     {
@@ -64,7 +66,7 @@ internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentS
             return true;
         if (before.Kind != NodeKind.Data)
             return false;
-        return settings.Any(ChangesModules) || LiveSettings.RequireRestart(previous!.Directives, next!.Directives);
+        return settings.Any(AppliesAtStart) || LiveSettings.RequireRestart(previous!.Directives, next!.Directives);
     }
 
     private DataOutcome DataAfter(ImmutableArray<NodeChange> nodes)

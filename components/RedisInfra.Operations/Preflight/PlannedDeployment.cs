@@ -61,6 +61,7 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
             Arguments = Arguments,
             MayHoldSecret = PlatformMayHoldSecret
                 || Settings.Directives.Values.Any(value => !ArgumentSettings.IsFlagOrNumber(value.Text))
+                || Settings.ExtraDirectives?.Values.Any(value => !ArgumentSettings.IsFlagOrNumber(value.Text)) == true
                 || Settings.Modules.Any(module => module.Contains(' ', StringComparison.Ordinal)),
             Fingerprint = Digest.Of($"{Plan.Fingerprint} {PlatformSettings} {string.Join(' ', rotations)}"),
         };

@@ -6,6 +6,7 @@ namespace RedisInfra.Topology;
 /// <remarks>
 /// A node restarts if a directive is removed, because it does not remember the default, or if <c>directives.txt</c> marks a changed directive with
 /// <c>start</c>. The port is such a directive, because the other nodes know a node by it. <c>apply.sh</c> gets the same list through <see cref="NodeScripts"/>.
+/// A directive that <c>directives.txt</c> lacks always needs a restart.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LiveSettings

@@ -33,6 +33,7 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
             new("replica-announce-port", Text(address.Port)),
             .. ReplicationDirectives,
             .. shape.Failover == FailoverMode.Cluster ? Cluster(address) : [],
+            .. settings.ExtraDirectives?.Select(extra => new Directive(extra.Key, extra.Value.Text, Verifiable: false)) ?? [],
         ];
         return _clientLimits.AddTo(WithUserDirectives(planned));
     }

@@ -99,6 +99,10 @@ public sealed record RunningDeployment
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsFastFailoverOff { get; init; }
 
+    /// <summary>The directives that a node gets only when the user restarts it. Null if an update restarts the nodes itself.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ImmutableArray<string>? DeferredDirectives { get; init; }
+
     [JsonIgnore]
     public IEnumerable<RunningNode> DataNodes => Nodes.Where(n => n.Kind == NodeKind.Data);
 
@@ -116,8 +120,14 @@ public sealed record RunningDeployment
     /// <summary>The users whose password ends in a newline in the platform's secret. The nodes and this description have it without.</summary>
     internal ImmutableArray<string> UsersWithTrimmedPassword { get; init; } = [];
 
+    /// <summary>The nodes that run with earlier settings until the user restarts them. Null if the platform has not said.</summary>
+    internal ImmutableArray<string>? OutdatedNodes { get; init; }
+
     public string ToJson() => JsonSerializer.Serialize(this, s_json);
 
     public static RunningDeployment FromJson(string json) =>
         JsonSerializer.Deserialize<RunningDeployment>(json, s_json)!;
+
+    /// <summary>Returns whether a planned data node has this <c>HOST:PORT</c>.</summary>
+    internal bool HasDataNodeAt(string address) => DataNodes.Any(node => node.Address.ToString() == address);
 }

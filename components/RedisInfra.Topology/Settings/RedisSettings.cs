@@ -28,7 +28,8 @@ public sealed record RedisSettings
     /// </summary>
     /// <remarks>
     /// <para>
-    /// Only directives that Redis 7.0, Redis 8.8 and Valkey 9.1 all support are accepted. A cluster refuses <c>databases</c> other than 16.
+    /// Only directives that Redis 7.0, Redis 8.8 and Valkey 9.1 all support are accepted. For others, use <c>extraDirectives</c>.
+    /// A cluster refuses <c>databases</c> other than 16.
     /// <c>notify-keyspace-events</c> cannot have both <c>n</c> and <c>A</c>, because Redis drops the <c>n</c> when it rewrites its configuration.
     /// </para>
     /// <para>
@@ -47,6 +48,21 @@ public sealed record RedisSettings
     [JsonPropertyName("redis")]
     public ImmutableSortedDictionary<string, DirectiveValue> Directives { get; init; } =
         ImmutableSortedDictionary.Create<string, DirectiveValue>(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Directives for data nodes that <c>redis</c> does not know, such as those of a newer server or of a module. Only the server checks them.
+    /// Default: none.
+    /// </summary>
+    /// <remarks>
+    /// <para>
+    /// A value is written to <c>redis.conf</c> as it is, so use the server's units, such as <c>64mb</c>. That file is not secret. A change causes a
+    /// rolling restart. On <c>local</c> and Docker, a separate server first checks the directives. On Kubernetes, the rollout stops at the first pod
+    /// that rejects one. Neither verification nor <c>drift</c> compares the values.
+    /// </para>
+    /// </remarks>
+    /// <example>{ "max-new-connections-per-cycle": 20 }</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ImmutableSortedDictionary<string, DirectiveValue>? ExtraDirectives { get; init; }
 
     /// <summary>
     /// Modules that data nodes load. Each entry is an absolute path on this machine or in the image, followed by the module's arguments. Delete a

@@ -55,7 +55,8 @@ internal static partial class DirectiveRules
         var path = $"redis.{name}";
         if (!DirectiveCatalog.All.TryGetValue(DirectiveCatalog.CurrentName(name), out var known))
         {
-            var message = NameSuggestions.Message("directive in Redis 7.0, the oldest supported version", name, DirectiveCatalog.Free.Select(d => d.Name));
+            const string What = "directive in Redis 7.0, the oldest supported version (a newer one belongs in `extraDirectives`)";
+            var message = NameSuggestions.Message(What, name, DirectiveCatalog.Free.Select(d => d.Name));
             if (!DefaultDirectives.Accepts(name, value, topology, settings))
                 yield return CommonRules.Error(path, value, message, code: "unknown-key");
         }

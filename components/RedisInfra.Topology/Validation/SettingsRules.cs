@@ -34,7 +34,8 @@ public static class SettingsRules
             .Concat(NetworkRules.Validate(settings.Networking))
             .Concat(ValidateAlertNames(settings.Monitoring.Alerts))
             .Concat(BackupRules.Validate(settings.Backup))
-            .Concat(DirectiveRules.Validate(topology, settings));
+            .Concat(DirectiveRules.Validate(topology, settings))
+            .Concat(ExtraDirectiveRules.Validate(settings));
 
         // The memory budget depends on the number of replicas, so it is checked only if the topology is valid.
         if (topologyErrors.Count > 0)

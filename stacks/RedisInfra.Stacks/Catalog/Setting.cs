@@ -37,6 +37,9 @@ public sealed record Setting(string Name, SettingType Type)
     /// <summary>Whether a list with one item may be written without brackets.</summary>
     public bool OrOne { get; init; }
 
+    /// <summary>Whether a text may also be written as a number or a boolean.</summary>
+    internal bool TakesAnyScalar { get; init; }
+
     /// <summary>An example value.</summary>
     public JsonNode? Example { get; init; }
 }

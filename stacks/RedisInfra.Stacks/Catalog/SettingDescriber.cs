@@ -38,9 +38,9 @@ internal static class SettingDescriber
     private static Setting Of(string name, SettingsModel model, object? value)
     {
         var type = model.Type;
-        if (type == typeof(ImmutableSortedDictionary<string, DirectiveValue>))
+        if (type == typeof(ImmutableSortedDictionary<string, DirectiveValue>) && name != ExtraDirectiveRules.Setting)
             return new(name, SettingType.Group) { Below = [.. DirectiveCatalog.Free.Select(OfDirective)] };
-        var setting = new Setting(name, TypeOf(model)) { Default = ToJsonValue(value) };
+        var setting = new Setting(name, TypeOf(model)) { Default = ToJsonValue(value), TakesAnyScalar = type == typeof(DirectiveValue) };
         return setting.Type switch
         {
             SettingType.List => setting with { Below = [Of("", model.Item.Type)] },
@@ -106,7 +106,7 @@ internal static class SettingDescriber
     {
         SettingShape.List => SettingType.List,
         SettingShape.Map => SettingType.Map,
-        _ when model.Type == typeof(string) => SettingType.Text,
+        _ when model.Type == typeof(string) || model.Type == typeof(DirectiveValue) => SettingType.Text,
         _ when model.Type == typeof(bool) => SettingType.Flag,
         _ when model.Type == typeof(int) || model.Type == typeof(long) => SettingType.Number,
         _ when model.Type == typeof(MemorySize) => SettingType.Size,

@@ -25,6 +25,7 @@ internal static class SettingSchema
             SettingType.Flag => new() { ["type"] = new JsonArray("boolean", "string"), ["pattern"] = InAnyCase(["true", "false"]) },
             SettingType.Size => new() { ["$ref"] = "#/definitions/size" },
             SettingType.Duration => new() { ["$ref"] = "#/definitions/duration" },
+            _ when setting.TakesAnyScalar => new() { ["type"] = new JsonArray("string", "number", "boolean") },
             _ => new JsonObject { ["$ref"] = "#/definitions/text" },
         };
         AddIfSet(schema, "description", setting.Description.Length == 0 ? null : setting.Description);

@@ -112,6 +112,7 @@ public sealed class ManagedRedisRulesTests
         new("A13", "platform.access.keyVault.name", Keyed(Exported("https://vault", "shop")), Keyed(Exported("vault", "shop"))),
         new("A13", "platform.access.keyVault.resourceGroup", Keyed(Exported("vault", "")), Keyed(Exported("vault", "shop"))),
         new("A13", "platform.access.keyVault.secret", Keyed(Exported("vault", "shop", "redis_key")), Keyed(Exported("vault", "shop", "redis-key"))),
+        new("A12", "extraDirectives", ManagedPlan(settings: Small with { ExtraDirectives = Small.Directives.Add("newer", 1) }), ManagedPlan()),
         new("A12", "bundledModules", ManagedPlan(settings: Small with { BundledModules = true }), ManagedPlan()),
         new("A12", "networking.allow", ManagedPlan(settings: Small with { Networking = new() { Allow = ["10.0.0.0/8"] } }), ManagedPlan()),
         new("A12", "auth.rotation", ManagedPlan(settings: Small with { Auth = new() { Rotation = 1 } }), ManagedPlan()),

@@ -77,7 +77,7 @@ public sealed class DirectiveTests
         Assert.Equal((0, ""), await lab.First.Run("readable", configuration, lab.First.DataDirectory));
 
         var sound = await File.ReadAllTextAsync(configuration);
-        string[] wrong = IsOldestSupportedVersion(lab) ? ["hz often", "not-yet-known yes"] : ["hz often"]; // Redis 8 reads past an unknown name
+        string[] wrong = ["hz often", "not-yet-known yes"];
         foreach (var line in wrong)
         {
             await File.WriteAllTextAsync(configuration, $"{sound}{line}\n");
@@ -86,6 +86,17 @@ public sealed class DirectiveTests
             MessageAssert.Contains($"'{line}' ... [config-rejected]", output);
         }
     }
+
+    [RedisTheory(Effort.Everyday, "busybox")]
+    [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
+    public async Task Only_a_server_that_has_a_protected_bus_is_told_to_allow_a_plain_one(string shell) => Assert.Equal(
+        "newer: cluster-bus-port-protected-mode no\nolder:",
+        await Functions.Run(shell, """
+            # The real server answers for another flag that it has, and for one that it lacks.
+            newer() { shift; redis-server --protected-mode "$@"; }
+            older() { shift; redis-server --not-yet-known "$@"; }
+            for SERVER in newer older; do echo "$SERVER: $(allow_plain_bus)"; done
+            """));
 
     private static bool IsOldestSupportedVersion(Lab lab) => lab.First.Ask("INFO", "server")!.Contains("redis_version:7.0.", StringComparison.Ordinal);
 }

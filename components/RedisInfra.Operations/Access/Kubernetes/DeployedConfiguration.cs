@@ -19,6 +19,10 @@ internal sealed class DeployedConfiguration(IReadOnlyDictionary<string, string> 
 
     public bool UsesAuth => _facts.GetValueOrDefault("AUTH") == "yes";
 
+    /// <summary>The directives that the form Job does not apply, so that a pod gets them only when it starts.</summary>
+    public IEnumerable<string> StartDirectives =>
+        Directives().Keys.Except(Lines(form.GetValueOrDefault("redis.conf")).Select(line => line.Split(' ')[0]), StringComparer.Ordinal);
+
     /// <summary>Returns the files as other platforms lay them out, with a <c>node.env</c> for each node.</summary>
     public Dictionary<string, string> ToFiles()
     {
@@ -72,6 +76,10 @@ internal sealed class DeployedConfiguration(IReadOnlyDictionary<string, string> 
             StringComparer.Ordinal);
     }
 
+    // The server may print an extra directive's value in another form.
+    private static bool IsVerifiable(string directive) =>
+        DirectiveCatalog.All.ContainsKey(directive) && !s_unverifiable.Contains(directive, StringComparer.Ordinal);
+
     private static string[] Lines(string? text) => (text ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     private static int Number(string? text, int otherwise = 0) =>
@@ -98,7 +106,7 @@ internal sealed class DeployedConfiguration(IReadOnlyDictionary<string, string> 
         var directives = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var line in Lines(data.GetValueOrDefault("redis.conf")))
         {
-            if (line.Split(' ', 2) is [[not '#', ..] name, var value] && !s_unverifiable.Contains(name, StringComparer.Ordinal))
+            if (line.Split(' ', 2) is [[not '#', ..] name, var value] && IsVerifiable(name))
                 directives[name] = value is ['"', .. var quoted, '"'] ? quoted : value;
         }
 

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Applies a changed configuration to a running node. The verb exits with 3 if the change needs a restart. LiveSettings.cs has that rule, and provides
-# RESTART_DIRECTIVES.
+# RESTART_DIRECTIVES and KNOWN_DIRECTIVES.
 
 # apply OLD_CONF: applies the certificates, the differences between OLD_CONF and the planned configuration, and the secrets. Sets and returns RESULT, which is 0,
 # or 3 for a restart.
@@ -69,10 +69,12 @@ apply_to_server() {
 $REMOVED
 LINES
   while read -r name value; do
-    case $name in
-      '' | save | appendonly) ;;
-      *) if within "$name" "$RESTART_DIRECTIVES"; then needs_restart "$name"; else set_directive "$name" "$value"; fi ;;
-    esac
+    case $name in '' | save | appendonly) continue ;; esac
+    if within "$name" "$RESTART_DIRECTIVES" || ! within "$name" "$KNOWN_DIRECTIVES"; then
+      needs_restart "$name"
+    else
+      set_directive "$name" "$value"
+    fi
   done <<LINES
 $ADDED
 LINES

@@ -59,12 +59,16 @@ accepts_conf() {
 }
 
 # loads_modules FILE: whether the installed server can load the modules of that configuration. Logs the reason if not. The server loads modules before its ACL
-# file, so a missing ACL file makes it exit afterwards.
+# file, so a missing ACL file makes it exit afterwards. It also gets the extra directives, because Redis 8 rejects an unknown name only once
+# no module has claimed it.
 loads_modules() {
-  local modules server directory error
-  modules=$(grep '^loadmodule ' "$1") && server=$(installed server) || return 0
+  local known lines server directory error
+  known=$(echo "$KNOWN_DIRECTIVES" | tr ' ' '|')
+  lines=$(sed -En -e '/^loadmodule /p' -e "/^($known) /d" -e '/^[a-z]/p' "$1")
+  [ -n "$lines" ] && server=$(installed server) || return 0
   directory=$(mktemp -d)
-  error=$(printf '%s\n' "$modules" 'port 0' "unixsocket $directory/socket" 'aclfile /dev/null/none' | "$TIMEOUT" 60 "$server" - 2>&1 | grep -e 'failed to load' -e "Can't load module") || :
+  error=$(printf '%s\n' "$lines" 'port 0' "unixsocket $directory/socket" 'aclfile /dev/null/none' | "$TIMEOUT" 60 "$server" - 2>&1 |
+    grep -e 'failed to load' -e "Can't load module" -e ' >>> ' -e 'Module Configuration') || :
   rm -rf "$directory"
   [ -z "$error" ] || { log "the server would not start with this configuration: $(echo "$error" | sed 's/^.* # //' | tr '\n' ' ')[config-rejected]" && return 1; }
 }

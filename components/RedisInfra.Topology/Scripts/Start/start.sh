@@ -86,6 +86,7 @@ write_conf() {
       echo "masterauth \"$(cat "$SECRETS_DIR/replication")\""
     fi
     tls_directives
+    [ "$FAILOVER" != cluster ] || [ "${TLS-}" = yes ] || allow_plain_bus
     # SIGTERM is the only way to stop a server that does not accept commands.
     [ "$PERSISTENCE_MODE/${SAVES_ON_STOP-}" != none/yes ] || echo "shutdown-on-sigterm save"
     [ -z "${ANNOUNCE_IP-}" ] || [ "$FAILOVER" != cluster ] || echo "cluster-announce-ip $ANNOUNCE_IP"
@@ -134,6 +135,15 @@ must_start_ineligible() {
 tls_directives() {
   [ "${TLS-}" = yes ] || return 0
   printf 'tls-cert-file "%s"\ntls-key-file "%s"\ntls-ca-cert-file "%s"\n' "$SECRETS_DIR/tls.crt" "$SECRETS_DIR/tls.key" "$SECRETS_DIR/ca.crt"
+}
+
+# allow_plain_bus: prints the directive that a newer Redis needs to start a cluster without TLS (redis/redis#15722). A
+# server that lacks the directive would not start with it, and patch releases added it, so the server is asked.
+allow_plain_bus() {
+  local directive=cluster-bus-port-protected-mode
+  case $("$SERVER" "--$directive" probe --end-of-file 2>&1 </dev/null) in
+    *"must be 'yes' or 'no'"*) echo "$directive no" ;;
+  esac
 }
 
 # remember_secrets: records checksums of the users and certificates that the server starts with, so that apply can detect changes.
