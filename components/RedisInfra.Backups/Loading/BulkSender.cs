@@ -62,7 +62,7 @@ internal sealed class BulkSender(RunningDeployment deployment, IConnectionMultip
         {
             if (TargetShard.NodeOf(server, deployment) is not { } node || await TargetShard.ReadAsync(server) is not { } shard)
                 continue;
-            var pipeline = await OpenAsync(node, shard.Info.Number("connected_slaves") ?? 0, stop);
+            var pipeline = await OpenAsync(node, ReplicationInfo.Of(shard.Info).PlannedReplicas(deployment).Length, stop);
             foreach (var slot in shard.Slots)
                 _bySlot[slot] = pipeline;
         }
@@ -71,13 +71,13 @@ internal sealed class BulkSender(RunningDeployment deployment, IConnectionMultip
             throw new IOException("two nodes claim to be the primary");
     }
 
-    private async Task<PrimaryPipeline> OpenAsync(RunningNode node, long replicas, CancellationToken stop)
+    private async Task<PrimaryPipeline> OpenAsync(RunningNode node, int replicas, CancellationToken stop)
     {
         using var timeout = new CancellationTokenSource(s_connectTimeout, time);
         await using var onStop = stop.Register(timeout.Cancel);
         var encryption = deployment.Tls ? ClientTlsOptions.OptionsFor(node.Host, deployment.Certificates) : null;
         var connection = await RawConnectionFactory.OpenAsync(node.Host, node.Port, encryption, deployment.Gateway, timeout.Token);
-        var pipeline = new PrimaryPipeline(connection, replicas, time);
+        var pipeline = new PrimaryPipeline(connection, deployment, replicas, time);
         _pipelines.Add(pipeline);
         if (deployment.OperatorPassword is { } password)
             await pipeline.SendAsync([new(0, "AUTH", Encoding.UTF8.GetBytes(AclUsers.Operator), Encoding.UTF8.GetBytes(password))], stop);

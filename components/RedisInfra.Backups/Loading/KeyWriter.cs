@@ -15,6 +15,7 @@ internal sealed class KeyWriter : IAsyncDisposable
         "connection", "timeout", "READONLY", "LOADING", "MASTERDOWN", "NOREPLICAS", "CLUSTERDOWN", "TRYAGAIN", "MOVED", "ASK", "BUSY", "NOAUTH",
     };
 
+    private readonly RunningDeployment _deployment;
     private readonly ConnectionMultiplexer _connection;
     private readonly BulkSender _sender;
     private readonly bool _isCluster;
@@ -35,10 +36,11 @@ internal sealed class KeyWriter : IAsyncDisposable
     private KeyWriter(
         RunningDeployment deployment, ConnectionMultiplexer connection, DateTimeOffset serverTime, long connectTimestamp, TimeProvider time)
     {
+        _deployment = deployment;
         _connection = connection;
         _sender = new(deployment, connection, time);
         _isCluster = deployment.Shape.Slots > 0;
-        _limits = deployment.Service is null ? new(connection) : null; // a managed service allows no CONFIG SET
+        _limits = deployment.Service is null ? new(() => Servers) : null; // a managed service allows no CONFIG SET
         _keyExpiries = new(serverTime);
         _fieldExpiries = new(serverTime);
         _serverTimeAtConnect = serverTime;
@@ -85,7 +87,12 @@ internal sealed class KeyWriter : IAsyncDisposable
     /// <summary>The databases that were written to.</summary>
     public HashSet<int> Databases { get; } = [];
 
-    public IEnumerable<IServer> Primaries => _connection.GetServers().Where(s => s is { IsConnected: true, IsReplica: false });
+    public IEnumerable<IServer> Primaries => Servers.Where(server => !server.IsReplica);
+
+    // Sentinels also tell the client of followers, even of one that has since become a primary. A load must not change those.
+    private IEnumerable<IServer> Servers => _connection.GetServers()
+        .Where(server => server.IsConnected)
+        .Where(server => _deployment.SentinelMaster is null || TargetShard.NodeOf(server, _deployment) is not null);
 
     /// <summary>Returns whether the same command may succeed later.</summary>
     public static bool IsTransient(Exception e) => RedisFailure.Is(e) && s_transient.Contains(RedisFailure.WordOf(e));

@@ -113,7 +113,7 @@ internal sealed class LoadPreflight(TargetFacts target, SourceSurvey survey, Key
         }
         catch (RedisServerException e) when (RedisFailure.WordOf(e) is "OOM" && target.Service is null)
         {
-            await using var limits = new TemporaryLimits(shard.Server.Multiplexer);
+            await using var limits = new TemporaryLimits(() => [shard.Server]);
             await limits.RaiseAsync(shard.Server, "maxmemory", value: null);
             await probe();
         }

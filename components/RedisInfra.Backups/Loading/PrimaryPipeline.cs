@@ -2,12 +2,14 @@ using System.Buffers;
 using System.Buffers.Text;
 using System.Globalization;
 using System.Text;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Backups;
 
 /// <summary>Streams commands to one primary, as <c>redis-cli --pipe</c> does. After an exception it must be disposed.</summary>
-/// <param name="replicas">How many replicas the primary has.</param>
-internal sealed class PrimaryPipeline(Stream connection, long replicas, TimeProvider time) : IDisposable
+/// <param name="replicas">How many planned replicas the primary has.</param>
+internal sealed class PrimaryPipeline(Stream connection, RunningDeployment deployment, int replicas, TimeProvider time) : IDisposable
 {
     private const int BufferSize = 32 * 1024;
     private const int ReplicaWaitMilliseconds = 5000;
@@ -16,10 +18,11 @@ internal sealed class PrimaryPipeline(Stream connection, long replicas, TimeProv
 
     private readonly ArrayBufferWriter<byte> _unsent = new();
     private readonly byte[] _received = new byte[BufferSize];
+    private readonly RawConnection _betweenBatches = new(connection);
     private int _next;
     private int _end;
     private int _database;
-    private long _awaitedReplicas = replicas;
+    private int _awaitedReplicas = replicas;
 
     /// <summary>Sends commands whose replies are not lists. Returns false if <c>MSETNX</c> found one of its keys.</summary>
     /// <exception cref="IOException">The connection failed, or the primary refused a command.</exception>
@@ -32,14 +35,18 @@ internal sealed class PrimaryPipeline(Stream connection, long replicas, TimeProv
         var all = WithSelectAndWait(commands);
         var reading = ReadRepliesAsync(all, stall);
         await Task.WhenAll(reading, WriteAsync(all, stall));
-        return await reading;
+        var (isComplete, written, confirmed) = await reading;
+        // A replica that has stopped delays only one batch.
+        _awaitedReplicas = await new ReplicaWait(_betweenBatches, deployment, time)
+            .WithoutFollowersAsync(written, confirmed, _awaitedReplicas, TimeSpan.FromMilliseconds(ReplicaWaitMilliseconds));
+        return isComplete;
     }
 
-    public void Dispose() => connection.Dispose();
+    public void Dispose() => _betweenBatches.Dispose();
 
     private List<KeyCommand> WithSelectAndWait(IReadOnlyList<KeyCommand> commands)
     {
-        var all = new List<KeyCommand>(commands.Count + 2);
+        var all = new List<KeyCommand>(commands.Count + 3);
         foreach (var command in commands)
         {
             if (command.Database != _database)
@@ -49,6 +56,7 @@ internal sealed class PrimaryPipeline(Stream connection, long replicas, TimeProv
         }
 
         // A load that outran a replica would overflow the replica's output buffer, and cause a full sync.
+        all.Add(new(_database, "INFO", [.. "replication"u8]));
         all.Add(new(_database, "WAIT", Digits.Of(_awaitedReplicas), Digits.Of(ReplicaWaitMilliseconds)));
         return all;
     }
@@ -112,9 +120,12 @@ internal sealed class PrimaryPipeline(Stream connection, long replicas, TimeProv
     }
 
     // Reads all replies even after an error, so that no command is still on its way when the caller repeats it.
-    private async Task<bool> ReadRepliesAsync(List<KeyCommand> commands, CancellationTokenSource stall)
+    private async Task<(bool IsComplete, ReplicationInfo Written, int Confirmed)> ReadRepliesAsync(
+        List<KeyCommand> commands, CancellationTokenSource stall)
     {
         var isComplete = true;
+        var info = new StringBuilder();
+        var confirmed = 0;
         string? error = null;
         for (var answered = 0; answered < commands.Count;)
         {
@@ -126,17 +137,23 @@ internal sealed class PrimaryPipeline(Stream connection, long replicas, TimeProv
             }
 
             if (line is [(byte)'$', not (byte)'-', ..])
-                continue; // the ID that XADD returns is on the next line
+                continue; // the text that XADD or INFO returns begins on the next line
+            if (commands[answered].Name is "INFO" && line is [not (byte)'-', ..])
+            {
+                info.AppendLine(Encoding.UTF8.GetString(line));
+                continue; // an empty line ends the section
+            }
+
             var name = commands[answered++].Name;
             if (line is [(byte)'-', ..] && !line.StartsWith("-BUSYKEY"u8))
                 error ??= Encoding.UTF8.GetString(line[1..]);
             else if (name is WholeKeyCommands.SetAllIfAbsent)
                 isComplete &= line.SequenceEqual(":1"u8);
-            else if (name is "WAIT") // a replica that has stopped delays only one batch
-                _awaitedReplicas = long.Parse(line[1..], CultureInfo.InvariantCulture);
+            else if (name is "WAIT")
+                confirmed = int.Parse(line[1..], CultureInfo.InvariantCulture);
         }
 
-        return error is null ? isComplete : throw new IOException(error);
+        return error is null ? (isComplete, ReplicationInfo.Parse(info.ToString()), confirmed) : throw new IOException(error);
     }
 
     private bool TryTakeLine(out ReadOnlySpan<byte> line)

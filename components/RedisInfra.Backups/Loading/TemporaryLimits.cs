@@ -5,7 +5,7 @@ using StackExchange.Redis;
 namespace RedisInfra.Backups;
 
 /// <summary>Raises server limits with <c>CONFIG SET</c> during a load, and restores the previous values when disposed.</summary>
-internal sealed class TemporaryLimits(IConnectionMultiplexer connection) : IAsyncDisposable
+internal sealed class TemporaryLimits(Func<IEnumerable<IServer>> servers) : IAsyncDisposable
 {
     /// <summary>The lowest size limit that a server allows.</summary>
     private const long LowestLimit = 1024 * 1024;
@@ -67,7 +67,7 @@ internal sealed class TemporaryLimits(IConnectionMultiplexer connection) : IAsyn
 
     private async Task OnEachServerAsync(Func<IServer, Task> raise)
     {
-        foreach (var server in connection.GetServers().Where(s => s.IsConnected))
+        foreach (var server in servers())
         {
             try
             {

@@ -78,7 +78,7 @@ public static class AlertRules
         },
         new(
             "RedisReplicaLags", Warning, Minutes: 0,
-            Expression: (d, threshold) => $"{d["redis_connected_slave_lag_seconds"]} > {threshold}",
+            Expression: (d, threshold) => $"{d["redis_connected_slave_lag_seconds", d.PlannedReplicaMatchers]} > {threshold}",
             Summary: "replica {{ $labels.slave_ip }}:{{ $labels.slave_port }} has not acknowledged its primary for {{ humanize $value }} s")
         {
             Applies = d => d.Replicas > 0,

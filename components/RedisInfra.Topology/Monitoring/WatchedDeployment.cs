@@ -24,6 +24,17 @@ public sealed record WatchedDeployment(string Stack, RedisPlan Plan, RedisSettin
 
     internal int Replicas => Shape.DataNodes - Shape.Primaries;
 
+    /// <summary>The label matchers that leave followers, such as a migration tool, out of a primary's series about its replicas.</summary>
+    internal string PlannedReplicaMatchers
+    {
+        get
+        {
+            var hosts = Plan.DataNodes.Select(node => node.Address.Host.Replace(".", "[.]", StringComparison.Ordinal));
+            var ports = Plan.DataNodes.Select(node => node.Address.Port);
+            return $"slave_ip=~\"{string.Join('|', hosts.Distinct(StringComparer.Ordinal))}\",slave_port=~\"{string.Join('|', ports.Distinct())}\"";
+        }
+    }
+
     internal bool HasPersistence => Settings.Persistence.Mode != PersistenceMode.None;
 
     /// <summary>Returns the PromQL selector for a metric of this deployment, such as <c>metric{stack="dev",deployment="cache"}</c>.</summary>

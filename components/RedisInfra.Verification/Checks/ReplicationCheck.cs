@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using RedisInfra.Topology;
 
@@ -20,15 +21,22 @@ internal sealed class ReplicationCheck() : Check("replication")
     protected override async Task<Finding> ExamineAsync(VerificationContext context)
     {
         var (planned, minReplicas) = (context.Shape.ReplicasPerPrimary, context.Shape.LeastReplicas);
+        var followers = new ConcurrentBag<string>();
         var problems = await EachAsync(context.Deployment.DataNodes, async node =>
         {
             var info = await context.Nodes.ReplicationAsync(node);
+            foreach (var follower in info.Followers(context.Deployment))
+                followers.Add($"{follower.Address} follows {node.Name}");
+            info = info with { Replicas = info.PlannedReplicas(context.Deployment) };
             if (!info.IsPrimary)
                 return FindReplicaProblems(node.Name, info);
             var found = FindPrimaryProblems(node.Name, info, planned, minReplicas).ToList();
             return found.Count > 0 ? found : await FindSlowReplicasAsync(context, node, info);
         });
-        return new Finding(problems, $"{Count(planned * context.Shape.Primaries, "replica")} connected and up to date");
+        var summary = $"{Count(planned * context.Shape.Primaries, "replica")} connected and up to date";
+        if (!followers.IsEmpty)
+            summary += $"; not counted: {string.Join(", ", followers.Order(StringComparer.Ordinal))}";
+        return new Finding(problems, summary);
     }
 
     /// <summary>

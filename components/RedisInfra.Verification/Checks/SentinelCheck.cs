@@ -13,13 +13,18 @@ internal sealed class SentinelCheck() : Check("sentinels")
     protected override async Task<Finding> ExamineAsync(VerificationContext context)
     {
         var named = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
+        var promotable = new ConcurrentBag<string>();
         var problems = await EachAsync(context.Deployment.Sentinels, async sentinel =>
         {
             var master = context.Deployment.SentinelMaster!;
             if (await context.Nodes.SentinelPrimaryAsync(sentinel, Login.Application, master) is not { } address)
                 return [$"{sentinel.Name} knows no primary named {master} [primary-unknown]"];
             named[sentinel.Name] = address;
-            return await CheckSentinelAsync(context, sentinel, master);
+            var rows = await context.Nodes.TableAsync(sentinel, Login.Operator, "SENTINEL", "REPLICAS", master);
+            var byPlanned = rows.Select(row => new SentinelReply(row)).ToLookup(replica => context.Deployment.HasDataNodeAt(replica["name"]));
+            foreach (var follower in byPlanned[false].Where(IsPromotable))
+                promotable.Add(follower["name"]);
+            return await CheckSentinelAsync(context, sentinel, master, [.. byPlanned[true]]);
         });
 
         if (problems.IsEmpty)
@@ -28,14 +33,22 @@ internal sealed class SentinelCheck() : Check("sentinels")
             problems,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Count(named.Count, "sentinel")} agree on {named.Values.FirstOrDefault()}, quorum {context.Shape.Quorum}"));
+                $"{Count(named.Count, "sentinel")} agree on {named.Values.FirstOrDefault()}, quorum {context.Shape.Quorum}"))
+        {
+            Warning = promotable.IsEmpty ? null : DescribePromotable(promotable),
+        };
     }
 
-    private static async Task<IEnumerable<string>> CheckSentinelAsync(VerificationContext context, RunningNode sentinel, string master)
+    private static bool IsPromotable(SentinelReply replica) => replica["flags"] is "slave" && replica.Number("slave-priority") is not 0;
+
+    private static string DescribePromotable(IEnumerable<string> followers) =>
+        $"{string.Join(", ", followers.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal))}: not a node of this deployment, "
+        + "but the sentinels could promote it. Set `replica-priority 0` on that server [follower-promotable]";
+
+    private static async Task<IEnumerable<string>> CheckSentinelAsync(
+        VerificationContext context, RunningNode sentinel, string master, SentinelReply[] replicas)
     {
         var state = await context.Nodes.SentinelMasterAsync(sentinel, master);
-        var rows = await context.Nodes.TableAsync(sentinel, Login.Operator, "SENTINEL", "REPLICAS", master);
-        var replicas = rows.Select(r => new SentinelReply(r)).ToArray();
         var problems = new List<string>();
         if (!await SeesHealthyPrimaryAsync(context, state))
             problems.Add($"{sentinel.Name} sees the primary as {state["flags"]}");

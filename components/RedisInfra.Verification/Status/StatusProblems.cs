@@ -132,7 +132,7 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
             }
             else
             {
-                var connected = primaries[0].Replication!.Replicas.Length;
+                var connected = primaries[0].Replication!.PlannedReplicas(context.Deployment).Length;
                 if (connected < linked)
                 {
                     yield return string.Create(

@@ -30,7 +30,7 @@ public sealed class AlertTests
         ("RedisTwoPrimaries", s => s.SetPrimary(Second, from: 40)),
         ("RedisReplicaUnlinked", s => s.Set("redis_master_link_up", Second, "1x40 0")),
         ("RedisReplicaMissing", s => s.Set("redis_master_link_up", Second, "1x40 stale _")),
-        ("RedisReplicaLags", s => s.Set("redis_connected_slave_lag_seconds", First, "1x40 40 stale _")), // then the primary disconnects the replica
+        ("RedisReplicaLags", s => s.SetReplicaLag(First, "1x40 40 stale _")), // then the primary disconnects the replica
         ("RedisFailover", s => s.SetPrimary(First, until: 40).SetPrimary(Second, from: 42).Set("redis_up", First, "1x40 0x20 1")),
         // The old primary's host is gone.
         ("RedisFailover", s => s

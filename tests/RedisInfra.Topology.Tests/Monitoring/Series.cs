@@ -81,6 +81,13 @@ internal sealed class Series
             .Set("redis_master_link_up", node, asReplica);
     }
 
+    /// <summary>Sets the lag that a node reports for the last data node.</summary>
+    public Series SetReplicaLag(string node, string values)
+    {
+        var replica = _plan.DataNodes.Last().Address;
+        return Set("redis_connected_slave_lag_seconds", node, values, $"slave_ip=\"{replica.Host}\",slave_port=\"{replica.Port}\"");
+    }
+
     public JsonArray ToJson() => new([.. _values.Select(s => new JsonObject { ["series"] = s.Key, ["values"] = s.Value })]);
 
     private void AddDataNode(NodePlan node)
@@ -91,7 +98,7 @@ internal sealed class Series
             Set("redis_instance_info", node.Name, "1", "role=\"slave\"").Set("redis_master_link_up", node.Name, "1");
         foreach (var (metric, values) in new[]
         {
-            ("redis_connected_slave_lag_seconds", "1"), ("redis_memory_used_bytes", "10000000"), ("redis_memory_max_bytes", "60000000"),
+            ("redis_memory_used_bytes", "10000000"), ("redis_memory_max_bytes", "60000000"),
             ("redis_memory_used_rss_bytes", "20000000"), ("redis_evicted_keys_total", "0+10"), ("redis_keyspace_hits_total", "0+900"),
             ("redis_keyspace_misses_total", "0+100"), ("redis_rejected_connections_total", "0"), ("redis_connected_clients", "20"),
             ("redis_blocked_clients", "0"), ("redis_slowlog_length", "3"), ("redis_aof_enabled", "1"), ("redis_aof_last_write_status", "1"),
@@ -103,6 +110,9 @@ internal sealed class Series
         }
 
         Set("redis_commands_total", node.Name, "0+30", Heartbeat);
+        SetReplicaLag(node.Name, "1");
+        // A follower's lag is no fault of the deployment.
+        Set("redis_connected_slave_lag_seconds", node.Name, "50", "slave_ip=\"10.9.9.9\",slave_port=\"0\"");
         Set("redis_db_keys", node.Name, "1000", "db=\"db0\"");
         foreach (var (metric, values) in new[]
         {

@@ -13,7 +13,8 @@ public sealed class NodeProbeTests
     public async Task A_write_counts_when_the_node_took_it_and_all_replicas_have_it(string set, string wait, bool counts)
     {
         var connection = new Connection(words => words is ["WAIT", "2", _] ? wait : set);
-        var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 2, TimeProvider.System), connection);
+        var withTwo = Deployments.Replication with { Shape = Deployments.Replication.Shape with { ReplicasPerPrimary = 2 } };
+        var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", withTwo, TimeProvider.System), connection);
         Assert.Equal(counts, writes.Any(w => w.Outcome == WriteOutcome.Acknowledged));
         Assert.Equal(set is ":9", writes.Count > 0); // a write that may have been applied is logged for deletion
     }
@@ -29,7 +30,7 @@ public sealed class NodeProbeTests
             dropped = true;
             throw new IOException("the connection was closed");
         });
-        var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 0, TimeProvider.System), connection);
+        var writes = await RunAsync(new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", confirmedBy: null, TimeProvider.System), connection);
         Assert.Equal(WriteOutcome.Failed, writes.Single(w => w is { Key: "keys:d-0", Offset: 0 }).Outcome);
         Assert.Contains(writes, w => w.Outcome == WriteOutcome.Acknowledged);
         Assert.Equal(2, connection.Dialled);
@@ -40,7 +41,7 @@ public sealed class NodeProbeTests
     {
         var answers = new Queue<string?>([":9", ":1", null, "-NOREPLICAS Not enough good replicas to write."]);
         var connection = new Connection(_ => (answers.Count > 1 ? answers.Dequeue() : answers.Peek()) ?? throw new TimeoutException());
-        var probe = new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", replicas: 0, TimeProvider.System);
+        var probe = new NodeProbe(Deployments.Replication.Nodes[0], connection.DialAsync, "keys", confirmedBy: null, TimeProvider.System);
         var writes = await RunAsync(probe, connection);
         Assert.Equal([WriteOutcome.Acknowledged, WriteOutcome.Failed], writes.Select(w => w.Outcome));
         Assert.True(probe.Log.RefusedAt > writes[1].Ended);

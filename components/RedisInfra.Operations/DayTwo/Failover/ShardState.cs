@@ -16,7 +16,7 @@ internal sealed record ShardState(IReadOnlyList<NodeReading> Members, NodeReadin
         var members = await NodeReading.OfAsync(connections, deployment.DataNodes.Where(node => node.Shard == shard));
         foreach (var primary in members.Where(member => member.Replication is { IsPrimary: true }))
         {
-            var mayBeNew = deployment.Shape.Failover == FailoverMode.Cluster && primary.Replication!.Replicas.IsEmpty;
+            var mayBeNew = deployment.Shape.Failover == FailoverMode.Cluster && primary.Replication!.PlannedReplicas(deployment).IsEmpty;
             if (!mayBeNew || !await IsKnownToOwnNoSlotAsync(primary.Node, connections))
                 return new(members, primary);
         }

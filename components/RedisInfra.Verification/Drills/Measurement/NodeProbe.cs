@@ -8,10 +8,12 @@ namespace RedisInfra.Verification;
 /// library.
 /// </summary>
 /// <param name="connect">Opens the connection.</param>
-/// <param name="replicas">How many replicas must confirm a write (<c>WAIT</c>) before it counts as acknowledged.</param>
-internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> connect, string keyPrefix, int replicas, TimeProvider time)
+/// <param name="confirmedBy">The deployment whose replicas must all confirm a write before it counts as acknowledged, or null.</param>
+internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> connect, string keyPrefix, RunningDeployment? confirmedBy, TimeProvider time)
 {
     public static readonly TimeSpan DirectTimeout = TimeSpan.FromMilliseconds(500);
+
+    private static readonly TimeSpan s_replicaTimeout = TimeSpan.FromMilliseconds(400);
 
     private int _offset;
 
@@ -59,7 +61,7 @@ internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> con
             answer = await TestWrite.MarkAsync(connection, Log.Key, _offset, Write.Mark).WaitAsync(Timeout, time);
             if (answer is not [':', ..])
                 return false;
-            if (replicas == 0 || await IsConfirmedAsync(connection))
+            if (await IsConfirmedAsync(connection))
                 outcome = WriteOutcome.Acknowledged;
             return true;
         }
@@ -75,7 +77,9 @@ internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> con
 
     private async Task<bool> IsConfirmedAsync(IRawConnection connection)
     {
-        var reply = await connection.AskAsync("WAIT", replicas.ToString(CultureInfo.InvariantCulture), "400").WaitAsync(Timeout, time);
-        return reply is [':', .. var count] && int.Parse(count, CultureInfo.InvariantCulture) >= replicas;
+        if (confirmedBy is null)
+            return true;
+        var replicas = confirmedBy.Shape.ReplicasPerPrimary;
+        return await new ReplicaWait(connection, confirmedBy, time).ForAsync(replicas, s_replicaTimeout).WaitAsync(2 * Timeout, time) >= replicas;
     }
 }

@@ -23,19 +23,19 @@ internal sealed class ShardProbe : IAsyncDisposable
         KeyPrefix = $"redisinfra:drill:{{{application.TagOf(shard)}}}:{application.Run}";
         // A probe reconnects after a timeout, which would burden a tunnel that is already slow.
         var timeout = context.Deployment.Gateway is null ? NodeProbe.DirectTimeout : GatewayTunnel.ConnectAllowance;
-        ImmutableArray<NodeProbe> Probes(string kind, int replicas) =>
+        ImmutableArray<NodeProbe> Probes(string kind, RunningDeployment? confirmedBy) =>
         [
             .. shard.Members.Select(node =>
-                new NodeProbe(node, () => context.Nodes.DialAsync(node, timeout), $"{KeyPrefix}:{kind}", replicas, time)
+                new NodeProbe(node, () => context.Nodes.DialAsync(node, timeout), $"{KeyPrefix}:{kind}", confirmedBy, time)
                 {
                     Timeout = timeout,
                     RetryPause = Pace.ForObserving(context.Deployment, Pace.Pause),
                 }),
         ];
-        _plain = Probes("node", replicas: 0);
+        _plain = Probes("node", confirmedBy: null);
         // A lower count is not safe, because the replica that confirms may not be the one that is promoted. Nothing is confirmed while a node is down, so
         // the gaps come from the plain probes alone.
-        _confirming = shard.Replicas.IsEmpty ? [] : Probes("confirmed", context.Shape.ReplicasPerPrimary);
+        _confirming = shard.Replicas.IsEmpty ? [] : Probes("confirmed", context.Deployment);
         _running = new(_plain.Concat(_confirming).Select(p => (Func<CancellationToken, Task>)p.RunAsync));
     }
 
@@ -79,7 +79,7 @@ internal sealed class ShardProbe : IAsyncDisposable
     {
         var partition = _primary.Control!.Partition!;
         Task<IRawConnection> ConnectAsync() => IsolatedNodeConnection.OpenAsync(partition.Aside, _context.Deployment.Password);
-        var probe = new NodeProbe(_primary, ConnectAsync, $"{KeyPrefix}:aside", replicas: 0, _time);
+        var probe = new NodeProbe(_primary, ConnectAsync, $"{KeyPrefix}:aside", confirmedBy: null, _time);
         _isolated = (probe, new([probe.RunAsync]));
     }
 

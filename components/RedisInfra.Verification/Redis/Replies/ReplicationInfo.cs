@@ -23,7 +23,7 @@ internal sealed record ReplicationInfo
     /// <summary>Whether <c>min-replicas-to-write</c> is in effect. The reply contains <c>min_slaves_good_slaves</c> only then.</summary>
     public bool RequiresReplicas { get; init; }
 
-    /// <summary>The replicas that a primary sees.</summary>
+    /// <summary>Everything that replicates from this node, including followers. To count replicas, use <see cref="PlannedReplicas"/>.</summary>
     public ImmutableArray<ConnectedReplica> Replicas { get; init; } = [];
 
     public static ReplicationInfo Parse(string text) => Of(InfoReply.Parse(text));
@@ -44,6 +44,14 @@ internal sealed record ReplicationInfo
             Replicas = [.. ReplicasOf(info).GroupBy(replica => replica.Address, StringComparer.Ordinal).Select(connections => connections.Last())],
         };
     }
+
+    /// <summary>Returns the connected replicas that are nodes of the deployment. Each node announces its planned address.</summary>
+    public ImmutableArray<ConnectedReplica> PlannedReplicas(RunningDeployment deployment) =>
+        Replicas.RemoveAll(replica => !deployment.HasDataNodeAt(replica.Address));
+
+    /// <summary>Returns what else replicates from this node, such as an import, a backup or a migration tool.</summary>
+    public ImmutableArray<ConnectedReplica> Followers(RunningDeployment deployment) =>
+        Replicas.RemoveAll(replica => deployment.HasDataNodeAt(replica.Address));
 
     private static IEnumerable<ConnectedReplica> ReplicasOf(InfoReply info)
     {
