@@ -82,6 +82,9 @@ public abstract record NodePlatform : RedisPlatform
         (settings.Directives.TryGetValue("databases", out var databases) ? $" --databases {ShellWord.Of(databases.Text)}" : "")
         + string.Concat(settings.Modules.Select(module => $" --loadmodule {module}"));
 
+    /// <inheritdoc cref="RunningDeployment.DeferredDirectives"/>
+    private protected virtual ImmutableArray<string>? DeferredDirectivesOf(RedisPlan plan, RedisSettings settings) => null;
+
     /// <summary>Returns where a node's data is stored, for messages.</summary>
     private protected virtual string? DataOf(RedisPlan plan, NodePlan node) => null;
 
@@ -164,6 +167,7 @@ public abstract record NodePlatform : RedisPlatform
         Rehearsal = RehearsalOf(plan, WithBundledModules(settings)),
         Budgets = settings.Verification.Budgets,
         IsFastFailoverOff = new FastFailover(settings, plan.Shape).IsOff,
+        DeferredDirectives = DeferredDirectivesOf(plan, settings),
     };
 
     private RedisSettings WithBundledModules(RedisSettings settings) => settings.BundledModules ? Bundle.AddTo(settings) : settings;

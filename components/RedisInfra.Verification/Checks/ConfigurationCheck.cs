@@ -11,11 +11,14 @@ internal sealed class ConfigurationCheck() : Check("configuration")
     protected override async Task<Finding> ExamineAsync(VerificationContext context)
     {
         var nodes = context.Deployment.DataNodes.ToArray();
-        var problems = await EachAsync(nodes, node => FindDifferencesAsync(context, node));
-        return new Finding(problems, $"{Count(nodes.Sum(n => n.Configuration.Count), "directive")} applied on {Count(nodes.Length, "node")}");
+        var pending = PendingRestart.OfOutdatedNodes(context.Deployment);
+        var problems = await EachAsync(nodes, node => FindDifferencesAsync(context, node, pending));
+        var state = pending.Warning is null ? "applied" : "applied or pending";
+        var summary = $"{Count(nodes.Sum(n => n.Configuration.Count), "directive")} {state} on {Count(nodes.Length, "node")}";
+        return new Finding(problems, summary) { Warning = pending.Warning };
     }
 
-    private static async Task<IEnumerable<string>> FindDifferencesAsync(VerificationContext context, RunningNode node)
+    private static async Task<IEnumerable<string>> FindDifferencesAsync(VerificationContext context, RunningNode node, PendingRestart pending)
     {
         if (await NodeIdentity.FindProblemAsync(context, node) is { } wrongServer)
             return [wrongServer];
@@ -28,8 +31,13 @@ internal sealed class ConfigurationCheck() : Check("configuration")
         {
             var planned = $"\"{value}\"";
             var found = applied.GetValueOrDefault(name, "nothing");
-            if (!string.Equals(found, planned, StringComparison.Ordinal))
-                differences.Add($"{node.Name}: {name} planned {planned}, found {found}");
+            if (string.Equals(found, planned, StringComparison.Ordinal))
+                continue;
+            var difference = $"{node.Name}: {name} planned {planned}, found {found}";
+            if (pending.Defers(name))
+                pending.Add(difference);
+            else
+                differences.Add(difference);
         }
 
         return differences;

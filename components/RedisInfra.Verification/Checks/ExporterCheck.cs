@@ -13,23 +13,36 @@ internal sealed class ExporterCheck() : Check("exporter")
     protected override async Task<Finding> ExamineAsync(VerificationContext context)
     {
         using var http = ClientFor(context.Deployment.Gateway);
+        var pending = new PendingRestart(context.Deployment);
         var problems = await EachAsync(context.Deployment.Nodes, async node =>
         {
-            var scheme = context.Deployment.Tls ? "rediss" : "redis";
-            var address = $"http://{context.Deployment.Exporter}/scrape?target={scheme}://{node.Address}";
-            try
-            {
-                var metrics = await http.GetStringAsync(new Uri(address));
-                return metrics.Split('\n').Any(l => l.TrimEnd() is "redis_up 1")
-                    ? []
-                    : [$"{node.Name}: the exporter can't scrape this node ({address}) [scrape-failed]"];
-            }
-            catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
-            {
-                return [$"{node.Name}: the exporter doesn't answer ({address}): {e.Message} [exporter-unreachable]"];
-            }
+            if (await FindProblemAsync(http, context.Deployment, node) is not { } problem)
+                return [];
+            if (!pending.MayBeOutdated(node))
+                return [problem];
+            // A pod gets its exporter when it is created.
+            pending.Add(problem);
+            return [];
         });
-        return new Finding(problems, $"redis_up 1 for {Count(context.Deployment.Nodes.Length, "node")}");
+        var summary = pending.Warning is null ? $"redis_up 1 for {Count(context.Deployment.Nodes.Length, "node")}" : "not every node has metrics yet";
+        return new Finding(problems, summary) { Warning = pending.Warning };
+    }
+
+    private static async Task<string?> FindProblemAsync(HttpClient http, RunningDeployment deployment, RunningNode node)
+    {
+        var scheme = deployment.Tls ? "rediss" : "redis";
+        var address = $"http://{deployment.Exporter}/scrape?target={scheme}://{node.Address}";
+        try
+        {
+            var metrics = await http.GetStringAsync(new Uri(address));
+            return metrics.Split('\n').Any(l => l.TrimEnd() is "redis_up 1")
+                ? null
+                : $"{node.Name}: the exporter can't scrape this node ({address}) [scrape-failed]";
+        }
+        catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
+        {
+            return $"{node.Name}: the exporter doesn't answer ({address}): {e.Message} [exporter-unreachable]";
+        }
     }
 
     private static HttpClient ClientFor(INodeGateway? gateway)

@@ -17,15 +17,35 @@ internal sealed class PasswordCheck() : Check("password")
 
     protected override async Task<Finding> ExamineAsync(VerificationContext context)
     {
-        RunningNode[] open = context.Deployment.AnonymousDiscovery ? [.. context.Deployment.Sentinels] : [];
+        var pending = new PendingRestart(context.Deployment);
+        var open = await FindOpenSentinelsAsync(context, pending);
         var nodes = context.Deployment.Nodes.RemoveRange(open);
         var problems = await EachAsync(context.Deployment.Nodes, node => open.Contains(node) ? CheckDiscoveryAsync(context, node) : CheckNodeAsync(context, node));
         var summary = context.Deployment.Service is null
             ? $"{Count(nodes.Length, "node")} rejected missing and wrong passwords, and denied admin commands to the default user"
             : $"{Count(nodes.Length, "endpoint")} rejected missing and wrong passwords";
-        if (open.Length > 0)
-            summary += $"; {Count(open.Length, "sentinel")} allowed discovery without a password, but no admin commands";
-        return new Finding(problems, summary) { Warning = PasswordFiles.FindNewlines(context.Deployment) };
+        if (open.Count > 0)
+            summary += $"; {Count(open.Count, "sentinel")} allowed discovery without a password, but no admin commands";
+        var warnings = new[] { PasswordFiles.FindNewlines(context.Deployment), pending.Warning }.OfType<string>().ToList();
+        return new Finding(problems, summary) { Warning = warnings.Count == 0 ? null : string.Join("; ", warnings) };
+    }
+
+    /// <summary>Returns the sentinels that should allow discovery without a password. A sentinel keeps that setting until it restarts.</summary>
+    private static async Task<List<RunningNode>> FindOpenSentinelsAsync(VerificationContext context, PendingRestart pending)
+    {
+        var open = new List<RunningNode>();
+        foreach (var sentinel in context.Deployment.Sentinels)
+        {
+            var isOpen = context.Deployment.AnonymousDiscovery;
+            if (pending.MayBeOutdated(sentinel))
+                isOpen = await context.Nodes.SendUnauthenticatedAsync(sentinel, "PING") is "+PONG";
+            if (isOpen != context.Deployment.AnonymousDiscovery)
+                pending.Add($"{sentinel.Name} still {(isOpen ? "allows" : "refuses")} discovery without a password");
+            if (isOpen)
+                open.Add(sentinel);
+        }
+
+        return open;
     }
 
     private static async Task<IEnumerable<string>> CheckDiscoveryAsync(VerificationContext context, RunningNode sentinel)

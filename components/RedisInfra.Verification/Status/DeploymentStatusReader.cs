@@ -30,7 +30,7 @@ internal static class DeploymentStatusReader
             Failovers = sentinels.Max(s => s.Failovers),
             Problems = [.. allProblems.Concat(protection.Problems).Distinct(StringComparer.Ordinal)],
             ServiceProblems = [.. await serviceProblems, .. protection.Problems], // a restart repairs a loop, and so must not wait for one
-            Warnings = protection.Warnings,
+            Warnings = PendingRestart.OfOutdatedNodes(deployment).Warning is { } pending ? protection.Warnings.Add(pending) : protection.Warnings,
         };
         return context.Locator is { } locator
             ? WithZones(status, deployment.Shape, await locator.LocateAsync(CancellationToken.None))

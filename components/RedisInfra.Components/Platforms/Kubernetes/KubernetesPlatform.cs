@@ -348,6 +348,7 @@ public sealed record KubernetesPlatform : NodePlatform
             IsEphemeral = Storage.Ephemeral,
             DrainingShards = DrainingShards,
             IsProtected = Protect,
+            RestartsOnDelete = UpdateStrategy == UpdateStrategy.OnDelete,
             RequiresZoneSpread = ZoneSpread == Spread.Required,
             HistoryLimitOf = kind => PatchRules.HistoryLimitOf(this, kind),
             CustomKinds = [.. RequiredKinds.Of(this, settings, plan)],
@@ -388,6 +389,9 @@ public sealed record KubernetesPlatform : NodePlatform
         new KubernetesAddressing(new KubernetesNames(deployment, Namespace, ClusterDomain), settings, PrimaryService.Enabled);
 
     private protected override ModuleBundle Bundle => ModuleBundle.OfImage(Image);
+
+    private protected override ImmutableArray<string>? DeferredDirectivesOf(RedisPlan plan, RedisSettings settings) =>
+        UpdateStrategy == UpdateStrategy.OnDelete ? [.. new NodeConfiguration(plan, settings, NodeKind.Data, UpdateStrategy).StartDirectives] : null;
 
     private protected override DeployedNodes DeployNodes(
         PlatformRequest request, RedisPlan plan, Credentials credentials) =>

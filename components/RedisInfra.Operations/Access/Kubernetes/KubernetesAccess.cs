@@ -116,13 +116,19 @@ internal sealed class KubernetesAccess : PlatformAccess
         if (running.SentinelMaster is not null && (await Objects.ReadConfigMapAsync($"{Name}-sentinel"))?.GetValueOrDefault("users") is { } users)
             running = running with { AnonymousDiscovery = users.StartsWith($"{AclUsers.Application} nopass ", StringComparison.Ordinal) };
         running = running with { MemoryLimit = await FindMemoryLimitAsync() };
+        if (await OutdatedPods.FindAsync(this) is { } outdated)
+            running = running with { OutdatedNodes = outdated, DeferredDirectives = [.. configuration.StartDirectives] };
         return Routed(await MountedSecrets.CompleteAsync(this, running, configuration.UsesAuth));
     }
 
     /// <summary>Returns a description that can be used from this machine: with a gateway, node controls, and the secrets that only the cluster holds.</summary>
     /// <exception cref="CommandException">A Secret that is needed cannot be read.</exception>
-    public async Task<RunningDeployment> AttachAsync(RunningDeployment running) =>
-        Routed(await MountedSecrets.CompleteAsync(this, running, usesAuth: running.OperatorPassword is not null));
+    public async Task<RunningDeployment> AttachAsync(RunningDeployment running)
+    {
+        if (running.DeferredDirectives is not null)
+            running = running with { OutdatedNodes = await OutdatedPods.FindAsync(this) };
+        return Routed(await MountedSecrets.CompleteAsync(this, running, usesAuth: running.OperatorPassword is not null));
+    }
 
     /// <summary>Tries a port-forward, to check that these credentials can reach the pods. A pod that is down passes the check.</summary>
     /// <exception cref="CommandException">The cluster does not answer, or refuses the credentials or the port-forward.</exception>

@@ -25,6 +25,9 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
 
     public bool IsProtected { get; init; } = true;
 
+    /// <summary>Whether pods keep their settings until the user deletes them.</summary>
+    public bool RestartsOnDelete { get; init; }
+
     public bool RequiresZoneSpread { get; init; }
 
     public Func<NodeKind, int> HistoryLimitOf { get; init; } = _ => StatefulSetFacts.DefaultHistoryLimit;
@@ -46,6 +49,17 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
             : await new RenderedPreflight(request, update, this, Earlier).RunAsync(access, counted);
         var lacksCounts = counted is null && update is { StartsEmpty: false, Previous: { IsMissing: false, IsReadOnly: false, Access: KubernetesAccess } };
         return lacksCounts ? result with { Advice = [s_notCounted, .. result.Advice] } : result;
+    }
+
+    public override IEnumerable<SettingAdvice> Advise(DeploymentSpec previous, DeploymentSpec next)
+    {
+        if (!RestartsOnDelete || ChangeAdvice.FindSettingRequiringFullRestart(previous, next) is not { } path)
+            yield break;
+        yield return new(
+            path,
+            "this change cannot wait for a later restart, because neither the update nor the new outputs work with the running pods. "
+            + "Set `platform.updateStrategy: rollingUpdate` for this update, or delete the pods while it runs [restart-cannot-wait]",
+            IsWarning: true);
     }
 
     public override SettingAdvice? AdviseOnConsent(string consent) => consent switch

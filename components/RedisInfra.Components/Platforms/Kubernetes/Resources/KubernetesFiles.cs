@@ -8,7 +8,8 @@ namespace RedisInfra.Components.Kubernetes;
 
 /// <summary>Registers the ConfigMaps and Secrets that pods mount.</summary>
 internal sealed class KubernetesFiles(
-    PlatformRequest request, RedisPlan plan, Credentials credentials, KubernetesNames names, Metadata metadata, ImmutableArray<string> hosts)
+    PlatformRequest request, RedisPlan plan, Credentials credentials, KubernetesNames names, Metadata metadata, ImmutableArray<string> hosts,
+    UpdateStrategy strategy)
 {
     /// <summary>The key of the application's password, generated or not.</summary>
     public const string PasswordKey = SecretLayout.PasswordKey;
@@ -32,7 +33,7 @@ internal sealed class KubernetesFiles(
 
     private RedisSettings Settings => request.Args.Settings;
 
-    public NodeConfiguration ConfigurationOf(NodeKind kind) => new(plan, Settings, kind);
+    public NodeConfiguration ConfigurationOf(NodeKind kind) => new(plan, Settings, kind, strategy);
 
     public IEnumerable<Resource> Register()
     {

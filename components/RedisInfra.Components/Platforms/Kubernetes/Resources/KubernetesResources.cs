@@ -46,7 +46,7 @@ internal sealed class KubernetesResources
     public DeployedNodes Register()
     {
         var files = new KubernetesFiles(
-            _request, _plan, _credentials, _names, _metadata, KubernetesCertificate.HostsOf(_names, _platform));
+            _request, _plan, _credentials, _names, _metadata, KubernetesCertificate.HostsOf(_names, _platform), _platform.UpdateStrategy);
         var services = new KubernetesServices(_request, _plan, _platform, _names, _metadata);
         List<Resource> before =
         [
