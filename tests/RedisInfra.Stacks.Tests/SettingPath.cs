@@ -89,7 +89,7 @@ public sealed record SettingPath(string Topology, string Platform, ImmutableArra
         {
             // Only a known directive is a valid key under `redis`. Other maps take any name.
             var valueType = type.GetGenericArguments()[1];
-            below = PathsAtAndBelow(valueType, at.Add(valueType == typeof(DirectiveValue) ? "timeout" : "some"));
+            below = PathsAtAndBelow(valueType, at.Add(at[^1] == "redis" ? "timeout" : "some"));
         }
         else if (type.IsClass && type != typeof(string))
         {
