@@ -46,7 +46,7 @@ internal sealed class PlainClient(VerificationContext context, (string User, str
         await DeleteAsync(node, key);
         var mayBeEvicted = read == "$-1" && node.Configuration.GetValueOrDefault("maxmemory-policy") != "noeviction";
         var isWriteOnly = login is not null && IsError(read, "NOPERM");
-        var isAsPlanned = read == $"${Value.Length}" || mayBeEvicted || isWriteOnly;
+        var isAsPlanned = read == $"${Value.Length}\n{Value}" || mayBeEvicted || isWriteOnly;
         return (true, isAsPlanned ? null : Describe(node, "read", read));
     }
 
@@ -56,7 +56,7 @@ internal sealed class PlainClient(VerificationContext context, (string User, str
         ? context.Deployment.DataNodes.FirstOrDefault(node => node.Address.ToString() == address)
         : null;
 
-    // The user may lack the right to delete, and its connection still holds the value.
+    // The user may lack the right to delete.
     private async Task DeleteAsync(RunningNode node, string written)
     {
         using var connection = await context.Nodes.DialAsync(node, s_timeout);

@@ -74,7 +74,7 @@ internal sealed class FakeNodes : IRedisNodes
                 return Task.FromResult(reply);
             if (words is ["SET", _, var value, ..])
                 _value = value;
-            return Task.FromResult(words[0] == "GET" ? $"${_value.Length}" : "+OK");
+            return Task.FromResult(words[0] == "GET" ? $"${_value.Length}\n{_value}" : "+OK");
         }
 
         public void Dispose()
