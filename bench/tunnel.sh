@@ -22,7 +22,7 @@ background=''
 
 redisinfra() { ${REDISINFRA:-"$root/redisinfra"} "$@" --stack prod; }
 kube() { "$root/tests/cluster/cluster.sh" kubectl --namespace redis "$@"; }
-client() { kube exec client -- node --eval "$(cat "$root/bench/tunnel/client.cjs")" "$1"; }
+client() { kube exec client -- timeout 15m node --eval "$(cat "$root/bench/tunnel/client.cjs")" "$1"; }
 await_output() { until [ -s "$1" ]; do kill -0 $! && sleep 0.1 || exit; done; }
 
 end_background() {
@@ -108,7 +108,7 @@ compare() {
   read -r load _ </proc/loadavg
   end_background
   kube exec client -- touch /tmp/stop
-  wait "$writer"
+  wait "$writer" || { echo "tunnel: the client did not recover from $1" >&2; return 1; }
   gap=$(awk '$1 in last && $2 - last[$1] > gap { gap = $2 - last[$1] } { last[$1] = $2 } END { print gap * 1000 }' writes)
   jq --raw-output --arg condition "$2" --arg load "$load" --argjson pod "$gap" '
     def seconds: if . then "\(. / 100 | round / 10) s" else "-" end;

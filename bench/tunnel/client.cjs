@@ -27,7 +27,6 @@ function connect() {
   return new Redis({
     ...options,
     name: 'mymaster',
-    failoverDetector: true,
     sentinels: [{ host: 'sessions-sentinel.redis.svc.cluster.local', port: 26379 }],
     sentinelPassword: password,
     sentinelTLS: tls,
