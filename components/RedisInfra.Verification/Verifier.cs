@@ -68,6 +68,7 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     {
         if (DrillDefinition.Of(kind) is not DrillScript)
             return new() { Name = WireName.Of(kind), Status = VerificationStatus.NotApplicable, Detail = "no backup can be taken from here" };
+        deployment = await DrillUser.ApplyAsync(deployment, time);
         using var nodes = new RedisNodes(deployment, time);
         if (deployment.Service is not null)
             return await new ServiceDrill(CreateContext(deployment, nodes), kind, BudgetOf(deployment, kind), time).RunAsync(cancellation);

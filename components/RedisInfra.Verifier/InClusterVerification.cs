@@ -31,6 +31,8 @@ internal static class InClusterVerification
         var verifier = new Verification.Verifier(TimeProvider.System, commands: commands) { Locator = locator };
         await using var progress = PodProgress.Start("waiting for the checks to pass");
         DataProgress.ReportTo(progress.Report);
+        if (deployment.Stack is { } stack)
+            Console.WriteLine($"verifying {deployment.Name} of stack {stack}");
         var failed = false;
         foreach (var check in await CheckAsync(verifier, deployment, stop))
             failed |= Report(deployment, check);

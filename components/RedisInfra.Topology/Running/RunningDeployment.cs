@@ -115,6 +115,9 @@ public sealed record RunningDeployment
         (SentinelMaster is null ? DataNodes : Sentinels).Select(n => n.Address),
         SentinelMaster, User, Password, Tls, failsOver: Service is null && Shape.ReplicasPerPrimary > 0);
 
+    /// <summary>The application's arguments to <c>AUTH</c>. Empty if auth is off.</summary>
+    internal string[] AuthArguments => Password is null ? [] : [.. new[] { User, Password }.OfType<string>()];
+
     internal RunningNode PlannedPrimary => DataNodes.First(node => node.Role == NodeRole.Primary);
 
     /// <summary>The users whose password ends in a newline in the platform's secret. The nodes and this description have it without.</summary>

@@ -47,7 +47,7 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     }
 
     public Task<IRawConnection> DialAsync(RunningNode node, TimeSpan timeout) =>
-        LogInAsync(node, deployment.Password is { } password ? [password] : [], timeout);
+        LogInAsync(node, deployment.AuthArguments, timeout);
 
     public Task<IRawConnection> LogInAsync(RunningNode node, string user, string password) =>
         LogInAsync(node, [user, password], TimeoutFor(node));

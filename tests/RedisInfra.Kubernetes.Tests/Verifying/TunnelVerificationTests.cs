@@ -72,7 +72,9 @@ public sealed class TunnelVerificationTests
             MessageAssert.Contains("2 users connected to data-primary. ... 2 wrote", (await stack.RunAsync(verify)).Output);
 
             await stack.Namespace.KubectlAsync("scale", "deployment/data-proxy", "--replicas", "0");
-            var broken = await stack.Namespace.UntilAsync(() => stack.RunAsync(verify), run => run.ExitCode == 1);
+            await stack.Namespace.UntilAsync("no proxy", async () => await stack.Namespace.ListAsync("pods", ProxiedDeployment.ProxyPods) is []);
+            var broken = await stack.RunAsync(verify);
+            Assert.Equal(1, broken.ExitCode);
             MessageAssert.Contains("the primary Service ... [unreachable]", broken.Output);
         });
     }

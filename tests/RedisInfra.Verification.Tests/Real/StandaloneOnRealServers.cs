@@ -28,9 +28,9 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
     }
 
     [RedisFact]
-    public async Task The_restart_drill_loses_no_existing_key_on_nodes_without_an_AOF()
+    public async Task The_restart_drill_loses_no_existing_key_on_nodes_without_an_AOF_and_without_SETRANGE()
     {
-        var settings = new RedisSettings { Persistence = new() { Mode = PersistenceMode.Rdb } };
+        var settings = new RedisSettings { Persistence = new() { Mode = PersistenceMode.Rdb }, Auth = new() { DisabledCommands = ["setrange"] } };
         await using var deployment = await RealDeployment.StartAsync(new StandaloneTopology(), settings, 21350);
         var node = deployment.Running.Nodes.Single();
         using (var nodes = new RedisNodes(deployment.Running, TimeProvider.System))

@@ -412,7 +412,7 @@ public sealed record KubernetesPlatform : NodePlatform
         var targets = running.Apply(deployment =>
         {
             var nodes = deployment.Nodes.Select(node => KubernetesDrills.WithFaultInjection(node, DrillPods));
-            return (deployment with { Nodes = [.. nodes] }).ToJson();
+            return (deployment with { Stack = Stack, Nodes = [.. nodes] }).ToJson();
         });
         return jobs.Verify(image, targets).Id;
     }

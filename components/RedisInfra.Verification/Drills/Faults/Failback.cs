@@ -7,7 +7,7 @@ internal sealed class Failback(VerificationContext context, RunningNode primary,
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
 
-    // The script ends by itself. Killing it earlier could leave the roles half exchanged.
+    // The script ends by itself, unless it is waiting for data. Killing it earlier could leave the roles half exchanged.
     private static readonly TimeSpan s_commandSlack = TimeSpan.FromMinutes(3);
 
     private string? _problem;
@@ -64,7 +64,7 @@ internal sealed class Failback(VerificationContext context, RunningNode primary,
 
     /// <summary>Returns why the command failed, or null.</summary>
     private async Task<string?> RequestSwitchoverAsync() => Command is { } command
-        ? await context.Commands.RunAsync(command, context.Shape.Handover + s_commandSlack, CancellationToken.None)
+        ? await context.Wait.StartAsync(target, command, context.Shape.Handover + s_commandSlack, CancellationToken.None)
         : null;
 
     // The target's role alone proves nothing, because it may have restarted as a second primary with older data.

@@ -11,13 +11,12 @@ internal sealed class IsolatedNodeConnection : IRawConnection
     private IsolatedNodeConnection(Process process) => _process = process;
 
     /// <param name="command">The node's <see cref="Topology.NodePartition.Aside"/>.</param>
-    /// <param name="password">The application's password; null without authentication.</param>
-    public static async Task<IRawConnection> OpenAsync(string command, string? password)
+    public static async Task<IRawConnection> OpenAsync(string command, string[] authArguments)
     {
         var connection = new IsolatedNodeConnection(ProcessRunner.Start(ProcessRequest.Of(command), redirects: true));
         connection._process.ErrorDataReceived += (_, _) => { };
         connection._process.BeginErrorReadLine();
-        if (password is not null && await connection.AskAsync("AUTH", password) is not "+OK")
+        if (authArguments.Length > 0 && await connection.AskAsync(["AUTH", .. authArguments]) is not "+OK")
             throw new IOException("the password is refused");
         return connection;
     }

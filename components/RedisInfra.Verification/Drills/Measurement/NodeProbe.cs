@@ -38,7 +38,7 @@ internal sealed class NodeProbe(RunningNode node, Func<Task<IRawConnection>> con
                 {
                     var isApplied = await WriteAsync(connection);
                     if (isApplied && Log.TryClaimExpiryRenewal())
-                        await TestWrite.ExpireAsync(connection, Log.Key, WriteLoop.Expiry).WaitAsync(Timeout, time);
+                        await TestWrite.ExpireAsync(connection, Log.Key, WriteLoop.Expiry).WaitAsync(Timeout, time, CancellationToken.None);
                     await Pace.PauseAsync(isApplied ? Pace.Pause : RetryPause, time);
                 }
             }

@@ -78,7 +78,7 @@ internal sealed class ShardProbe : IAsyncDisposable
     public void StartIsolatedClient()
     {
         var partition = _primary.Control!.Partition!;
-        Task<IRawConnection> ConnectAsync() => IsolatedNodeConnection.OpenAsync(partition.Aside, _context.Deployment.Password);
+        Task<IRawConnection> ConnectAsync() => IsolatedNodeConnection.OpenAsync(partition.Aside, _context.Deployment.AuthArguments);
         var probe = new NodeProbe(_primary, ConnectAsync, $"{KeyPrefix}:aside", confirmedBy: null, _time);
         _isolated = (probe, new([probe.RunAsync]));
     }
