@@ -45,6 +45,7 @@
 . "$SCRIPTS/former-primary.sh"
 . "$SCRIPTS/rdb-version.sh"
 . "$SCRIPTS/modules-and-databases.sh"
+. "$SCRIPTS/preflight.sh"
 
 # Failover
 . "$SCRIPTS/observe.sh"

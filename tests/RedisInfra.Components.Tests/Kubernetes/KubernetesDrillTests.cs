@@ -29,11 +29,13 @@ public sealed class KubernetesDrillTests
     [InlineData(DrillKind.Crash, true)]
     [InlineData(DrillKind.Restart, true)]
     [InlineData(DrillKind.Freeze, true)]
-    [InlineData(DrillKind.Graceful, false)]
+    [InlineData(DrillKind.Graceful, true)]
+    [InlineData(DrillKind.Graceful, false, "replication 2")]
     [InlineData(DrillKind.Rebirth, false)]
-    public async Task The_drill_role_may_run_commands_in_the_deployments_pods_only_for_a_drill_that_sends_a_signal(DrillKind drill, bool granted)
+    public async Task The_drill_role_may_run_commands_in_the_deployments_pods_only_to_send_a_signal_or_to_switch_back(
+        DrillKind drill, bool granted, string topology = "sentinel 2 3")
     {
-        var deployed = await Of("sentinel 2 3", WithDrills(drill), s_granted);
+        var deployed = await Of(topology, WithDrills(drill), s_granted);
         var rules = Assert.Single(Manifests(deployed, "Role"))["rules"]!.AsArray();
         string[] expected = granted ? ["pods: get delete", "pods/exec: get create"] : ["pods: get delete"];
         Assert.Equal(expected, rules.Select(rule => $"{Assert.Single(Texts(rule!["resources"]))}: {string.Join(' ', Texts(rule["verbs"]))}"));

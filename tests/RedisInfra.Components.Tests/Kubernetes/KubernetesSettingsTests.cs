@@ -31,7 +31,8 @@ public sealed class KubernetesSettingsTests
             from file in KubernetesFiles.OmittedScripts
             from line in InstalledScripts.Sources[file].Split('\n')
             let parts = line.Split("() ")
-            where parts.Length > 1 && $"{parts[0]}.sh" != file
+            let isVerb = InstalledScripts.Sources["node.sh"].Contains($"#   node.sh {parts[0]} ", StringComparison.Ordinal)
+            where parts.Length > 1 && !isVerb
             select parts[0];
         var words = string.Concat(KubernetesFiles.AllScripts.Values).Split(" \n;|&()\"".ToCharArray());
         Assert.Empty(helpers.Intersect(words, StringComparer.Ordinal));

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Checks that the installed server can read a node's data and configuration. The RDB version rises with new server versions. An older server, or another fork,
+# Checks that the installed server can read a node's data. The RDB version rises with new server versions. An older server, or another fork,
 # cannot read a higher one from disk or from its primary. So each node records the RDB version of its data in data/format.
 
 # rdb_version_of HOST:PORT: prints the RDB version that the server writes, or fails. A dump ends with that version, eight bytes of checksum and a newline.
@@ -36,42 +36,6 @@ can_start_from() { can_read_rdb_version "$(cat "$1/format" 2>/dev/null)" || was_
 was_replica() { grep -qs '^replicaof ' "$1/redis.conf" || grep -qs ' myself,slave[ ,]' "$1/nodes.conf"; }
 
 TOO_NEW_MESSAGE="the data is in a newer format than this server version can read. No data was deleted. Go back to the server version that wrote it [data-too-new]"
-
-# readable PATH...: takes data directories and configuration files. Logs the reason and fails if a node could not read its only copy of the data, or would not
-# start. Sets LOG_PREFIX to each path, as the log prefix.
-readable() {
-  for LOG_PREFIX in "$@"; do
-    if [ -f "$LOG_PREFIX" ]; then accepts_conf "$LOG_PREFIX" || return 1; else can_start_from "$LOG_PREFIX" || { log "$TOO_NEW_MESSAGE" && return 1; }; fi
-  done
-}
-
-# accepts_conf FILE: whether the installed server would start with this configuration. Logs the reason if not. The server parses up to the first unknown
-# directive, so one is appended. It has no value, because Redis 8 would take it for a module's setting and start.
-accepts_conf() {
-  local server error
-  server=$(installed server) || return 0
-  error=$("$server" "$1" --end-of-file 2>&1 | sed -n '/^>>> /,$p') || :
-  case $error in
-    ">>> 'end-of-file"* | '') ;;
-    *) log "the server would not start with this configuration: $(echo "$error" | sed 's/^>>> //' | tr '\n' ' ')[config-rejected]" && return 1 ;;
-  esac
-  loads_modules "$1"
-}
-
-# loads_modules FILE: whether the installed server can load the modules of that configuration. Logs the reason if not. The server loads modules before its ACL
-# file, so a missing ACL file makes it exit afterwards. It also gets the extra directives, because Redis 8 rejects an unknown name only once
-# no module has claimed it.
-loads_modules() {
-  local known lines server directory error
-  known=$(echo "$KNOWN_DIRECTIVES" | tr ' ' '|')
-  lines=$(sed -En -e '/^loadmodule /p' -e "/^($known) /d" -e '/^[a-z]/p' "$1")
-  [ -n "$lines" ] && server=$(installed server) || return 0
-  directory=$(mktemp -d)
-  error=$(printf '%s\n' "$lines" 'port 0' "unixsocket $directory/socket" 'aclfile /dev/null/none' | "$TIMEOUT" 60 "$server" - 2>&1 |
-    grep -e 'failed to load' -e "Can't load module" -e ' >>> ' -e 'Module Configuration') || :
-  rm -rf "$directory"
-  [ -z "$error" ] || { log "the server would not start with this configuration: $(echo "$error" | sed 's/^.* # //' | tr '\n' ' ')[config-rejected]" && return 1; }
-}
 
 # handle_too_new_data: runs before a start. If the data's RDB version is too new, a replica quarantines its files and resynchronizes. Any other node waits
 # forever.

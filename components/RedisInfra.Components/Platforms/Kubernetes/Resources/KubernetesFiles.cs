@@ -24,7 +24,7 @@ internal sealed class KubernetesFiles(
     public const string ExporterKey = "exporter.json";
 
     /// <summary>The files of the verbs that only Docker and <c>local</c> run. The scripts' ConfigMap has no room to spare.</summary>
-    public static ImmutableArray<string> OmittedScripts { get; } = ["run.sh", "leave.sh"];
+    public static ImmutableArray<string> OmittedScripts { get; } = ["run.sh", "leave.sh", "preflight.sh"];
 
     /// <summary>The node scripts, and those of this platform.</summary>
     public static ImmutableSortedDictionary<string, string> AllScripts { get; } = InstalledScripts
