@@ -34,15 +34,18 @@ public sealed class WorkloadCommandTests : IDisposable
     }
 
     [CiFact]
-    public async Task Workloads_run_after_a_change_and_a_failure_fails_the_run()
+    public async Task Workloads_run_after_a_change_until_they_pass()
     {
         _rig.Write("Pulumi.local.yaml", Stack("{ workloads: { lock: {}, queue: { deployments: [] } } }"));
         _rig.WorkloadStatus = VerificationStatus.Failed;
 
         Assert.Equal(ExitCodes.Failed, await _rig.RunAsync("up"));
         Assert.Contains("failed: cache: queue: as the rig says", _rig.Out, StringComparison.Ordinal);
+        _rig.WorkloadStatus = VerificationStatus.Passed;
         await _rig.RunAsync("up");
-        Assert.Single(_rig.WorkloadRuns);
+        Assert.Equal(2, _rig.WorkloadRuns.Count);
+        await _rig.RunAsync("up");
+        Assert.Equal(2, _rig.WorkloadRuns.Count);
     }
 
     [Fact]
