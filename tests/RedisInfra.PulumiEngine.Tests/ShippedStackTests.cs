@@ -22,7 +22,7 @@ public sealed class ShippedStackTests
         var outputs = await stack.Outputs();
         var deployments = outputs["deployments"]!.AsObject().Select(deployment => deployment.Key);
         Assert.Equal(["cache", "catalog", "events", "sessions"], deployments.Order(StringComparer.Ordinal));
-        Assert.Equal("33 checks passed", (string?)outputs["verification"]);
+        Assert.Equal("37 checks passed", (string?)outputs["verification"]);
         var passedDrills = outputs["verifiedDrills"]!.AsArray()
             .Select(line => ((string)line!).Split(": passed"))
             .Where(parts => parts.Length == 2)
