@@ -54,6 +54,7 @@ public sealed class TunnelVerificationTests
     public async Task The_outputs_work_after_a_drill_and_a_primary_Service_without_proxies_fails_the_check()
     {
         await using var stack = await PulumiDeployment.CreateAsync();
+        await stack.Namespace.Cluster.LoadImageAsync(ProxiedDeployment.Image);
         await stack.Namespace.WithDiagnosticsAsync(async () =>
         {
             await stack.UpAsync($$"""
