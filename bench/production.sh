@@ -33,8 +33,8 @@ tail --follow --pid $$ "$table" &
 # measure TOPOLOGY MEBIBYTES
 measure() {
   for test in $tests; do
-    CI=true THOROUGH=true REDISINFRA_TEST_CLI=$cli REDISINFRA_BENCH_LIMIT=${2}Mi REDISINFRA_BENCH_TABLE=$table \
-      sh build/server.sh default sh build/tests.sh "$project" --filter "ProductionTests.${test}_$1" >&2
+    CI=true TIER=thorough REDISINFRA_TEST_CLI=$cli REDISINFRA_BENCH_LIMIT=${2}Mi REDISINFRA_BENCH_TABLE=$table \
+      sh build/server.sh default dotnet test "$project" --no-build --nologo --filter "ProductionTests.${test}_$1" >&2
   done
 }
 

@@ -1,135 +1,132 @@
-#!/bin/sh
-# usage: jobs.sh prepare|parallel|safety|serial DIRECTORY [dotnet test options]
-# Prints the jobs of one phase of ./test for build/queue.sh. Tests record their results in DIRECTORY.
-set -eu
-cd "$(dirname "$0")/.."
-phase=$1 directory=$2
-shift 2
+# shellcheck shell=sh disable=SC2154 # ./test sets the variables
+# The jobs of ./test. Each function that runs tests takes the options for `dotnet test`.
 
-quote() { for word; do printf " '%s'" "$(printf %s "$word" | sed "s/'/'\\\\''/g")"; done; }
-options=$(quote "$@")
+# includes ci|thorough
+includes() { [ "$TIER" = "$1" ] || [ "$TIER" = thorough ]; }
 
-job() { printf '%s|%s|%s\n' "$1" "$2" "$3"; }
-
-# A slice leaves the analyzers and the format checks to ordinary CI, and builds a release only when a test asks for it.
-is_thorough_slice() { [ -n "${THOROUGH:-}" ] && [ -n "${SLICE:-}" ]; }
-
-# in_slice: passes on the jobs that belong to SLICE, or all jobs if it is not set. Test projects divide their cases themselves.
-in_slice() {
-  slice=${SLICE:-1/1}
-  awk -v number="${slice%/*}" -v count="${slice#*/}" '(NR - 1) % count == number - 1'
-}
-
-# tests NAME PROJECT PREFIX OPTIONS: prints a job that runs a test project. PREFIX goes before the command, and holds variables or a wrapper.
+# tests NAME PROJECT PREFIX [OPTION...]: runs a test project. PREFIX holds variables or a wrapper for the command.
+# Naming the assembly spares MSBuild's evaluation of the project.
 tests() {
-  job "$1" '' "REDISINFRA_TEST_GROUP=$phase REDISINFRA_TEST_RESULTS=$(quote "$directory/$1.tsv" | cut -c 2-) $3 sh build/tests.sh tests/RedisInfra.$2.Tests $4"
+  name=$1 assembly=artifacts/bin/RedisInfra.$2.Tests/release/RedisInfra.$2.Tests.dll prefix=$3
+  shift 3
+  # shellcheck disable=SC2086 # a list of words
+  job "$name" env REDISINFRA_TEST_GROUP="$group" REDISINFRA_TEST_RESULTS="$results/$name.tsv" $prefix \
+    dotnet test "$assembly" --nologo --logger 'console;verbosity=minimal' "$@"
 }
 
-# The slow projects start first, so that none is left to run alone at the end.
+# Projects that use one slot for long come first. Those whose cases fill any free slot come last.
 projects() {
-  slow='Kubernetes Cli EndToEnd PulumiEngine NodeScripts Packages Docker Backups Verification'
-  echo "$slow"
-  for project in tests/RedisInfra.*.Tests/*.csproj; do
-    name=$(basename "${project##*/RedisInfra.}" .Tests.csproj)
-    case " $slow " in *" $name "*) ;; *) echo "$name" ;; esac
+  first='Kubernetes Cli Docker Packages' last='PulumiEngine EndToEnd NodeScripts'
+  echo "$first"
+  for file in tests/RedisInfra.*.Tests/*.csproj; do
+    project=$(basename "${file##*/RedisInfra.}" .Tests.csproj)
+    case " $first $last " in *" $project "*) ;; *) echo "$project" ;; esac
   done
+  echo "$last"
 }
 
-prepare() {
-  if is_thorough_slice; then analyzers=false; else analyzers=true; fi
-  job build '' "RunAnalyzers=$analyzers dotnet build RedisInfra.sln -v quiet --nologo"
-  job cli '' 'sh build/cli.sh'
-  [ -n "${CI:-}" ] || return 0
-  job images '' 'sh tests/images/build.sh redis:8 redis:7.0 redis:8.0 valkey:8.1 exporter:latest prometheus:2.42 haproxy:3.0'
-  job verifier-image 'images cli' 'sh tests/images/build.sh verifier:1.0'
-  [ -z "${THOROUGH:-}" ] || job commander-image images 'sh tests/images/build.sh commander:0.9'
-  [ "$(id -u)" -ne 0 ] || job kubernetes-programs '' 'sh tests/cluster/cluster.sh install'
-  is_thorough_slice || job released '' "sh build/released.sh ${THOROUGH:+all}"
-  job windows build 'sh build/windows.sh'
-  job pulumi build 'sh build/pulumi.sh true'
-  job bridge cli "dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts -o ${bridge%/*} -v quiet --nologo \
---use-current-runtime --no-self-contained -p:PublishReadyToRun=true"
+other_servers() {
+  echo redis-7.0 valkey-9.1
+  ! includes thorough || echo redis-7.2
 }
 
-parallel() {
-  is_thorough_slice || format_checks
-  for name in $(projects); do
-    case $name in
-      Kubernetes)
-        # Queue these jobs next to each other, so that they share one start of the test cluster.
-        tests "$name" "$name" "${CI:+REDISINFRA_TEST_BRIDGE=\"\$PWD/$bridge\"}" "$options"
-        [ -z "${CI:-}" ] || [ -z "${THOROUGH:-}" ] || [ -n "$options" ] || passes_on_other_images Kubernetes redis:7.0 valkey:8.1
-        ;;
-      # Packing builds every library again, so the everyday run leaves it out.
-      Packages) [ -z "${CI:-}$options" ] || tests "$name" "$name" '' "$options" ;;
-      PulumiEngine) tests "$name" "$name" "${CI:+REDISINFRA_TEST_BRIDGE=\"\$PWD/$bridge\"}" "$options" ;;
-      NodeScripts)
-        # Run this job in its own network namespace, because the jobs for other server versions use the same ports.
-        tests "$name" "$name" "$isolate" "$options"
-        [ -z "${CI:-}" ] || [ -n "$options" ] || further_passes
-        ;;
-      *) tests "$name" "$name" '' "$options" ;;
-    esac
-  done
+# The libraries are compiled once. The CLI, the packages and the images take them from the solution's build.
+build() {
+  if includes ci; then
+    job images sh tests/images/build.sh redis:8 redis:7.0 exporter:latest haproxy:3.0
+    job released sh build/released.sh
+    [ "$(id -u)" -ne 0 ] || job kubernetes-programs sh tests/cluster/cluster.sh install
+  fi
+  job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release --artifacts-path artifacts -v quiet --nologo
+  all_jobs_passed || return
+  if includes ci; then
+    bridge=RedisInfra.PulumiBridge
+    rm -rf artifacts/feed
+    job feed sh build/pack.sh --no-build artifacts/feed
+    job windows sh build/windows.sh
+    job pulumi env REDISINFRA_BRIDGE="$PWD/artifacts/bridge/$bridge.dll" sh build/pulumi.sh true
+    job bridge dotnet publish "tests/$bridge" -c Release --artifacts-path artifacts -o artifacts/bridge \
+      -v quiet --nologo --use-current-runtime --no-self-contained -p:PublishReadyToRun=true
+    # Publishing the CLI restores the projects again, which packing must not see half done.
+    wait
+  fi
+  job cli sh build/cli.sh
+  wait
+  if includes thorough; then
+    job more-images sh tests/images/build.sh redis:8.0 valkey:8.1 prometheus:2.42 commander:0.9 verifier:1.0
+    job older-releases sh build/released.sh all
+  fi
+  all_jobs_passed
 }
 
-format_checks() {
+lint() {
   # The build has run the analyzers and style rules, so only whitespace and the order of usings are left to check.
-  # The order is checked only in CI, because it needs every project loaded, which takes most of the time.
-  format_scope="whitespace --folder --exclude artifacts '**/obj' '**/bin'"
-  [ -z "${CI:-}" ] || format_scope='RedisInfra.sln --no-restore --diagnostics IMPORTS'
-  job format '' "dotnet format $format_scope --verify-no-changes"
-  ! command -v shellcheck >/dev/null || job shellcheck '' "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
+  # The order needs every project loaded, which takes most of the time.
+  if includes ci; then
+    job format env ArtifactsPath="$PWD/artifacts" Configuration=Release \
+      dotnet format RedisInfra.sln --no-restore --diagnostics IMPORTS --verify-no-changes
+  else
+    # One folder at a time, because the tool would follow the links of the Wine prefix in artifacts.
+    job format sh -c "git ls-files -- '*.cs' | cut -d / -f 1 | uniq |
+      xargs -I {} dotnet format whitespace {} --folder --exclude '**/obj' '**/bin' --verify-no-changes"
+  fi
+  ! command -v shellcheck >/dev/null ||
+    job shellcheck sh -c "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
 }
 
-# passes_on_other_images PROJECT IMAGE...: prints the jobs that run the project's EveryServer tests on these images.
-passes_on_other_images() {
-  project=$1
-  shift
-  for image; do
-    tests "$project-on-${image%:*}-${image#*:}" "$project" "REDISINFRA_TEST_IMAGE=redisinfra-test/$image" '--filter Pass=EveryServer'
+test_together() {
+  group=together
+  for project in $(projects); do
+    # The passes on other servers use the same ports as NodeScripts.
+    if [ "$project" = NodeScripts ]; then wrapper=$isolate; else wrapper=; fi
+    tests "$project" "$project" "$wrapper" "$@"
   done
+  if [ $# -eq 0 ]; then
+    lint
+    ! includes ci || { test_with_chaos && test_other_servers; }
+  fi
+  wait
 }
 
-further_passes() {
+test_with_chaos() {
+  chaos=artifacts/bin/RedisInfra.Chaos/release/chaos.dll
   # The seeds damage a primary's files, and combine the loss of a primary with other faults.
   seeds='83003 20000003'
-  [ -z "${THOROUGH:-}" ] || seeds=$(dotnet "$chaos" --list-regressions)
-  {
-    for seed in $seeds; do
-      job "chaos-$seed" '' "$isolate dotnet $chaos --seed $seed --sequences 1"
+  ! includes thorough || seeds=$(dotnet "$chaos" --list-regressions)
+  # These seeds interrupt a switchover, and restart a primary that is cut off. Neither races with the detection time.
+  [ "$(id -u)" -ne 0 ] || job chaos-compare sh build/isolate.sh dotnet "$chaos" compare 57 46 --output "$results/paired"
+  for seed in $seeds; do
+    job "chaos-$seed" sh build/isolate.sh dotnet "$chaos" --seed "$seed" --sequences 1
+  done
+  ! includes thorough || job chaos-random sh build/isolate.sh dotnet "$chaos" --minutes 10
+}
+
+# The servers differ mostly in their replies, data files, file checkers, directives and handling of open slots.
+test_other_servers() {
+  formats='installed_server|AofReplayTests|DamageTests|FormatTests|DirectiveTests'
+  depth=everyday
+  ! includes thorough || formats="$formats|ClusterIdentityTests|Each_predicate_passes" depth=thorough
+  for server in $(other_servers); do
+    on_server="sh build/server.sh $server $isolate"
+    tests "NodeScripts-on-$server" NodeScripts "TIER=$depth $on_server" --filter "$formats"
+    tests "Resharding-on-$server" NodeScripts "$on_server" --filter 'Slots_left_open|A_new_shard_gets'
+    tests "Backups-on-$server" Backups "TIER=$depth $on_server" --filter ServerFormatTests
+  done
+}
+
+test_alone() {
+  group=alone
+  if [ $# -eq 0 ]; then
+    # These mostly wait, so the servers share one turn.
+    for server in default $(other_servers); do
+      tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" --filter Tests.SafetyTests
     done
-    [ -z "${THOROUGH:-}" ] || job chaos-random '' "$isolate dotnet $chaos --minutes 10"
-    # These seeds interrupt a switchover, and restart a primary that is cut off. Neither races with the detection time.
-    [ -z "$isolate" ] || [ "$(id -u)" -ne 0 ] ||
-      job chaos-compare '' "$isolate dotnet $chaos compare 57 46 --output$(quote "$directory/paired")"
-  } | in_slice
-  [ -z "${THOROUGH:-}" ] || passes_on_other_images Docker valkey:8.1 redis:7.0
-  # The servers differ mostly in their replies, data files, file checkers, directives and handling of open slots, so these jobs focus on that.
-  for server in $other_servers; do
-    tests "NodeScripts-on-$server" NodeScripts "CI= sh build/server.sh $server $isolate" \
-      "--filter 'installed_server|AofReplayTests|DamageTests|FormatTests|DirectiveTests${THOROUGH:+|ClusterIdentityTests|Each_predicate_passes}'"
-    tests "Resharding-on-$server" NodeScripts "sh build/server.sh $server $isolate" "--filter 'Slots_left_open|A_new_shard_gets'"
-    tests "Backups-on-$server" Backups "CI= sh build/server.sh $server $isolate" '--filter ServerFormatTests'
+    wait
+    set -- --filter 'FullyQualifiedName!~Tests.SafetyTests'
+  fi
+  for project in $(projects); do
+    grep -rqs --include='*.cs' Needs.QuietMachine "tests/RedisInfra.$project.Tests" || continue
+    tests "$project-alone" "$project" '' "$@"
+    wait
   done
 }
-
-# These jobs need a quiet machine, but mostly wait, so they run together.
-safety() {
-  for server in default $other_servers; do
-    tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" '--filter Tests.SafetyTests'
-  done
-}
-
-serial() {
-  for name in $(projects); do
-    grep -rqs --include='*.cs' TimingSensitive "tests/RedisInfra.$name.Tests" || continue
-    tests "$name-timing-sensitive" "$name" '' "${options:---filter 'FullyQualifiedName!~Tests.SafetyTests'}"
-  done
-}
-
-other_servers="redis-7.0 valkey-9.1 ${THOROUGH:+redis-7.2}"
-bridge=artifacts/bridge/RedisInfra.PulumiBridge.dll
-chaos=tests/RedisInfra.Chaos/bin/Debug/net10.0/chaos.dll
-if sh build/isolate.sh true 2>/dev/null; then isolate='sh build/isolate.sh'; else isolate=; fi
-"$phase"

@@ -16,6 +16,7 @@ for program in $missing; do
     dockerd) packages="$packages docker.io" ;;
     gcc) packages="$packages gcc libc6-dev" ;;
     ip) packages="$packages iproute2" ;;
+    mkfs.ext4) packages="$packages e2fsprogs" ;;
     nft) packages="$packages nftables" ;;
     ps) packages="$packages procps" ;;
     sidekiq) packages="$packages ruby-sidekiq" ;;

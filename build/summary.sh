@@ -1,9 +1,7 @@
 #!/bin/sh
 # usage: summary.sh DIRECTORY
-# Prints the slowest jobs and tests, what was skipped or failed, and the totals, from what build/queue.sh and the tests recorded there.
-# Writes DIRECTORY/durations, which is tests/durations.tsv with new durations for the tests that ran.
+# Prints the slowest jobs and tests, what was skipped or failed, and the totals, from what build/slots.sh and the tests recorded there.
 set -eu
-recorded=$(cd "$(dirname "$0")/.." && pwd)/tests/durations.tsv
 cd "$1"
 results() { find . -name '*.tsv' -exec cat {} +; }
 
@@ -11,11 +9,6 @@ echo 'Slowest jobs:'
 cat ./*.job | sort -k 2,2nr | awk -F '\t' 'NR <= 10 { printf "%7d s  %s\n", $2, $3 }'
 echo 'Slowest tests:'
 results | LC_ALL=C sort -k 2,2nr | awk -F '\t' 'NR <= 20 { printf "%7d s  %s\n", $2, $4 }'
-results | awk -F '\t' '
-  NF == 2 { seconds[$2] = $1; next }
-  $1 == "passed" && (!ran[$3]++ || $2 > seconds[$3]) { seconds[$3] = $2 }
-  END { for (method in seconds) if (seconds[method] >= 10) printf "%d\t%s\n", seconds[method], method }
-' "$recorded" - | LC_ALL=C sort -k 2 >durations
 results | awk -F '\t' '$1 == "skipped" { count[$5]++ } END { for (reason in count) printf "Skipped %d: %s\n", count[reason], reason }' | sort -k 2,2nr
 # Include the end of each failure message, because CI may keep only the last lines of a run.
 results | awk -F '\t' '$1 == "failed" { print "Failed: " $4; print "  " (length($5) > 900 ? substr($5, 1, 200) " ... " substr($5, length($5) - 700) : $5) }'

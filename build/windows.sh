@@ -1,10 +1,10 @@
 #!/bin/sh
-# Puts the CLI for Windows into artifacts/windows, and creates the Wine prefix in which the tests run it. Build cli/RedisInfra.Cli first.
+# Puts the CLI for Windows into artifacts/windows, and creates the Wine prefix in which the tests run it.
 set -eu
 cd "$(dirname "$0")/.."
 windows=$PWD/artifacts/windows
-built=cli/RedisInfra.Cli/bin/Debug/net10.0
-[ -f "$built/redisinfra.dll" ] || { echo "windows: the CLI is not built. Run \`dotnet build cli/RedisInfra.Cli\`" >&2; exit 1; }
+built=artifacts/bin/RedisInfra.Cli/release
+[ -f "$built/redisinfra.dll" ] || { echo "windows: the CLI is not built. ./test builds it, and runs this script" >&2; exit 1; }
 
 # The CLI's assemblies are the same on every system, so they are not compiled again. An empty program of the same name supplies redisinfra.exe
 # and the Windows runtime, with ASP.NET Core for the official Pulumi package.

@@ -1,5 +1,5 @@
 # Builds and tests this repository with the official Pulumi packages, the real Pulumi CLI and the real plugins.
-# Once a week it runs the thorough tests, in slices.
+# Once a week it runs the thorough tests.
 # This workflow has not run yet. So far only actionlint has checked it.
 name: official packages
 
@@ -12,7 +12,7 @@ on:
   workflow_dispatch:
     inputs:
       thorough:
-        description: Run all slices of the thorough run
+        description: Run the thorough tests too
         type: boolean
 
 permissions:
@@ -28,17 +28,10 @@ env:
 
 jobs:
   test:
-    strategy:
-      fail-fast: false
-      matrix:
-        slice: >-
-          ${{ fromJSON((github.event_name == 'schedule' || inputs.thorough)
-          && '[1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,22,23,24,25,26,27,28,29,30,31,32]' || '[1]') }}
     env:
-      THOROUGH: ${{ strategy.job-total > 1 && 'true' || '' }}
-      SLICE: ${{ matrix.slice }}/${{ strategy.job-total }}
+      TIER: ${{ (github.event_name == 'schedule' || inputs.thorough) && 'thorough' || 'ci' }}
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v7
         with:
@@ -70,7 +63,7 @@ jobs:
       # The tests create network namespaces, which Ubuntu restricts for other users than root.
       # The variables are named, because sudo-rs ignores a bare --preserve-env.
       - name: Build and test
-        run: sudo --preserve-env=THOROUGH,SLICE,PULUMI_PACKAGES,PULUMI_SKIP_UPDATE_CHECK,DOTNET_ROOT,MAMBA_ROOT_PREFIX env "PATH=$PATH" "HOME=$HOME" .ci/run
+        run: sudo --preserve-env=TIER,PULUMI_PACKAGES,PULUMI_SKIP_UPDATE_CHECK,DOTNET_ROOT,MAMBA_ROOT_PREFIX env "PATH=$PATH" "HOME=$HOME" .ci/run
 
   portable:
     strategy:
@@ -93,4 +86,4 @@ jobs:
       # With CI set, a missing program would fail a test instead of skipping it.
       - name: Run the tests that need no Linux
         shell: bash
-        run: env -u CI dotnet test RedisInfra.sln
+        run: env -u CI TIER=ci dotnet test RedisInfra.sln

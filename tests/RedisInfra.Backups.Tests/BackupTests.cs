@@ -6,12 +6,12 @@ namespace RedisInfra.Backups.Tests;
 
 /// <summary>Taking, listing and pruning backups. A backup is either complete or not listed.</summary>
 [Collection("deployments")]
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class BackupTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Only_the_newest_backups_are_kept_and_failed_backups_leave_no_files()
     {
         var source = await deployments.StandaloneAsync();
@@ -34,7 +34,7 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         Assert.All(_folder.Files, file => Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file)));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Empty_backups_do_not_prune_backups_with_keys_and_are_not_restored_by_default()
     {
         var source = await deployments.StandaloneAsync();
@@ -57,7 +57,7 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         Assert.DoesNotContain(older.Id, (await catalog.ListAsync("test/", CancellationToken.None)).Select(b => b.Id));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_last_backup_before_a_data_loss_is_kept_for_a_month()
     {
         var source = await deployments.StandaloneAsync();
@@ -118,7 +118,7 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         Assert.Equal([110, 110], await KeptAsync(Of(40, 110, 0)));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_backup_succeeds_while_a_replica_is_down()
     {
         var source = await deployments.SentinelAsync();
@@ -137,7 +137,7 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_damaged_manifest_is_reported_and_the_other_backups_are_still_listed()
     {
         var source = await deployments.StandaloneAsync();
@@ -161,7 +161,7 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         await Assert.ThrowsAsync<BackupException>(() => catalog.FindAsync("test", source.Name, name: null, CancellationToken.None));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Concurrent_backups_do_not_delete_each_other()
     {
         var source = await deployments.StandaloneAsync();
@@ -173,7 +173,7 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         Assert.Equal(both.Max(b => b.At), left.At);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_backup_has_every_write_that_was_acknowledged_before_it_began()
     {
         var source = await deployments.SentinelAsync();

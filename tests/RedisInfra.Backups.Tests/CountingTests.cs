@@ -4,12 +4,12 @@ namespace RedisInfra.Backups.Tests;
 
 /// <summary>The key count after a restore or an import. A missing key has either expired or is reported as lost.</summary>
 [Collection("deployments")]
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class CountingTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Keys_that_expire_during_a_restore_are_counted_as_expired()
     {
         var (backup, target) = await PrepareAsync(permanent: 10, expiring: 100);
@@ -20,7 +20,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         Assert.Equal((10, 100), (tally.Written, tally.Expired));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Expiry_is_decided_by_the_servers_clock()
     {
         var (backup, target) = await PrepareAsync(permanent: 10, expiring: 100);
@@ -34,7 +34,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_single_lost_key_fails_the_restore()
     {
         var (backup, target) = await PrepareAsync(permanent: 10, expiring: 0);
@@ -49,7 +49,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         MessageAssert.Contains("10 ... 9 ... [key-count-differs]", lost.Message);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Earlier_deletions_on_a_promoted_replica_do_not_excuse_lost_keys()
     {
         var (backup, target) = await PrepareAsync(permanent: 100, expiring: 0);
@@ -65,7 +65,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         }));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task New_client_writes_do_not_hide_keys_lost_in_a_failover()
     {
         var (backup, target) = await PrepareAsync(permanent: 100, expiring: 0);
@@ -81,7 +81,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         MessageAssert.Contains("1 ... [keys-missing]", lost.Message);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_key_lost_during_a_live_import_fails_the_import()
     {
         var (source, target) = (await deployments.StandaloneAsync(), (await PrepareAsync(permanent: 10, expiring: 0)).Target);
@@ -93,7 +93,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         MessageAssert.Contains("10 ... 9 ... [key-count-differs]", lost.Message);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_failover_during_a_live_import_fails_the_import()
     {
         var (source, target) = (await deployments.StandaloneAsync(), (await PrepareAsync(permanent: 10, expiring: 0)).Target);
@@ -105,7 +105,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         MessageAssert.Contains("[failover-during-restore]", lost.Message);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_key_by_key_import_keeps_TTLs_despite_clock_skew()
     {
         var (source, target) = (await deployments.StandaloneAsync(), (await PrepareAsync(permanent: 0, expiring: 0)).Target);

@@ -21,7 +21,7 @@ public sealed class FollowTests(TestDeployments deployments)
         ["SWAPDB", "0", "2"],
     ];
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Following_the_deployment_itself_is_refused()
     {
         var deployment = await deployments.StandaloneAsync();
@@ -33,7 +33,7 @@ public sealed class FollowTests(TestDeployments deployments)
         MessageAssert.Contains("[import-from-itself]", refused.Message);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_cut_over_is_refused_if_the_source_would_take_writes_again_by_itself()
     {
         var source = TestDeployments.AsSource(await deployments.ClusterAsync(), AclUsers.Operator);
@@ -44,7 +44,7 @@ public sealed class FollowTests(TestDeployments deployments)
         MessageAssert.Contains("RedisInfra ... [cut-over-refused]", refused.Message);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Every_kind_of_write_keeps_the_import_running_and_is_copied()
     {
         await using var from = await Data.OfAsync(await deployments.StandaloneAsync());
@@ -73,7 +73,7 @@ public sealed class FollowTests(TestDeployments deployments)
         Assert.Equal(["new"], await data.LibrariesAsync());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Expiry_eviction_and_reads_do_not_keep_the_import_running()
     {
         await using var from = await Data.OfAsync(await deployments.StandaloneAsync());
@@ -101,7 +101,7 @@ public sealed class FollowTests(TestDeployments deployments)
         Assert.Equal("value-0", await data.Database.StringGetAsync("key-0"));
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(AclUsers.Operator)]
     [InlineData("visitor")] // may not replicate, so keys are read one by one
     public async Task An_import_of_one_database_follows_only_that_database(string user)

@@ -12,7 +12,7 @@ public sealed class FullDeploymentTests(TestDeployments deployments) : IDisposab
 
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_load_stays_below_the_limit_if_the_owner_left_little_room()
     {
         var deployment = await deployments.StandaloneAsync() with { MemoryLimit = 1024 * Mebibyte };
@@ -20,7 +20,7 @@ public sealed class FullDeploymentTests(TestDeployments deployments) : IDisposab
         Assert.InRange(new LoadHeadroom(deployment).CeilingFor(1000 * Mebibyte), 1001 * Mebibyte, 1023 * Mebibyte);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("noeviction", null, true, true)]
     [InlineData("allkeys-lru", "*", false, true)]
     [InlineData("noeviction", "*", true, false)]
@@ -50,7 +50,7 @@ public sealed class FullDeploymentTests(TestDeployments deployments) : IDisposab
         await data.EmptyAsync();
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_stalled_backup_under_writes_is_given_up_and_its_fork_ends()
     {
         var deployment = await deployments.StandaloneAsync();

@@ -4,12 +4,12 @@ namespace RedisInfra.Backups.Tests;
 
 /// <summary>Importing from another Redis: by snapshot, from an RDB file, or key by key if the source refuses to send a snapshot.</summary>
 [Collection("deployments")]
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ImportTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(AclUsers.Operator)]
     [InlineData("visitor")] // may not replicate, so keys are read one by one
     public async Task All_keys_and_libraries_of_a_source_cluster_are_imported(string user)
@@ -41,7 +41,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         });
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_live_import_copies_the_pending_entries_of_consumer_groups()
     {
         var source = await deployments.StandaloneAsync();
@@ -58,7 +58,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         Assert.Equal(1, (await after.Database.StreamPendingAsync("stream", "group")).PendingMessageCount);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(AclUsers.Operator)]
     [InlineData("visitor")]
     public async Task A_live_import_copies_writes_made_after_the_initial_copy(string user)
@@ -84,7 +84,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         Assert.Equal((await before.AllAsync()).Select(e => (e.Key, e.Value.Value)), actual.Select(a => (a.Key, a.Value.Value)));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_hung_source_fails_a_live_import_instead_of_counting_as_idle(bool afterWrite)
@@ -110,7 +110,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_live_import_works_from_an_empty_source_that_refuses_snapshots()
     {
         var source = await deployments.StandaloneAsync();
@@ -126,7 +126,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         Assert.Equal("value", await after.Database.StringGetAsync("first"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Repeating_an_interrupted_import_requires_overwrite_and_replaces_its_keys()
     {
         var source = await deployments.StandaloneAsync();
@@ -147,7 +147,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         Assert.Equal(10, await after.CountAsync());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Slots_that_move_at_the_source_fail_the_import()
     {
         var source = await deployments.ClusterAsync();
@@ -195,7 +195,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         await data.WriteEveryKindAsync();
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task An_RDB_file_is_imported_and_other_files_are_refused()
     {
         var source = await deployments.StandaloneAsync();

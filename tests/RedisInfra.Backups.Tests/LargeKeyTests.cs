@@ -34,7 +34,7 @@ public sealed class LargeKeyTests(TestDeployments deployments) : IDisposable
     private readonly TemporaryBackupFolder _folder = new();
     private readonly List<string> _warnings = [];
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Every_data_type_is_split_and_arrives_unchanged()
     {
         var (source, target) = (await deployments.StandaloneAsync(), await deployments.ClusterAsync());
@@ -56,7 +56,7 @@ public sealed class LargeKeyTests(TestDeployments deployments) : IDisposable
         Assert.Equal(KeyCount, await after.CountAsync());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_comparison_ignores_how_values_are_encoded()
     {
         var (source, target) = (await deployments.StandaloneAsync(), await deployments.ClusterAsync());
@@ -73,7 +73,7 @@ public sealed class LargeKeyTests(TestDeployments deployments) : IDisposable
         Assert.Empty(_warnings);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Pieces_that_are_sent_again_are_not_added_twice()
     {
         var deployment = await deployments.StandaloneAsync();
@@ -106,7 +106,7 @@ public sealed class LargeKeyTests(TestDeployments deployments) : IDisposable
         Assert.Equal(expected, await ReadAsync(data.Database));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_partial_restore_lists_exactly_the_kept_keys_that_differ()
     {
         var deployment = await deployments.StandaloneAsync();
@@ -130,7 +130,7 @@ public sealed class LargeKeyTests(TestDeployments deployments) : IDisposable
         Assert.All(changed, key => MessageAssert.Contains($"\"{key}\" ... [kept-keys-differ]", Assert.Single(_warnings)));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task An_interrupted_value_stays_hidden_and_its_part_is_deleted_by_the_next_run()
     {
         var deployment = await deployments.StandaloneAsync();
@@ -146,7 +146,7 @@ public sealed class LargeKeyTests(TestDeployments deployments) : IDisposable
         Assert.Equal(1, await data.CountAsync());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_value_that_lost_a_piece_fails_the_restore()
     {
         var deployment = await deployments.StandaloneAsync();

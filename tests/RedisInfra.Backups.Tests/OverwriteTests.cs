@@ -11,14 +11,14 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
 
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_database_that_the_deployment_lacks_is_refused()
     {
         var file = new RdbFile().Text("near").Database(20).Text("far");
         await AssertRefusedAsync(await deployments.StandaloneAsync(), file.ToBytes(), "16 ... 20 ... redis.databases ... 21 ... [database-missing]");
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_data_type_of_a_missing_module_is_refused()
     {
         const long Json = 0x45E25238DF912C03;
@@ -26,7 +26,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         await AssertRefusedAsync(await deployments.StandaloneAsync(), file.ToBytes(), "\"doc\\x0a\" ... ReJSON-RL ... modules ... [module-missing]");
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_value_that_cannot_be_split_and_would_cause_a_failover_is_refused()
     {
         var file = new RdbFile().Key("doc", RdbType.Module, value => value.Length(1L << 60).Length(5).Text(new byte[21 * Mebibyte]).Length(0));
@@ -35,25 +35,25 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         await AssertRefusedAsync(quickToFailOver, file.ToBytes(), "\"doc\" ... failover.nodeTimeout ... [value-too-large]");
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_library_that_does_not_compile_is_refused()
     {
         var file = new RdbFile().Library("good", Registers("good")).Library("bad", "not Lua").Text("key");
         await AssertRefusedAsync(await deployments.StandaloneAsync(), file.ToBytes(), "[functions-unloadable]");
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_truncated_file_is_refused() =>
         await AssertRefusedAsync(await deployments.StandaloneAsync(), new RdbFile().Text("first").Text("second", 100).ToBytes()[..^50], "[rdb-damaged]");
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_damaged_value_in_a_file_without_a_checksum_is_refused()
     {
         var file = new RdbFile().Key("good", RdbType.Set, set => set.Length(1).Text("a"u8)).Key("bad", RdbType.Set, set => set.Length(2).Text("a"u8).Text("a"u8));
         await AssertRefusedAsync(await deployments.StandaloneAsync(), file.ToBytes(checksum: false), "\"bad\" ... [value-unreadable]");
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("noeviction", "rejected")]
     [InlineData("allkeys-lru", "evicted")]
     public async Task Data_that_fits_a_cluster_but_not_one_of_its_shards_is_refused(string policy, string outcome)
@@ -66,7 +66,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         await AssertRefusedAsync(target, file.ToBytes(), $"30.0 MiB ... {outcome} ... memory.limit ... [data-too-large]");
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("for i = 1, 100000 do redis.call('SET', 'key:' .. i, 'value', 'EX', 3600) end")]
     [ThoroughData("for i = 1, 10000 do redis.call('SET', 'key:' .. i, string.rep('x', 1030)) end")]
     [ThoroughData("for i = 1, 200000 do redis.call('HSET', 'hash:' .. i % 50, 'field:' .. i, 'value') end")]
@@ -92,7 +92,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
             Assert.Equal(backup.Keys, (await RestoreAsync(backup, target)).Written);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_deployment_that_is_full_can_be_overwritten()
     {
         var target = await deployments.StandaloneAsync();
@@ -105,7 +105,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         Assert.Equal((1, 20 * Mebibyte), (await data.CountAsync(), await data.InfoAsync("maxmemory")));
     }
 
-    [RedisFact(Effort.Thorough)] // waits ten seconds for replicas
+    [Fact, Runs(Tier.Thorough, Needs.Redis)] // waits ten seconds for replicas
     public async Task A_deployment_that_rejects_writes_is_refused()
     {
         var target = await deployments.StandaloneAsync();
@@ -119,7 +119,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         await AssertUnchangedAsync(target, data);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(AclUsers.Operator)]
     [InlineData("visitor")] // may not replicate, so keys are read one by one
     public async Task An_import_from_a_server_is_refused_if_its_data_does_not_fit(string user)
@@ -139,7 +139,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         await AssertUnchangedAsync(target, data);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Keys_in_all_databases_and_all_libraries_are_replaced()
     {
         var target = await deployments.StandaloneAsync();
@@ -156,7 +156,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         Assert.Equal((0, false, true), (await data.CountAsync(), hasOldKey, hasNewKey));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_client_that_keeps_writing_does_not_stop_an_overwrite()
     {
         var target = await deployments.StandaloneAsync();
@@ -168,7 +168,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         Assert.Equal(1, (await import).Written);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_restore_that_fails_before_its_first_key_does_not_block_backups()
     {
         var target = await deployments.StandaloneAsync();
@@ -182,7 +182,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         Assert.Equal(0, (await TakeAsync(target)).Keys);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_failure_right_after_the_flush_blocks_backups()
     {
         var target = await deployments.StandaloneAsync();
@@ -197,7 +197,7 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         await data.EmptyAsync();
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Module_data_outside_keys_causes_a_warning_before_the_flush()
     {
         var target = await deployments.StandaloneAsync();

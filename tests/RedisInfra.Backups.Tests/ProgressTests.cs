@@ -5,13 +5,13 @@ namespace RedisInfra.Backups.Tests;
 
 /// <summary>Each phase that grows with the data reports how far it has come.</summary>
 [Collection("deployments")]
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ProgressTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
     private readonly ConcurrentQueue<string> _lines = new();
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_backup_a_restore_and_an_import_report_their_phases()
     {
         var deployment = await deployments.StandaloneAsync();

@@ -12,7 +12,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Every_data_type_is_restored_unchanged_on_every_topology()
     {
         var source = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteEveryKindAsync());
@@ -31,7 +31,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_value_above_the_bulk_limit_is_restored_and_the_limit_is_reset()
     {
         var source = await FilledAsync(await deployments.StandaloneAsync(), async data =>
@@ -50,7 +50,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         await ConfigAsync(data, "SET", "proto-max-bulk-len", "536870912");
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_cluster_backup_is_restored_to_a_standalone_server()
     {
         var source = await FilledAsync(await deployments.ClusterAsync(), data => data.WriteAsync(5000));
@@ -65,7 +65,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         Assert.Equal(5000, await data.CountAsync());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Existing_keys_are_deleted_only_with_overwrite()
     {
         var source = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteAsync(10));
@@ -81,7 +81,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         Assert.Equal(10, await data.CountAsync());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task An_empty_backup_does_not_overwrite_existing_keys()
     {
         var backup = await TakeAsync(await FilledAsync(await deployments.StandaloneAsync(), _ => Task.CompletedTask));
@@ -94,7 +94,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         Assert.Equal(100, await data.CountAsync());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_damaged_backup_is_refused_before_any_key_changes()
     {
         var source = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteAsync(1000));
@@ -111,7 +111,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         Assert.Equal(1000, await data.CountAsync());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_read_failure_names_the_store_and_the_backup()
     {
         var source = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteAsync(1000));
@@ -123,7 +123,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         MessageAssert.Contains($"{_folder.Root}/{backup.Path} ... the connection broke ... [backup-unreadable]", failed.Message);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task An_interrupted_restore_resumes_when_it_is_run_again()
     {
         var source = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteAsync(20_000));
@@ -142,7 +142,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         Assert.Equal("newer", await data.Database.StringGetAsync("key-7"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_backup_with_keys_outside_database_0_is_refused_for_a_cluster()
     {
         var source = await FilledAsync(await deployments.StandaloneAsync(), async data => await data.Database.Multiplexer.GetDatabase(3).StringSetAsync("key", "value"));
@@ -154,7 +154,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_partial_restore_changes_only_matching_keys_and_replaces_them_only_with_overwrite()
     {
         foreach (var deployment in new[] { await deployments.StandaloneAsync(), await deployments.ClusterAsync() })
@@ -180,7 +180,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_pattern_matches_the_same_keys_as_on_the_server()
     {
         string[] keys = ["a", "ab", "abab", "b", "a*", "a[b]", "A", "é", @"a\", "c-", "cart:1:x"];
@@ -195,7 +195,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task An_interrupted_restore_says_so_and_is_a_problem_until_it_is_finished()
     {
         var deployment = await FilledAsync(await deployments.ClusterAsync(), data => data.WriteAsync(7000));
@@ -214,7 +214,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         Assert.Equal(0, await ReportsAsync());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_drill_fails_if_the_newest_stored_backup_is_missing_or_damaged()
     {
         var deployment = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteAsync(10));
@@ -230,7 +230,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_backup_after_a_loss_warns_and_fails_the_drill()
     {
         var deployment = await deployments.StandaloneAsync();

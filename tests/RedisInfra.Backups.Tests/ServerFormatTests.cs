@@ -10,7 +10,7 @@ public sealed class ServerFormatTests(TestDeployments deployments) : IDisposable
 
     private readonly TemporaryBackupFolder _folder = new();
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData(14)]
     [InlineData(80)]
     public async Task Data_in_another_RDB_format_loads_directly_or_after_the_advised_conversion(int format)
@@ -30,7 +30,7 @@ public sealed class ServerFormatTests(TestDeployments deployments) : IDisposable
         Assert.Equal(1, (int)await data.Database.ExecuteAsync("FCALL", "one", 0));
     }
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData(14)]
     [InlineData(80)]
     public async Task Field_TTLs_survive_an_import_a_backup_and_a_restore_on_servers_that_have_them(int format)

@@ -6,7 +6,7 @@ namespace RedisInfra.Backups.Tests;
 [Collection("deployments")]
 public sealed class TargetFollowerTests(TestDeployments deployments)
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_load_sends_its_batches_and_changes_no_limit_of_the_follower()
     {
         const string Limit = "proto-max-bulk-len";

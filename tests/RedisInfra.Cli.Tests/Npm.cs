@@ -9,7 +9,7 @@ internal static class Npm
     public static string Cache { get; } = Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache", "redisinfra-tests");
 
     /// <summary>Whether the package is cached, so that no network is needed.</summary>
-    public static bool Has(string package) => Directory.Exists(ModulesOf(package));
+    private static bool Has(string package) => Directory.Exists(ModulesOf(package));
 
     /// <summary>Installs the package if needed, and returns its node_modules directory.</summary>
     /// <param name="package">The package's name and version.</param>

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>How nodes load the modules that come with their image or local server.</summary>
-[NeedsLinux("it deploys to the local platform")]
+[Runs(Needs.Linux)] // it deploys to the local platform
 public sealed class BundledModulesTests
 {
     private const string OfRedis = "/usr/local/lib/redis/modules";

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>Unusable certificate files are refused before a server starts.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class CertificateRulesTests : IDisposable
 {
     private const string Node = "10.1.2.3";

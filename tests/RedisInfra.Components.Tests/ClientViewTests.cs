@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>Tests the connection details that a deployment outputs for clients and for verification.</summary>
-[NeedsLinux("it deploys to the local platform")]
+[Runs(Needs.Linux)] // it deploys to the local platform
 public sealed class ClientViewTests
 {
     public static TheoryData<RedisTopology, string, string, string> Views { get; } = new()

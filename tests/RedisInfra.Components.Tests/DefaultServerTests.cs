@@ -3,7 +3,7 @@ namespace RedisInfra.Components.Tests;
 /// <summary>The server that we ship is the server that we test.</summary>
 public sealed class DefaultServerTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_main_pass_and_the_recordings_have_the_minor_version_of_the_default_images()
     {
         var installed = (await ChildProcess.RunAsync(["redis-server", "--version"])).Output;

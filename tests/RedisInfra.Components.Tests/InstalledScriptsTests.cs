@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace RedisInfra.Components.Tests;
 
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class InstalledScriptsTests
 {
     private const string Bash = "/bin/bash";

@@ -4,7 +4,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>The shell helpers that the local platform's scripts share.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class LocalScriptTests
 {
     [Fact]

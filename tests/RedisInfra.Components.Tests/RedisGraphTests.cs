@@ -5,7 +5,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>The resources and outputs that a deployment registers on the local platform.</summary>
-[NeedsLinux("it deploys to the local platform")]
+[Runs(Needs.Linux)] // it deploys to the local platform
 public sealed class RedisGraphTests
 {
     private static readonly RedisSettings s_monitored = new() { Monitoring = new() { Enabled = true } };

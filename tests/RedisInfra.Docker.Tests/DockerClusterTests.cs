@@ -3,7 +3,7 @@ namespace RedisInfra.Docker.Tests;
 /// <summary>Changes and damage to a Redis Cluster.</summary>
 public sealed class DockerClusterTests
 {
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task A_cluster_survives_an_empty_nodes_conf_and_losing_the_volumes_of_most_primaries()
     {
         await using var cache = await CacheStack.DeployAsync(CacheStack.Cluster);
@@ -18,7 +18,7 @@ public sealed class DockerClusterTests
         cache.AssertHasAllKeys();
     }
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task Replicas_are_added_and_removed_and_a_damaged_node_resyncs_from_its_peer()
     {
         await using var cache = await CacheStack.DeployAsync(CacheStack.Cluster);
@@ -35,7 +35,7 @@ public sealed class DockerClusterTests
         Assert.NotEmpty(cache.Exec("cache-shard-2-1", "sh", "-c", "ls -d /data/damaged-*"));
     }
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task Reverting_a_scale_out_keeps_the_keys_of_a_moving_slot_whose_target_is_down()
     {
         const string Source = "cache-shard-0-0", Target = "cache-shard-3-0", Four = "{ kind: cluster, shards: 4, replicasPerShard: 1 }";

@@ -10,7 +10,7 @@ public sealed class DockerCommanderTests
 {
     private const string Image = "redisinfra-test/commander:0.9";
 
-    [DockerFact(Effort.Thorough, Image)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Image)]
     public async Task The_web_UI_shows_the_servers_only_after_login()
     {
         await using var stack = new DockerStack();

@@ -3,7 +3,7 @@ namespace RedisInfra.Docker.Tests;
 /// <summary>Joining the network of the applications.</summary>
 public sealed class DockerExistingNetworkTests
 {
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task An_application_reaches_the_node_by_its_old_host_name()
     {
         const string NoAuth = "auth: { enabled: false }";

@@ -5,7 +5,7 @@ public sealed class DockerModuleTests
 {
     private const string Bundled = "bundledModules: true";
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task Bundled_modules_are_removed_only_after_their_keys_and_until_then_no_node_stops()
     {
         using var image = await NotesImage.BuildAsync();
@@ -20,7 +20,7 @@ public sealed class DockerModuleTests
         cache.AssertHasAllKeys();
     }
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task Bundled_modules_are_added_only_if_the_image_has_them()
     {
         using var image = await NotesImage.BuildAsync();

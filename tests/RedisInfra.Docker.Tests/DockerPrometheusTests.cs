@@ -8,7 +8,7 @@ public sealed class DockerPrometheusTests
     private const string Image = "redisinfra-test/prometheus:2.42";
     private const string Exporter = "redisinfra-test/exporter:latest";
 
-    [DockerFact(Effort.Thorough, Image, Exporter)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Image, Exporter)]
     public async Task Prometheus_scrapes_each_deployment_keeps_its_history_and_releases_removed_networks()
     {
         await using var stack = new DockerStack();

@@ -6,7 +6,7 @@ namespace RedisInfra.Docker.Tests;
 /// <summary>Changing and destroying a primary with one replica.</summary>
 public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public Task Changing_the_persistence_mode_keeps_the_data_of_killed_containers() => OnReplication(async cache =>
     {
         Assert.Equal("OK", cache.Ask("cache-node-0", "SAVE"));
@@ -19,7 +19,7 @@ public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixt
         }
     });
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public Task A_change_to_a_subnet_that_is_in_use_can_be_reverted() => OnReplication(async cache =>
     {
         var (taken, other) = (cache.Reservation.Subnet(1), $"{cache.Name}-in-the-way");
@@ -33,7 +33,7 @@ public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixt
         cache.AssertHasAllKeys();
     });
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public Task Nodes_get_IPv6_addresses_beside_the_others_and_answer_there() => OnReplication(async cache =>
     {
         cache.Ipv6Subnet = $"{cache.Reservation.Ipv6Prefix}:/48";
@@ -52,7 +52,7 @@ public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixt
         }
     });
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task The_primary_is_replaced_only_after_its_replicas_long_sync()
     {
         await using var cache = await CacheStack.DeployAsync(CacheStack.Replication, SlowSync.Persistence);
@@ -66,7 +66,7 @@ public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixt
         MessageAssert.Contains("bytes synchronized ... [progress]", update.ToString());
     }
 
-    [DockerFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public Task Data_outlives_destroy_unless_it_is_deleted_too() =>
         OnReplication(cache => cache.AssertDataOutlivesDestroy(() => cache.AssertHasAllKeys()), keep: false);
 

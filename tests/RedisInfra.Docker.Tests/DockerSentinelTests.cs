@@ -5,7 +5,7 @@ namespace RedisInfra.Docker.Tests;
 /// <summary>Changes and damage to a deployment with sentinels.</summary>
 public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public Task Passwords_and_certificates_rotate_without_restarting_data_nodes() => WithTls(async cache =>
     {
         var running = cache.StartedAt(cache.DataNodes);
@@ -15,7 +15,7 @@ public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture
         cache.AssertHasAllKeys();
     });
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task One_update_recovers_from_an_expired_certificate()
     {
         const string Tls = "tls: { enabled: true, issuer: files, files: { certificate: tls.crt, key: tls.key, authority: tls-ca.crt } }";
@@ -41,7 +41,7 @@ public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture
         Assert.All(cache.DataNodes, node => Assert.Equal("kept", cache.Ask(node, "GET key")));
     }
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     [Trait("Pass", "EveryServer")]
     public Task Sentinels_that_lost_their_state_during_a_failover_agree_on_a_primary() => WithTls(async cache =>
     {
@@ -52,7 +52,7 @@ public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture
         cache.AssertHasAllKeys();
     });
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task Changing_the_port_and_subnet_keeps_the_data_without_persistence()
     {
         await using var cache = await CacheStack.DeployAsync(CacheStack.Sentinel, "persistence: { mode: none }");
@@ -65,7 +65,7 @@ public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture
         cache.AssertHasAllKeys(6400);
     }
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task Removing_sentinels_and_toggling_auth_and_TLS_keep_the_data_after_a_failover()
     {
         await using var cache = await CacheStack.DeployAsync("{ kind: sentinel, replicas: 1, sentinels: 5 }");

@@ -6,7 +6,7 @@ public sealed class DockerStandaloneTests
     private const string Node = "cache-node-0";
     private const string NeedsReplacement = ", monitoring: { latency: 50ms }";
 
-    [DockerFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_replaced_container_keeps_its_data_without_persistence()
     {
         await using var cache = await CacheStack.DeployAsync(CacheStack.Standalone, "persistence: { mode: none }");
@@ -17,7 +17,7 @@ public sealed class DockerStandaloneTests
         cache.AssertHasAllKeys();
     }
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task A_node_with_an_empty_configuration_waits_until_up_repairs_it()
     {
         await using var cache = await CacheStack.DeployAsync(CacheStack.Standalone);
@@ -36,7 +36,7 @@ public sealed class DockerStandaloneTests
         await cache.Succeeds("preview", "--detailed-exitcode");
     }
 
-    [DockerFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task A_node_that_cannot_save_the_only_copy_is_not_stopped()
     {
         await using var cache = await CacheStack.DeployAsync(CacheStack.Standalone, "persistence: { mode: rdb }");

@@ -16,17 +16,16 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
     private static readonly string[] s_nodesWithKeys = ["catalog-node-0", "events-shard-0-0"];
 
     // All containers together get the CPU share of one local server. Beside other tests, they miss the detection time.
-    [DockerFact(Effort.Ci, Exporter)]
-    [TimingSensitive]
+    [Fact, Runs(Tier.Ci, Needs.Docker, Exporter, Needs.QuietMachine)]
     public Task Sentinel_passes_every_drill() => OnFourTopologies(stack => Drill(stack, ["sessions"], s_drills));
 
-    [DockerFact(Effort.Ci, Exporter)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
     public Task Cluster_passes_the_crash_drill() => OnFourTopologies(stack => Drill(stack, ["events"], "crash"));
 
-    [DockerFact(Effort.Thorough, Exporter)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
     public Task The_other_topologies_pass_every_drill() => OnFourTopologies(stack => Drill(stack, ["cache", "catalog", "events"], s_drills));
 
-    [DockerFact(Effort.Ci, Exporter)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
     public Task Containers_show_no_secret_and_run_unprivileged() => OnFourTopologies(async stack =>
     {
         const string Node = "sessions-node-0";
@@ -41,7 +40,7 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
         Assert.Null(DockerDaemon.Try("exec", stack.Container(Node), "touch", "/anything"));
     });
 
-    [DockerFact(Effort.Ci, Exporter)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
     public Task Another_up_changes_nothing() => OnFourTopologies(async stack =>
     {
         var second = await stack.Project.Run("up", "--skip-drills", "--json");
@@ -50,7 +49,7 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
         Assert.Empty(operations.Where(o => (string?)o!["operation"] != "same").Select(o => o!.ToJsonString()));
     });
 
-    [DockerFact(Effort.Ci, Exporter)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
     public Task Up_brings_back_containers_that_were_killed_or_removed() => OnFourTopologies(async stack =>
     {
         var value = WriteKeys(stack);
@@ -60,7 +59,7 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
         AssertHasKeys(stack, value);
     });
 
-    [DockerFact(Effort.Thorough, Exporter)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
     public Task A_manual_failover_replaces_the_primaries_that_no_election_can() => OnFourTopologies(async stack =>
     {
         var value = WriteKeys(stack);
@@ -72,10 +71,10 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
         AssertHasKeys(stack, value);
     });
 
-    [DockerFact(Effort.Thorough, Exporter)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
     public Task All_containers_come_back_at_once_as_after_a_reboot() => OnFourTopologies(Reboot);
 
-    [DockerFact(Effort.Thorough, Exporter)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
     public Task Deployments_grow_and_shrink() => OnFourTopologies(async stack =>
     {
         var value = WriteKeys(stack);
@@ -88,17 +87,17 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
         AssertHasKeys(stack, value);
     });
 
-    [DockerFact(Effort.Thorough, Exporter)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
     public Task Data_outlives_destroy_unless_it_is_deleted_too() => OnSharedStack(keep: false, test: stack =>
     {
         var value = WriteKeys(stack);
         return stack.AssertDataOutlivesDestroy(() => AssertHasKeys(stack, value));
     });
 
-    [DockerFact(Effort.Thorough, Redis80, Exporter)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Redis80, Exporter)]
     public Task Drills_and_a_reboot_pass_on_Redis_8_0_with_TLS() => DrillAndReboot(Redis80, "{ enabled: true }");
 
-    [DockerFact(Effort.Thorough, Valkey8, Exporter)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Valkey8, Exporter)]
     public Task Drills_and_a_reboot_pass_on_Valkey_with_client_certificates() => DrillAndReboot(Valkey8, "{ enabled: true, clientCertificates: required }");
 
     private Task OnSharedStack(bool keep, Func<DockerStack, Task> test) =>

@@ -5,7 +5,7 @@ public sealed class DockerUpgradeTests
 {
     private const string Node = "cache-node-0";
 
-    [DockerTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Docker)]
     [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
     public async Task A_deployment_keeps_its_keys_passwords_and_addresses(string release)
     {

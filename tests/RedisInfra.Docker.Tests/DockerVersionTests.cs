@@ -7,13 +7,13 @@ public sealed class DockerVersionTests
     private const string Redis8 = "redisinfra-test/redis:8";
     private const string Valkey8 = "redisinfra-test/valkey:8.1";
 
-    [DockerFact(Effort.Thorough, Redis7, Redis8, Valkey8)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Redis7, Redis8, Valkey8)]
     public Task An_upgrade_starts_with_a_canary_replica_and_keeps_the_data_and_a_downgrade_is_refused() => UpgradeAndDowngrade(CacheStack.Replication);
 
-    [DockerFact(Effort.Thorough, Redis7, Redis8, Valkey8)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Redis7, Redis8, Valkey8)]
     public Task With_sentinels_an_upgrade_keeps_the_data_and_a_downgrade_is_refused() => UpgradeAndDowngrade(CacheStack.Sentinel);
 
-    [DockerFact(Effort.Thorough, Redis7, Redis8)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Redis7, Redis8)]
     public async Task A_repeatedly_killed_upgrade_is_finished_by_the_next_run()
     {
         int[] delays = [.. Enumerable.Range(0, 4).Select(_ => Random.Shared.Next(2_000, 7_000))];

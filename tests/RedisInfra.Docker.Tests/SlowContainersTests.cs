@@ -7,8 +7,7 @@ public sealed class SlowContainersTests
 
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
 
-    [DockerFact(Effort.Thorough)]
-    [TimingSensitive]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Needs.QuietMachine)]
     public async Task Containers_on_a_twentieth_of_a_core_bootstrap_and_switch_over_without_a_false_failure()
     {
         using var turn = await SlowHostLock.TakeAsync();

@@ -1,1 +1,1 @@
-[assembly: Isolated]
+[assembly: Runs(Needs.Isolation)]

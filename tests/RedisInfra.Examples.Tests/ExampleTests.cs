@@ -7,7 +7,7 @@ namespace RedisInfra.Examples.Tests;
 /// <summary>Each example deploys, works with its sample application, and leaves nothing behind when destroyed.</summary>
 public sealed partial class ExampleTests
 {
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("nomad-cache", "local", "nodes", "nodes.cs")]
     [InlineData("novacron", "local", "jobs", "jobs.cs")]
     [InlineData("novacron", "cluster", "jobs", "jobs.cs")]
@@ -18,7 +18,7 @@ public sealed partial class ExampleTests
         DeployUseAndDestroyAsync(
             example, stack, program, $"deployments.{deployment}.networking.port=12620", $"deployments.{deployment}.networking.sentinelPort=12640");
 
-    [DockerFact(Effort.Thorough, "redisinfra-test/prometheus:2.42", "redisinfra-test/exporter:latest")]
+    [Fact, Runs(Tier.Thorough, Needs.Docker, "redisinfra-test/prometheus:2.42", "redisinfra-test/exporter:latest")]
     public async Task An_example_works_on_Docker_with_TLS_and_monitoring()
     {
         const string platform = "defaults.platform";

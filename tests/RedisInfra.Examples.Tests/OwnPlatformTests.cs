@@ -17,7 +17,7 @@ public sealed class OwnPlatformTests
             {{extraDeployment}}
         """;
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_stack_file_can_use_a_custom_topology_and_platform()
     {
         await using var checkout = new TestProject(Stack());

@@ -1,3 +1,3 @@
 // Each case takes its own ports from Support/Ports.cs and its own directory.
-[assembly: Independent]
-[assembly: NeedsLinux("it runs the node scripts")]
+[assembly: Runs(InParallel = true)]
+[assembly: Runs(Needs.Linux)] // it runs the node scripts

@@ -1,12 +1,12 @@
 namespace RedisInfra.Offline.Tests;
 
 /// <summary>The build that <c>pulumi up</c> starts runs no analyzers, and cannot make a later build skip them.</summary>
-[NeedsLinux("it starts the build through env")]
+[Runs(Needs.Linux)] // it starts the build through env
 public sealed class AnalyzerSettingsTests : IDisposable
 {
     private readonly DirectoryInfo _project = Directory.CreateTempSubdirectory("redisinfra-analyzers-");
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_build_with_analyzers_finds_what_the_plain_build_before_it_let_pass()
     {
         await File.WriteAllTextAsync(Path.Combine(_project.FullName, "Directory.Build.props"), $"""<Project><Import Project="{Repository.Path("Directory.Build.props")}" /></Project>""");

@@ -3,7 +3,7 @@ using System.IO.Compression;
 namespace RedisInfra.Offline.Tests;
 
 /// <summary>Runs build/packages.sh in a temporary checkout with its own feed and NuGet cache.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class PackagesScriptTests : IDisposable
 {
     private const string OldStandIn = "A stand-in for the package of this name, for feeds that lack it. Not for publishing.";
@@ -26,7 +26,7 @@ public sealed class PackagesScriptTests : IDisposable
 
     public void Dispose() => Directory.Delete(_tree, recursive: true);
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_feed_without_the_packages_gets_the_stand_ins_and_is_not_asked_again()
     {
         Assert.Equal((0, "packages: offline stand-ins (this feed has no Pulumi packages)\n", ""), await RunAsync());
@@ -36,14 +36,14 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Equal((0, "", ""), await RunAsync());
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_plain_build_does_not_choose_the_stand_ins()
     {
         Assert.Equal((3, "", ""), await RunAsync(arguments: "official"));
         Assert.False(File.Exists(PackagesProps));
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task An_unreachable_feed_selects_no_package_set_and_prints_the_remedy()
     {
         UseFeed("https://127.0.0.1:1/index.json");
@@ -57,7 +57,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.False(File.Exists(PackagesProps));
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_feed_with_the_official_package_gets_the_official_set()
     {
         await AddPulumiToFeedAsync("The Pulumi .NET SDK");
@@ -65,7 +65,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Equal((0, "packages: official\n", ""), await RunAsync());
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task An_old_stand_in_on_the_feed_is_not_taken_for_the_official_package_or_cached()
     {
         await AddPulumiToFeedAsync(OldStandIn);
@@ -78,7 +78,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(Cache));
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task An_old_stand_in_in_the_cache_is_reported_and_the_remedy_removes_nothing_else()
     {
         var (standIn, official) = (AddToCache("pulumi.random", OldStandIn), AddToCache("pulumi.tls", "A Pulumi package for TLS"));

@@ -1,1 +1,1 @@
-[assembly: NeedsLinux("it packs with shell scripts, and deploys the local stack")]
+[assembly: Runs(Tier.Ci, Needs.Linux)] // it packs with shell scripts, and deploys the local stack

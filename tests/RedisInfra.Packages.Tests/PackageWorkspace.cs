@@ -15,7 +15,10 @@ public sealed class PackageWorkspace : IAsyncLifetime
         Directory.CreateDirectory(PathOf("home"));
         Directory.CreateSymbolicLink(PathOf("home/.nuget"), Directory.CreateDirectory(Path.Combine(home, ".nuget")).FullName);
 
-        await Succeeds("", "sh", Repository.Path("build/pack.sh"), Path.Combine(_root, "feed"));
+        if (TestRun.HasArtifacts)
+            Directory.CreateSymbolicLink(PathOf("feed"), Repository.Path("artifacts/feed"));
+        else
+            await Succeeds("", "sh", Repository.Path("build/pack.sh"), PathOf("feed"));
         Version = Path.GetFileNameWithoutExtension(PackageOf("RedisInfra.Stacks"))["RedisInfra.Stacks.".Length..];
         // Use a separate package cache, because the machine's cache may hold another build with the same version.
         await File.WriteAllTextAsync(Path.Combine(_root, "nuget.config"), """

@@ -11,7 +11,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
     // build/pack.sh has written this file by the time a test runs.
     private static bool IsOffline => Repository.Read("packages.props").Contains(">offline<", StringComparison.Ordinal);
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_project_from_the_template_is_tested_deployed_and_drilled()
     {
         string[] hive = ["--debug:custom-hive", workspace.PathOf("templates")];
@@ -56,7 +56,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         Assert.Equal(!IsOffline, Directory.GetDirectories(workspace.PathOf("unpacked"), "pulumi*").Length > 0);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_application_on_NET_8_needs_only_the_client_package()
     {
         Directory.CreateDirectory(workspace.PathOf("web"));
@@ -103,7 +103,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
             dependency => Assert.Equal((true, workspace.Version), (ids.Contains(dependency.Id), dependency.Version)));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_project_may_also_reference_Pulumi_itself_unless_the_packages_were_built_on_stand_ins()
     {
         // A closed feed lacks the official package. This imitation has its own cache, so that no other test sees it.
@@ -133,7 +133,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         Assert.Contains(bill["components"]!.AsArray(), c => (string?)c!["name"] == "StackExchange.Redis" && c["licenses"] is not null);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_CLI_installs_as_a_ReadyToRun_tool_for_this_platform()
     {
         var platform = RuntimeInformation.RuntimeIdentifier;

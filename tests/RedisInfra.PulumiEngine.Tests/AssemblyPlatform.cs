@@ -1,1 +1,1 @@
-[assembly: NeedsLinux("it starts the Pulumi engine through shell scripts")]
+[assembly: Runs(Needs.Linux)] // it starts the Pulumi engine through shell scripts

@@ -6,10 +6,10 @@ namespace RedisInfra.PulumiEngine.Tests;
 /// A program's resources, options and logs reach the engine, and the command provider's double behaves like the official provider.
 /// These tests also pass with the official plugins.
 /// </summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class BridgeTests
 {
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task Parents_dependencies_secrets_unknowns_options_and_logs_reach_the_engine()
     {
         await using var stack = await Sample("graph");
@@ -45,7 +45,7 @@ public sealed class BridgeTests
         Assert.All(state.Values, resource => Assert.DoesNotContain((string)outputs["password"]!, resource.ToJsonString()));
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task A_changed_command_is_updated_replaced_or_left_alone()
     {
         await using var stack = await Sample("before");
@@ -63,7 +63,7 @@ public sealed class BridgeTests
         Assert.Equal(["create 1"], Journal("renamed"));
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task A_failed_or_interrupted_create_ends_the_update_and_leaves_no_state()
     {
         await using var stack = await Sample("failing");
@@ -80,7 +80,7 @@ public sealed class BridgeTests
         Assert.DoesNotContain(await stack.Resources(), resource => (string?)resource["type"] is "command:local:Command");
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task A_logged_error_or_a_RunException_fails_the_program()
     {
         const string ExitMessage = "non-zero exit code";
@@ -97,7 +97,7 @@ public sealed class BridgeTests
         Assert.DoesNotContain("RunException", thrown);
     }
 
-    [PulumiFact(NeedsBridge = true)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public async Task A_project_is_built_and_run_with_the_variables_that_the_official_SDK_reads()
     {
         await using var stack = await Sample("none");

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary><c>redisinfra preview</c>, <c>up</c> and <c>destroy</c> run the real Pulumi CLI for a Kubernetes stack. The provider is a preview-only double.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class DelegationTests
 {
     private const string Stack = """
@@ -13,7 +13,7 @@ public sealed class DelegationTests
             cache: { topology: { kind: standalone }, platform: { kind: kubernetes } }
         """;
 
-    [PulumiFact(NeedsBridge = true)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public async Task A_preview_applies_an_override_without_saving_it()
     {
         await using var stack = await PulumiStack.Init(Stack);
@@ -29,7 +29,7 @@ public sealed class DelegationTests
         Assert.Equal(before, await File.ReadAllTextAsync(file));
     }
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task A_failed_update_is_reported_and_destroy_removes_what_it_created()
     {
         await using var stack = await PulumiStack.Init(Stack);

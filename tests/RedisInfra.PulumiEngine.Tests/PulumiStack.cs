@@ -43,7 +43,7 @@ internal sealed class PulumiStack : IAsyncDisposable
     public static IEnumerable<KeyValuePair<string, string>> VariablesFor(string home) =>
     [
         new("REDISINFRA_PULUMI_HOME", home),
-        new("REDISINFRA_BRIDGE", System.Environment.GetEnvironmentVariable("REDISINFRA_TEST_BRIDGE") ?? BuildOf("tests/RedisInfra.PulumiBridge")),
+        new("REDISINFRA_BRIDGE", Bridge()),
         // Each command starts about five .NET processes that live for seconds. Recompiling their hot methods costs more than it saves.
         new("DOTNET_TC_CallCounting", "0"),
         new("DOTNET_EnableDiagnostics", "0"),
@@ -51,10 +51,16 @@ internal sealed class PulumiStack : IAsyncDisposable
     ];
 
     /// <summary>The assembly of a project that was built with these tests.</summary>
-    public static string BuildOf(string project) => Path.Combine(
-        Repository.Path(project),
-        Path.GetRelativePath(Repository.Path($"tests/{typeof(PulumiStack).Assembly.GetName().Name}"), AppContext.BaseDirectory),
-        $"{Path.GetFileName(project)}.dll");
+    public static string BuildOf(string project)
+    {
+        var name = Path.GetFileName(project);
+        var tests = typeof(PulumiStack).Assembly.GetName().Name;
+        // ./test builds into artifacts/bin, and a plain build into each project's own directory.
+        var directory = AppContext.BaseDirectory
+            .Replace($"/artifacts/bin/{tests}/", $"/artifacts/bin/{name}/", StringComparison.Ordinal)
+            .Replace($"/tests/{tests}/bin/", $"/{project}/bin/", StringComparison.Ordinal);
+        return Path.Combine(directory, $"{name}.dll");
+    }
 
     /// <summary>Replaces the stack file, but keeps the salt that Pulumi added to it.</summary>
     public void WriteStack(string stack)
@@ -139,6 +145,11 @@ internal sealed class PulumiStack : IAsyncDisposable
     private static string StackProgram() => System.Environment.GetEnvironmentVariable("REDISINFRA_TEST_CLI") is { } cli
         ? Path.Combine(Path.GetDirectoryName(cli)!, "RedisInfra.Stacks.dll")
         : BuildOf("stacks/RedisInfra.Stacks");
+
+    /// <summary>The ReadyToRun build that ./test makes from the tier <c>ci</c> on, or else the plain one.</summary>
+    private static string Bridge() => TestRun.HasArtifacts
+        ? Repository.Path("artifacts/bridge/RedisInfra.PulumiBridge.dll")
+        : BuildOf("tests/RedisInfra.PulumiBridge");
 
     private IEnumerable<KeyValuePair<string, string>> Variables() =>
         [.. VariablesFor(Path.Combine(Project.Root, ".pulumi-home")), new("PULUMI_CONFIG_PASSPHRASE", "test"), .. Environment];

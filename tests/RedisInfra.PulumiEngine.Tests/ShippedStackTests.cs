@@ -3,12 +3,11 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The stack files in the repository's root, with the README's Pulumi commands.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class ShippedStackTests
 {
     // Its drills have the default budgets.
-    [PulumiFact]
-    [TimingSensitive]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.QuietMachine)]
     public async Task The_local_stack_is_previewed_deployed_refreshed_and_destroyed()
     {
         await using var stack = await Shipped("local");
@@ -42,14 +41,14 @@ public sealed class ShippedStackTests
         Assert.Empty(Directory.Exists(nodes) ? Directory.GetFiles(nodes, "*", SearchOption.AllDirectories) : []);
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public Task The_dev_stack_is_previewed() => AssertPreviewHasTypes("dev", "docker:index/container:Container");
 
     // The real providers need a cluster or a subscription even for a preview.
-    [PulumiFact(NeedsBridge = true)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public Task The_staging_stack_is_previewed() => AssertPreviewHasTypes("staging", "kubernetes:apps/v1:StatefulSet");
 
-    [PulumiFact(NeedsBridge = true)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public async Task The_prod_stack_is_previewed()
     {
         var preview = await AssertPreviewHasTypes("prod", "azure-native:containerservice:ManagedCluster", "kubernetes:apps/v1:StatefulSet");
@@ -57,7 +56,7 @@ public sealed class ShippedStackTests
         Assert.Contains("[aks-requirements]", preview["diagnostics"]!.ToJsonString(), StringComparison.Ordinal);
     }
 
-    [PulumiFact(NeedsBridge = true)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public Task The_azure_stack_is_previewed() => AssertPreviewHasTypes("azure", "azure-native:redisenterprise:Database");
 
     private static Task<PulumiStack> Shipped(string name) => PulumiStack.Init(Repository.Read($"Pulumi.{name}.yaml"), name);

@@ -1,10 +1,10 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The shortest life cycle on the real Pulumi engine, which is quick enough for every run.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class StandaloneTests
 {
-    [PulumiFact(Effort.Everyday)]
+    [Fact, Runs(Needs.Pulumi)]
     public async Task A_standalone_node_is_deployed_left_unchanged_and_destroyed()
     {
         await using var stack = await PulumiStack.Init(LocalStacks.Standalone);
@@ -23,7 +23,7 @@ public sealed class StandaloneTests
         Assert.Empty(await stack.Resources());
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task A_setting_that_Pulumi_would_ignore_is_refused()
     {
         await using var stack = await PulumiStack.Init(LocalStacks.Standalone);

@@ -90,8 +90,7 @@ public sealed class AzureStackTests
         MessageAssert.Verify("redisinfra:cluster.aks.name: -: ... (K1)", error.Message);
     }
 
-    [Fact]
-    [Isolated]
+    [Fact, Runs(Needs.Isolation)]
     public async Task An_update_verifies_the_service_through_the_management_API()
     {
         var outputs = await Run(new Dictionary<string, string>(StringComparer.Ordinal)
@@ -109,8 +108,7 @@ public sealed class AzureStackTests
         Assert.Null(running.Service.FailPrimary);
     }
 
-    [Fact]
-    [Isolated]
+    [Fact, Runs(Needs.Isolation)]
     public async Task A_service_that_differs_from_its_plan_fails_the_update()
     {
         var error = await Assert.ThrowsAsync<RunException>(() => Run(

@@ -26,7 +26,7 @@ public sealed record SettingPath(string Topology, string Platform, ImmutableArra
     ];
 
     /// <summary>The paths at which tests try many wrong values: all in a thorough run, and otherwise one of each type.</summary>
-    public static IEnumerable<SettingPath> ForWrongValues => Efforts.Thorough ? All : All.DistinctBy(path => path.Type);
+    public static IEnumerable<SettingPath> ForWrongValues => TestRun.Includes(Tier.Thorough) ? All : All.DistinctBy(path => path.Type);
 
     /// <summary>The path as error messages write it.</summary>
     public string Text => string.Join('.', Keys).Replace(".[", "[", StringComparison.Ordinal);

@@ -75,8 +75,7 @@ public sealed class StackProgramTests
         MessageAssert.Verify("redisinfra:cluster.output: kubeconfig ... acme/aks/prod ... [kubeconfig-output-missing]", error.Message);
     }
 
-    [Fact]
-    [Isolated]
+    [Fact, Runs(Needs.Isolation)]
     public async Task A_Pulumi_CLI_that_names_no_root_directory_is_refused_as_too_old()
     {
         Environment.SetEnvironmentVariable("PULUMI_MONITOR", "unused");

@@ -18,7 +18,7 @@ public sealed class WrongValueTypeTests
 
     public static TheoryData<string> Paths { get; } = [.. SettingPath.ForWrongValues.Select(p => p.ToString())];
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Paths))]
     public void Any_value_is_accepted_or_refused_with_its_path(string place)
     {

@@ -18,7 +18,7 @@ public sealed class WorkloadTests
         { new ClusterTopology { ReplicasPerShard = 0 }, 22720 },
     };
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [MemberData(nameof(Topologies))]
     public async Task All_workloads_pass_and_leave_no_keys_behind(RedisTopology topology, int port)
     {
@@ -33,7 +33,7 @@ public sealed class WorkloadTests
         Assert.Equal(0, await data.CountAsync());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Each_workload_detects_corruption_of_its_data()
     {
         await using var deployment = await RealDeployment.StartAsync(new StandaloneTopology(), new RedisSettings(), 22740);
@@ -66,7 +66,7 @@ public sealed class WorkloadTests
         Assert.Empty(expected);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_throughput_target_limits_the_offered_load()
     {
         await using var deployment = await RealDeployment.StartAsync(new StandaloneTopology(), new RedisSettings(), 22750);
@@ -74,7 +74,7 @@ public sealed class WorkloadTests
         Assert.InRange(result.Throughput ?? 0, 1, 600);
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_workload_fails_on_a_dead_deployment_and_skips_one_in_another_network()
     {
         var unreachable = new RunningDeployment

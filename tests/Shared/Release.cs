@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
 
 namespace RedisInfra.Tests;
 
@@ -11,13 +10,13 @@ internal static class Release
     public static string Latest => Commits[^1];
 
     /// <summary>The commits from which this run upgrades. Each must be built, so only the thorough run has more than the latest.</summary>
-    public static TheoryData<string> ToUpgrade => [.. Efforts.Thorough ? Commits : [Latest]];
+    public static TheoryData<string> ToUpgrade => [.. TestRun.Includes(Tier.Thorough) ? Commits : [Latest]];
 
     /// <summary>Whether this clone has the commits. A shallow clone does not.</summary>
     public static bool IsInHistory => Run("git", ["cat-file", "-e", First]).ExitCode == 0;
 
     // Abbreviated, because they appear in the names of test cases.
-    private static string[] Commits => [.. File.ReadAllLines(Path.Combine(Root(), "build", "released-commits.txt")).Select(commit => commit[..8])];
+    private static string[] Commits => [.. File.ReadAllLines(Repository.Path("build/released-commits.txt")).Select(commit => commit[..8])];
 
     /// <summary>Returns the path of a released CLI's assembly. The first call in a checkout builds it.</summary>
     public static Task<string> CliAsync(string commit) => Task.Run(() => OutputOf("sh", ["build/released.sh", commit]).Trim());
@@ -39,7 +38,7 @@ internal static class Release
     {
         using var process = Process.Start(new ProcessStartInfo(program, arguments)
         {
-            WorkingDirectory = Root(),
+            WorkingDirectory = Repository.Path(""),
             UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -49,6 +48,4 @@ internal static class Release
         process.WaitForExit();
         return (process.ExitCode, output, error.GetAwaiter().GetResult());
     }
-
-    private static string Root([CallerFilePath] string thisFile = "") => Path.GetFullPath("../../..", thisFile);
 }

@@ -8,5 +8,5 @@ internal static class Requires
 
     /// <summary>Skips the test with that reason unless the condition holds. In CI it fails the test instead.</summary>
     public static void That(bool condition, string reason) =>
-        Assert.True(condition, Efforts.InCi ? $"CI must run this test, but {reason}" : SkipMarker + reason);
+        Assert.True(condition, TestRun.IsStrict ? $"CI must run this test, but {reason}" : SkipMarker + reason);
 }

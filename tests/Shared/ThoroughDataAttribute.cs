@@ -12,7 +12,7 @@ internal sealed class ThoroughDataAttribute : DataAttribute
     public ThoroughDataAttribute(params object?[] row)
     {
         _row = row;
-        Skip = Effort.Thorough.WhyNot();
+        Skip = TestRun.WhyExcluded(Tier.Thorough);
     }
 
     public override IEnumerable<object?[]> GetData(MethodInfo testMethod) => [_row];

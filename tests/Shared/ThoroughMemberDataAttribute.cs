@@ -7,7 +7,7 @@ namespace RedisInfra.Tests;
 internal sealed class ThoroughMemberDataAttribute : MemberDataAttributeBase
 {
     public ThoroughMemberDataAttribute(string memberName)
-        : base(memberName, []) => Skip = Effort.Thorough.WhyNot();
+        : base(memberName, []) => Skip = TestRun.WhyExcluded(Tier.Thorough);
 
     protected override object[] ConvertDataItem(MethodInfo testMethod, object item) => (object[])item;
 }

@@ -25,7 +25,7 @@ public sealed class StoreTests
         Assert.Contains(Path.Combine(folder.Root, "file", "backups", "a"), failed.Message, StringComparison.Ordinal);
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [InlineData("s3", 22620)]
     [InlineData("azure", 22630)]
     public async Task Cloud_stores_write_files_atomically_and_report_wrong_credentials(string kind, int port)

@@ -6,7 +6,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The output, prompts and exit codes of up, preview, destroy, outputs and verify.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class CommandTests : IDisposable
 {
     private readonly CommandRig _rig = new();
@@ -361,7 +361,7 @@ public sealed class CommandTests : IDisposable
         Assert.False(Directory.Exists(_rig[".redisinfra"]));
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_wrong_passphrase_exits_2_and_the_right_one_works()
     {
         _rig.Write("Pulumi.local.yaml", $"encryptionsalt: {Samples.Salt}\nconfig: {{ redisinfra:content: {{ secure: \"{Samples.TopSecret}\" }} }}\n");

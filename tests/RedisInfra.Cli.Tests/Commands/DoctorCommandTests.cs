@@ -9,8 +9,7 @@ public sealed class DoctorCommandTests : IDisposable
 
     public void Dispose() => _rig.Dispose();
 
-    [Fact]
-    [NeedsLinux("it includes the local platform")]
+    [Fact, Runs(Needs.Linux)] // it includes the local platform
     public async Task Doctor_reports_each_platforms_missing_prerequisites_and_remedies()
     {
         Assert.Equal(0, await _rig.RunAsync("doctor"));

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The output and exit codes of <c>redisinfra drift</c> with the embedded engine.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class DriftCommandTests : IDisposable
 {
     private readonly CommandRig _rig = new();

@@ -1,7 +1,7 @@
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>Log groups and annotations on GitHub Actions.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class GitHubTests : IDisposable
 {
     private readonly CommandRig _rig = new() { OnGitHub = true };

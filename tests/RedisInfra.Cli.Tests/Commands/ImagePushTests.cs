@@ -5,7 +5,7 @@ using System.Text;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The real .NET SDK pushes to a fake registry on loopback, which demands a login and claims to have every layer.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class ImagePushTests
 {
     private const string Registry = "127.0.0.1:15731";
@@ -16,7 +16,7 @@ public sealed class ImagePushTests
 
     private bool _isPushed;
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Without_a_saved_login_the_SDK_pushes_with_the_password_of_the_sign_in()
     {
         using var scratch = new Scratch();

@@ -1,7 +1,7 @@
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary><c>up --plan</c> applies the approved plan and refuses any other.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class PlanFileCommandTests : IDisposable
 {
     private readonly CommandRig _rig = new();

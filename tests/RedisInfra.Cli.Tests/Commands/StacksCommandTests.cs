@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary><c>redisinfra stacks</c>, and the suggestions for a misspelled stack or deployment.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class StacksCommandTests : IDisposable
 {
     private readonly CommandRig _rig = new();

@@ -7,7 +7,7 @@ using Spectre.Console;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The table, JSON and exit codes of <c>redisinfra status</c>.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class StatusCommandTests : IDisposable
 {
     private static readonly DateTimeOffset s_now = DateTimeOffset.UnixEpoch.AddDays(1);

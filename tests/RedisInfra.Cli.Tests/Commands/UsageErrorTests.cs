@@ -1,7 +1,7 @@
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The errors and suggestions for an unknown command, option or argument.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class UsageErrorTests : IDisposable
 {
     private readonly CommandRig _rig = new();

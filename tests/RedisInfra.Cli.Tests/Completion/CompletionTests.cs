@@ -4,7 +4,7 @@ using RedisInfra.Cli.Tests.Commands;
 namespace RedisInfra.Cli.Tests.Completion;
 
 /// <summary>Shell completion, tested in a real bash.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class CompletionTests : IDisposable
 {
     private readonly ProjectRig _rig = new();

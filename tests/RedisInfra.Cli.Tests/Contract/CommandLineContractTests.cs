@@ -6,7 +6,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Contract;
 
 /// <summary>Scripts that call the CLI keep working.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class CommandLineContractTests
 {
     [Fact]

@@ -12,7 +12,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Contract;
 
 /// <summary>Programs that read our JSON keep working: fields keep their names and types, and enums keep their values.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class JsonContractTests
 {
     private static readonly string s_proofKey = new('k', 32);

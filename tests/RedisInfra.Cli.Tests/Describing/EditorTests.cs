@@ -9,7 +9,7 @@ public sealed class EditorTests : IDisposable
 
     public void Dispose() => _scratch.Dispose();
 
-    [NpmFact(LanguageServer.Package)]
+    [Fact, Runs(Tier.Ci, "npm")]
     public async Task A_typo_is_marked_and_a_key_completed()
     {
         using var server = await LanguageServer.StartAsync();

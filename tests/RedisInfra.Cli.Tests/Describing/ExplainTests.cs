@@ -5,7 +5,7 @@ using RedisInfra.Stacks.Tests;
 namespace RedisInfra.Cli.Tests.Describing;
 
 /// <summary>The descriptions and examples that <c>redisinfra explain</c> prints.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ExplainTests : IDisposable
 {
     private readonly CommandRig _rig = new();

@@ -5,7 +5,7 @@ using RedisInfra.Stacks.Tests;
 namespace RedisInfra.Cli.Tests.Describing;
 
 /// <summary>The repository's schema file is current, and its stack files conform to it.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class SchemaFileTests
 {
     public static TheoryData<string> StackFiles { get; } =

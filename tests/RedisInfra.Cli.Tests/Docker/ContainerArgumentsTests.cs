@@ -5,7 +5,7 @@ using RedisInfra.Engine.Handlers.Docker;
 namespace RedisInfra.Cli.Tests.Docker;
 
 /// <summary>The translation of a container's inputs into Docker CLI arguments and uploads.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ContainerArgumentsTests
 {
     [Fact]

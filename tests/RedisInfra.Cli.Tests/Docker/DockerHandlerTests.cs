@@ -4,14 +4,14 @@ using RedisInfra.Engine.Core;
 namespace RedisInfra.Cli.Tests.Docker;
 
 /// <summary>The embedded engine's Docker handlers, against a real Docker daemon.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class DockerHandlerTests : IDisposable
 {
     private readonly DockerRig _rig = new();
 
     public void Dispose() => _rig.Dispose();
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task A_new_container_runs_and_a_second_up_changes_nothing()
     {
         Assert.Empty((await _rig.UpAsync()).Failures);
@@ -19,7 +19,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.All((await _rig.UpAsync()).Done, done => Assert.Equal(OperationKind.Same, done.Kind));
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task A_changed_label_replaces_the_container_and_a_changed_limit_doesnt()
     {
         await _rig.UpAsync();
@@ -33,7 +33,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Equal(2, Starts());
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task A_killed_paused_changed_or_removed_container_is_repaired()
     {
         await _rig.UpAsync();
@@ -46,7 +46,7 @@ public sealed class DockerHandlerTests : IDisposable
         }
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task A_limit_change_also_repairs_a_container_that_is_not_running()
     {
         await _rig.UpAsync();
@@ -59,7 +59,7 @@ public sealed class DockerHandlerTests : IDisposable
         }
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task A_stopped_container_is_recreated_if_its_network_was_removed()
     {
         await _rig.UpAsync();
@@ -70,7 +70,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Equal(2, Starts());
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task A_container_of_another_project_is_left_alone()
     {
         DockerRig.RunDocker(
@@ -81,7 +81,7 @@ public sealed class DockerHandlerTests : IDisposable
         DockerRig.RunDocker("inspect", _rig.Container);
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task A_container_missing_from_the_state_is_stopped_gracefully_before_it_is_replaced()
     {
         await _rig.UpAsync();
@@ -93,7 +93,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Equal("started\nstarted\nsaved\nstarted", DockerRig.RunDocker("exec", _rig.Container, "cat", "/data/log"));
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task An_unlabelled_container_is_neither_adopted_nor_removed()
     {
         DockerRig.RunDocker("create", "--name", _rig.Container, DockerRig.Image, "true");
@@ -104,7 +104,7 @@ public sealed class DockerHandlerTests : IDisposable
         DockerRig.RunDocker("inspect", _rig.Container);
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task A_container_that_exits_at_once_is_reported_with_its_log_and_removed()
     {
         var outcome = await _rig.UpAsync("echo 'no such thing' >&2; exit 3");
@@ -112,7 +112,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Null(RedisInfra.Docker.Tests.DockerDaemon.Try("inspect", "--type", "container", _rig.Container));
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task Data_is_kept_when_its_volume_is_dropped_and_found_again()
     {
         await _rig.UpAsync();
@@ -130,7 +130,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Empty(_rig.Stack.State().Resources);
     }
 
-    [DockerFact(DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
     public async Task An_unreachable_Docker_daemon_fails_the_plan()
     {
         await _rig.UpAsync();

@@ -4,13 +4,13 @@ using RedisInfra.Engine.State;
 namespace RedisInfra.Cli.Tests.Engine;
 
 /// <summary>Kills a run at every state write, and checks that the next run recovers.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class CrashTests
 {
     /// <summary>More writes than any of these runs makes.</summary>
     private const int MaxWrites = 200;
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_first_up_that_dies_at_any_write_is_completed_by_the_next()
     {
         await CrashAtEveryWriteAsync(
@@ -19,7 +19,7 @@ public sealed class CrashTests
             then: async rig => AssertCompleted(await rig.UpAsync(() => FirstProgram(rig)), rig, ["a=one", "b=one", "c=one", "d=one"]));
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task An_up_that_updates_replaces_creates_and_deletes_and_dies_at_any_write_is_completed_by_the_next()
     {
         await CrashAtEveryWriteAsync(
@@ -28,7 +28,7 @@ public sealed class CrashTests
             then: async rig => AssertCompleted(await rig.UpAsync(() => SecondProgram(rig)), rig, ["a=one", "b=two", "c=gone", "e=one"]));
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task After_a_crash_at_any_write_the_update_can_be_rolled_back()
     {
         await CrashAtEveryWriteAsync(
@@ -43,7 +43,7 @@ public sealed class CrashTests
             });
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_destroy_that_dies_at_any_write_is_completed_by_the_next()
     {
         await CrashAtEveryWriteAsync(
@@ -57,7 +57,7 @@ public sealed class CrashTests
             });
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task An_up_after_a_destroy_that_died_at_any_write_creates_each_resource_once()
     {
         await CrashAtEveryWriteAsync(

@@ -8,7 +8,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Cli.Tests.Engine;
 
 /// <summary>The embedded engine's plan, apply and destroy, with real shell commands as resources.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class EngineTests : IDisposable
 {
     private readonly EngineRig _rig = new();

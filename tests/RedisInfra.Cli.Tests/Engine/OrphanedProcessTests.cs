@@ -5,7 +5,7 @@ using RedisInfra.Engine.State;
 namespace RedisInfra.Cli.Tests.Engine;
 
 /// <summary>A command that is still running after its run was interrupted.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class OrphanedProcessTests
 {
     [Fact]

@@ -6,10 +6,10 @@ using RedisInfra.Engine.Core;
 namespace RedisInfra.Cli.Tests.Engine;
 
 /// <summary>The embedded engine handles thousands of resources within a test's time limit.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ScaleTests
 {
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task Thousands_of_resources_are_planned_registered_and_found_unchanged()
     {
         using var rig = new EngineRig();

@@ -6,7 +6,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Handlers;
 
 /// <summary>How the embedded engine reports a child process that cannot start.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ShellTests
 {
     [Fact]

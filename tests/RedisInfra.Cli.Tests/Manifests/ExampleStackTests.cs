@@ -14,7 +14,7 @@ public sealed class ExampleStackTests
     ];
 
     [Theory, MemberData(nameof(Files))]
-    [NeedsLinux("most examples use the local platform")]
+    [Runs(Needs.Linux)] // most examples use the local platform
     public async Task Every_example_stack_file_is_valid(string file)
     {
         using var rig = new RenderRig();

@@ -4,7 +4,7 @@ using RedisInfra.Tests.Pipelines;
 namespace RedisInfra.Cli.Tests.Pipelines;
 
 /// <summary>The order, the failures and the secrets of both pipeline files, with stubs for the commands. The Kubernetes tests run the real commands.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class PipelineFlowTests : IDisposable
 {
     private const string DevUp = "pulumi up --stack dev --yes";
@@ -38,7 +38,7 @@ public sealed class PipelineFlowTests : IDisposable
         return data;
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Files))]
     public async Task A_push_deploys_dev_then_staging_then_prod(string file)
     {
@@ -48,7 +48,7 @@ public sealed class PipelineFlowTests : IDisposable
         Assert.Equal(s_deployment, Commands());
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Failures))]
     public async Task A_failing_command_fails_its_stage_and_stops_the_pipeline(string file, string failing, string stage)
     {
@@ -58,7 +58,7 @@ public sealed class PipelineFlowTests : IDisposable
         Assert.Equal(failing == DevUp ? [DevUp, DevDestroy] : s_deployment[..(Array.IndexOf(s_deployment, failing) + 1)], Commands());
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Files))]
     public async Task A_pull_request_deploys_only_the_review_stack_and_a_failed_preview_fails_its_job(string file)
     {
@@ -70,7 +70,7 @@ public sealed class PipelineFlowTests : IDisposable
             Commands());
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Files))]
     public async Task Drift_in_one_stack_fails_its_nightly_job_and_the_other_stack_is_still_checked(string file)
     {
@@ -80,12 +80,12 @@ public sealed class PipelineFlowTests : IDisposable
         Assert.Contains("redisinfra verify --stack staging --drill restore --stored", Commands());
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Files))]
     public async Task A_backup_that_cannot_be_restored_fails_its_nightly_job(string file) =>
         Assert.Equal([("drift_staging", 0), ("drift_prod", 1)], await RunAsync(file, PipelineTrigger.Schedule, failing: "redisinfra verify --stack prod"));
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Files))]
     public async Task With_a_repository_the_image_is_pushed_before_each_deployment(string file)
     {
@@ -117,7 +117,7 @@ public sealed class PipelineFlowTests : IDisposable
         Assert.Equal([("staging", true), ("prod", true)], steps);
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [InlineData(ShippedPipeline.GitHub, false)]
     [InlineData(ShippedPipeline.GitHub, true)]
     [InlineData(ShippedPipeline.Azure, false)]

@@ -3,7 +3,8 @@ using RedisInfra.Tests.Pipelines;
 namespace RedisInfra.Cli.Tests.Pipelines;
 
 /// <summary>Checks the pipeline files with actionlint and with Microsoft's schema for Azure Pipelines, which check-jsonschema bundles.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
+[Runs(Tier.Ci, Needs.Linux, "micromamba")]
 public sealed class PipelineSyntaxTests : IDisposable
 {
     private static readonly string[] s_packages = ["actionlint=1.7.12", "check-jsonschema=0.35.0"];
@@ -53,7 +54,6 @@ public sealed class PipelineSyntaxTests : IDisposable
         var installed = Path.Combine(s_prefix, "installed");
         if (!File.Exists(installed))
         {
-            Requires.That(Efforts.InCi && Programs.Find("micromamba") is not null, "installs the linters with micromamba: only with CI=true");
             var install = await ChildProcess.RunAsync(
                 ["micromamba", "create", "--quiet", "--yes", "--prefix", s_prefix, "--override-channels", "--channel", "conda-forge", .. s_packages]);
             Assert.True(install.ExitCode == 0, install.ToString());

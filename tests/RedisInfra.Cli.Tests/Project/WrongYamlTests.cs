@@ -32,7 +32,7 @@ public sealed class WrongYamlTests : IDisposable
 
     public void Dispose() => _scratch.Dispose();
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Paths))]
     public void Any_YAML_is_accepted_or_refused_with_a_message(string place)
     {

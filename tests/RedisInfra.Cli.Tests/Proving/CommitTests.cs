@@ -1,7 +1,7 @@
 namespace RedisInfra.Cli.Tests.Proving;
 
 /// <summary>Which uncommitted changes prevent a proof.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class CommitTests : IDisposable
 {
     private const string Stack = "config:\n  redisinfra:deployments:\n    cache: { memory: { limit: 128Mi } }\n";

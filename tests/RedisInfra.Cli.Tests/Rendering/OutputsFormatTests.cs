@@ -6,7 +6,7 @@ using RedisInfra.Stacks;
 namespace RedisInfra.Cli.Tests.Rendering;
 
 /// <summary>The formats of <c>redisinfra outputs</c> that shells and Kubernetes read.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class OutputsFormatTests
 {
     private const string Authority = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n";

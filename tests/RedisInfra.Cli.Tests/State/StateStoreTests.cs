@@ -77,7 +77,7 @@ public sealed class StateStoreTests : IDisposable
         Assert.Equal(["between"], Names(store.State));
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public void A_journal_torn_at_any_byte_loses_at_most_its_last_line()
     {
         using (var store = Open())
@@ -305,7 +305,7 @@ public sealed class StateStoreTests : IDisposable
         Assert.Equal(2, (int)Read().Counts["cache"]!);
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public void A_wrong_passphrase_is_refused_and_the_right_one_still_opens_the_state()
     {
         using (var store = Open(Samples.Salt, Samples.Passphrase))
@@ -318,7 +318,7 @@ public sealed class StateStoreTests : IDisposable
         Assert.False(File.Exists(_paths.Key));
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public void Adding_a_passphrase_reencrypts_the_state()
     {
         Fill();
@@ -339,7 +339,7 @@ public sealed class StateStoreTests : IDisposable
         Assert.Equal(ExitCodes.Usage, error.ExitCode);
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task A_concurrent_reader_sees_a_complete_state_or_none()
     {
         using var ended = new CancellationTokenSource();

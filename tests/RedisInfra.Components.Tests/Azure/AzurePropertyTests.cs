@@ -11,7 +11,7 @@ public sealed partial class AzurePropertyTests
 {
     private const int Cases = 10_000;
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public void A_random_deployment_gets_actionable_errors_or_a_valid_plan()
     {
         var (sound, refused) = (0, 0);

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>The lookups of <c>dns.sh</c>, with a double of <c>getent</c>.</summary>
-[NeedsLinux("it runs a pod's script")]
+[Runs(Needs.Linux)] // it runs a pod's script
 public sealed class DnsLookupTests
 {
     [Theory]

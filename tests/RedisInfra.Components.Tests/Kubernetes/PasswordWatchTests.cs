@@ -1,7 +1,7 @@
 namespace RedisInfra.Components.Tests;
 
 /// <summary>How <c>passwords.sh</c> follows a Secret that someone else changes. A file stands in for each server's ACL, and a password is its own hash.</summary>
-[NeedsLinux("it runs a pod's script")]
+[Runs(Needs.Linux)] // it runs a pod's script
 public sealed class PasswordWatchTests
 {
     [Theory]

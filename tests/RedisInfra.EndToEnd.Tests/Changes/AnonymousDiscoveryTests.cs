@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary><c>auth.anonymousDiscovery</c> on a running deployment. Each update's checks send the commands without a password.</summary>
 public sealed class AnonymousDiscoveryTests
 {
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Discovery_without_a_password_is_turned_on_and_off()
     {
         await using var project = new TestProject(StackWith("false"));

@@ -7,7 +7,7 @@ public sealed class ClusterShapeTests
 {
     private const int Keys = 300;
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(1, 2)]
     [InlineData(2, 1)]
     [InlineData(1, 0)]

@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Raising and lowering the number of databases.</summary>
 public sealed class DatabasesTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_backup_with_keys_in_a_high_database_passes_the_restore_drill()
     {
         await using var project = new TestProject(StackWith(32));
@@ -13,7 +13,7 @@ public sealed class DatabasesTests
         await project.Succeeds("verify", "--drill", "restore");
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
     [InlineData(false, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
     [InlineData(false, "swapdb 0 30", "SET gone 1", "FLUSHDB", "swapdb 0 30")]

@@ -5,7 +5,7 @@ public sealed class DirectiveTests
 {
     private const string Node = "cache-node-0";
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Directives_are_added_changed_and_removed_without_losing_keys()
     {
         await using var project = new TestProject(StackWith("{ hz: 20, databases: 32 }"));
@@ -31,7 +31,7 @@ public sealed class DirectiveTests
         Assert.Equal("1", await project.RedisCli(Node, "cache", "-n", "30", "GET", "kept"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_directive_that_the_server_rejects_stops_no_node()
     {
         // Debian and Ubuntu build their server without the bundled allocator, which activedefrag needs.

@@ -8,7 +8,7 @@ public sealed class DroppedShardTests
     private const string Tls = "tls: { enabled: true }";
     private const string NoAuth = "auth: { enabled: false }";
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("", "", 0, true)]
     [InlineData("", Tls, 40, true)]
     [InlineData("", NoAuth, 0, false)]
@@ -27,7 +27,7 @@ public sealed class DroppedShardTests
         await AssertHasAllKeys(project, shards: 3);
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("", Tls)]
     [InlineData(Tls, "")]
     [InlineData(NoAuth, "")]
@@ -35,7 +35,7 @@ public sealed class DroppedShardTests
     public Task A_removed_shard_migrates_its_keys_during_each_auth_and_TLS_change(string before, string after) =>
         A_removed_shard_migrates_its_keys_even_if_it_is_down_or_other_settings_change(before, after, portOffset: 0, shardIsDown: false);
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Reverting_a_killed_shard_removal_restores_the_previous_TLS_setting()
     {
         await using var project = new TestProject(StackWith(4, ""));

@@ -7,7 +7,7 @@ public sealed class IdentityTests
 {
     private const string Node = "cache-node-0";
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_copy_and_a_rename_are_refused_and_a_move_keeps_the_data()
     {
         await using var project = new TestProject(LocalStacks.Standalone, directory: "first");

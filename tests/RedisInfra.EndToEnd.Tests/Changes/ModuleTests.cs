@@ -5,7 +5,7 @@ public sealed class ModuleTests
 {
     private const string Fill = "for i = 1, 1000 do redis.call('SET', 'key-' .. i, i) end";
 
-    [RedisFact(Effort.Thorough, "gcc")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "gcc")]
     public async Task A_module_is_rolled_out_and_its_keys_are_replicated_backed_up_and_restored()
     {
         await using var project = new TestProject(StackWith("[]"));
@@ -41,7 +41,7 @@ public sealed class ModuleTests
         Assert.Equal("text", await project.RedisCli(primary, "cache", "NOTE.GET", "note"));
     }
 
-    [RedisTheory(Effort.Ci, "gcc")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, "gcc")]
     [InlineData("aof")]
     [ThoroughData("rdb")]
     [ThoroughData("none")]

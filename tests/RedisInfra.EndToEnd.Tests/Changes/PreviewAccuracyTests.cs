@@ -19,7 +19,7 @@ public sealed partial class PreviewAccuracyTests
         ["monitoring: { slowLog: { length: 100 } }", "monitoring: { latency: 50ms }", "monitoring: {}"],
     ];
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData("standalone", new[] { "" }, "cache-node-0")]
     [InlineData("replication", new[] { ", replicas: 1", ", replicas: 2" }, "cache-node-0")]
     [ThoroughData("sentinel", new[] { ", replicas: 1, sentinels: 3", ", replicas: 2, sentinels: 3", ", replicas: 2, sentinels: 5" }, "cache-node-0")]

@@ -10,7 +10,7 @@ public sealed class RestartingChangeTests
 
     private static readonly TimeSpan s_promotionTimeout = TimeSpan.FromSeconds(90);
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: replication, replicas: 2 }", "cache-node-", 3)]
     [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "cache-node-", 3)]
     [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 2)] // shard 2 has the slot of {x}
@@ -36,7 +36,7 @@ public sealed class RestartingChangeTests
     }
 
     // A removed node does not get the new settings, so the remaining nodes could not replicate from it.
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData("{ kind: replication, replicas: 2 }", "{ kind: replication, replicas: 1 }", "cache-node-", 2)]
     [ThoroughData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-", 0)]
     [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-", 2)]
@@ -54,7 +54,7 @@ public sealed class RestartingChangeTests
             Assert.Equal(Keys.ToString(CultureInfo.InvariantCulture), await project.RedisCli($"{nodePrefix}{index}", "cache", "DBSIZE"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-")]
     [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 2 }", "{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-")]
     public async Task One_update_disables_TLS_and_removes_the_primary(string before, string after, string nodePrefix)
@@ -69,7 +69,7 @@ public sealed class RestartingChangeTests
             Assert.Equal(Keys.ToString(CultureInfo.InvariantCulture), await project.RedisCli($"{nodePrefix}{index}", "cache", "DBSIZE"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_only_remaining_node_takes_over_from_a_removed_primary()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: replication, replicas: 1 }", ""));

@@ -7,7 +7,7 @@ public sealed class SentinelChangeTests
 {
     private const string Fill = "for i = 1, 1000 do redis.call('SET', 'key-' .. i, i) end";
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Sentinels_that_are_dropped_are_forgotten_in_the_same_run()
     {
         await using var project = new TestProject(StackWith("{ kind: sentinel, replicas: 2, sentinels: 5 }"));
@@ -16,7 +16,7 @@ public sealed class SentinelChangeTests
         await project.Up();
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(0)]
     [InlineData(2)]
     public async Task Sentinels_are_added_and_removed_whichever_node_is_primary(int primary)

@@ -5,7 +5,7 @@ public sealed class ServerBinaryTests
 {
     private const string Fill = "for i = 1, 1000 do redis.call('SET', 'key-' .. i, i) end";
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Another_server_binary_is_rolled_out_without_losing_keys()
     {
         await using var project = new TestProject(StackWith(""));

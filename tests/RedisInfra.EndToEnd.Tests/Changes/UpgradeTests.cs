@@ -30,7 +30,7 @@ public sealed class UpgradeTests
 
     private static readonly string[] s_deployments = ["cache", "catalog", "sessions", "events"];
 
-    [RedisTheory(Effort.Ci, Exporter, "git")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, Exporter, "git")]
     [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
     public async Task Running_deployments_are_upgraded_in_place_and_their_backups_proofs_and_plans_open(string release)
     {
@@ -68,7 +68,7 @@ public sealed class UpgradeTests
         await project.LeavesNoProcess();
     }
 
-    [RedisTheory(Effort.Ci, Exporter)]
+    [Theory, Runs(Tier.Ci, Needs.Redis, Exporter)]
     [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
     public async Task Nodes_that_were_killed_before_the_upgrade_start_with_their_data_and_certificates(string release)
     {

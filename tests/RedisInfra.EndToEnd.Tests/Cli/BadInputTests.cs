@@ -23,7 +23,7 @@ public sealed class BadInputTests
         { "redisinfra:deployments.cache-node-0.topology.kind=standalone", "[name-conflict]" },
     };
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Overrides))]
     public async Task A_wrong_setting_ends_the_run_before_anything_starts(string setting, string facts)
     {
@@ -36,7 +36,7 @@ public sealed class BadInputTests
         Assert.False(File.Exists(project.StateFile));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_port_in_use_is_reported_before_anything_starts()
     {
         await using var project = new TestProject(LocalStacks.FourTopologies);
@@ -48,7 +48,7 @@ public sealed class BadInputTests
         Assert.Empty(project.Processes());
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [InlineData("config:\n  redisinfra:deployments: { a: [", "Pulumi.local.yaml")]
     [InlineData("config:\n  redisinfra:deployments:\n    a: { topology: { kind: standalone } }\n    a: { topology: { kind: cluster } }\n", "Duplicate key")]
     [InlineData("config: {}\n", "redisinfra:deployments")]

@@ -42,7 +42,7 @@ public sealed partial class DocumentedCommandTests
         ["up --stack dev"] = "needs Docker: RedisInfra.Docker.Tests",
     };
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Every_documented_command_succeeds()
     {
         var commands = DocumentedCommands();

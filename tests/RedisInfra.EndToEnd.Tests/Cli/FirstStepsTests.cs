@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>The first steps of a new user, who has only an empty directory and the CLI.</summary>
 public sealed class FirstStepsTests
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_first_stack_is_written_changed_deployed_and_reached_with_its_printed_outputs()
     {
         await using var project = new TestProject(LocalStacks.FourTopologies);

@@ -7,7 +7,7 @@ public sealed class FourTopologiesTests
 {
     private const int Servers = 16;
 
-    [RedisFact(Effort.Ci, "prometheus-redis-exporter")]
+    [Fact, Runs(Tier.Ci, Needs.Redis, "prometheus-redis-exporter")]
     public async Task A_stack_is_deployed_verified_changed_in_place_repaired_and_destroyed()
     {
         await using var project = new TestProject(LocalStacks.FourTopologies);
@@ -30,7 +30,7 @@ public sealed class FourTopologiesTests
         await project.LeavesNoProcess();
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Verify_runs_drills_and_writes_the_JSON_report()
     {
         // With TLS and client certificates, because whatever passes with them also passes without them.

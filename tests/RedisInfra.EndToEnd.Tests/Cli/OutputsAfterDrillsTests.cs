@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>What the preview and the update report agrees with a plain client that has only the outputs.</summary>
 public sealed class OutputsAfterDrillsTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Drills_are_announced_and_leave_the_fixed_address_on_the_primary()
     {
         await using var project = new TestProject(Stack(cache: "noeviction", other: "noeviction"));

@@ -11,7 +11,7 @@ public sealed class UnusualEnvironmentTests
         { "with umask 000", "umask 000; exec \"$@\"" },
     };
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_project_path_may_have_spaces_and_umlauts_or_be_a_symlink()
     {
         await using var project = new TestProject(LocalStacks.Standalone, directory: "Käse's Größe & $HOME");
@@ -26,7 +26,7 @@ public sealed class UnusualEnvironmentTests
         AssertNothingIsLeft(project);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [MemberData(nameof(Environments))]
     public async Task A_run_works_without_HOME_and_with_an_open_umask(string name, string script)
     {
@@ -42,7 +42,7 @@ public sealed class UnusualEnvironmentTests
         MessageAssert.Verify("64 ... 256 ... ulimit -n 1024", Assert.Single(error.TrimEnd().Split('\n')));
     }
 
-    [RedisFact(Effort.Everyday, "flock")]
+    [Fact, Runs(Needs.Redis, "flock")]
     public async Task Two_commands_at_once_in_a_fresh_checkout_build_once_and_run()
     {
         // The scripts are real. `dotnet` is a stub that records its calls and publishes only after both commands have begun.
@@ -65,7 +65,7 @@ public sealed class UnusualEnvironmentTests
         Assert.Single(await File.ReadAllLinesAsync(Path.Combine(project.Root, "calls")), "publish");
     }
 
-    [RootFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis, Needs.Root)]
     public async Task A_user_other_than_root_can_deploy_and_destroy()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
@@ -74,7 +74,7 @@ public sealed class UnusualEnvironmentTests
         await AssertDeploysAndDestroys(project);
     }
 
-    [RootFact]
+    [Fact, Runs(Needs.Redis, Needs.Root)]
     public async Task An_unwritable_project_directory_is_reported()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
@@ -86,7 +86,7 @@ public sealed class UnusualEnvironmentTests
         Assert.Empty(project.Processes());
     }
 
-    [RootFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis, Needs.Root)]
     public async Task A_full_disk_is_reported_and_the_next_run_succeeds_once_there_is_space()
     {
         await using var project = new TestProject(LocalStacks.Standalone, directory: "disk");
@@ -114,7 +114,7 @@ public sealed class UnusualEnvironmentTests
         }
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_foreign_Redis_on_the_port_is_reported_and_left_running()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
@@ -143,7 +143,7 @@ public sealed class UnusualEnvironmentTests
         }
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_move_to_the_port_of_another_node_is_refused_before_any_change()
     {
         const string Stack = """
@@ -165,7 +165,7 @@ public sealed class UnusualEnvironmentTests
         Assert.Equal(servers, project.Servers());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_truncated_state_file_is_reported_and_its_backup_works()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
@@ -188,7 +188,7 @@ public sealed class UnusualEnvironmentTests
         Assert.Equal(before, project.ServerIds());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task After_one_deployment_failed_outputs_show_the_others_and_report_the_failure()
     {
         await using var project = new TestProject(LocalStacks.Standalone + """

@@ -9,7 +9,7 @@ public sealed class WebShopTests(ITestOutputHelper output)
     private const string Sentinel = "{ kind: sentinel, replicas: 2, sentinels: 3 }";
     private const string Cluster = "{ kind: cluster, shards: 3, replicasPerShard: 1 }";
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_application_takes_up_rotated_secrets()
     {
         await using var project = ProjectOf("{ kind: standalone }");
@@ -17,7 +17,7 @@ public sealed class WebShopTests(ITestOutputHelper output)
         await RotateAsync(project, shop);
     }
 
-    [RedisTheory(Effort.Thorough), TimingSensitive]
+    [Theory, Runs(Tier.Thorough, Needs.Redis, Needs.QuietMachine)]
     [InlineData(Sentinel, "cache-node-1")]
     [InlineData(Cluster, "cache-shard-0-1")]
     public async Task The_application_survives_faults_and_rotations_and_is_unhealthy_only_while_writes_fail(string topology, string replica)

@@ -9,7 +9,7 @@ public sealed class DayTwoTests
     private const string Node = "cache-node-0";
     private const string Fill = "for i = 1, 10000 do redis.call('SET', 'key-' .. i, i) end";
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Data_that_is_gone_comes_back_from_a_backup()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: standalone }", "backup: { to: { directory: backups }, keep: 2 }"));
@@ -37,7 +37,7 @@ public sealed class DayTwoTests
         MessageAssert.Contains("[backup-after-loss]", (await project.Run("status", "--json")).Output);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_damaged_node_with_the_only_copy_starts_after_the_loss_is_accepted()
     {
         const string Undamaged = "well: { topology: { kind: standalone }, platform: { kind: local }, networking: { port: 12101 } }";
@@ -66,7 +66,7 @@ public sealed class DayTwoTests
         Assert.Contains("[nothing-damaged]", (await project.Run("repair")).Output);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task All_nodes_are_restarted_while_an_application_writes()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: sentinel, replicas: 1 }", "memory: { limit: 128Mi }"));

@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Manual changes to a server are reported by name and reverted by the next update.</summary>
 public sealed class DriftTests
 {
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData("{ kind: standalone }", "cache-node-0")]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-1")]
     [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 0 }", "cache-shard-1-0")]

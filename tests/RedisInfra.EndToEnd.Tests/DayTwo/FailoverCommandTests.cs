@@ -5,7 +5,7 @@ public sealed class FailoverCommandTests
 {
     private const string Tls = "tls: { enabled: true }";
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(1, 2)]
     [InlineData(2, 3)]
     public async Task A_cluster_that_lost_most_primaries_for_good_returns_with_its_data(int replicas, int lost)
@@ -31,7 +31,7 @@ public sealed class FailoverCommandTests
         Assert.Equal("3", await project.RedisCli("cache-shard-0-0", "cache", "INCR", "b"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: replication, replicas: 2 }", "cache-node-0")]
     [InlineData("{ kind: sentinel, replicas: 1 }", "cache-sentinel-0 cache-sentinel-1 cache-node-0")]
     [InlineData("{ kind: sentinel, replicas: 2 }", "cache-sentinel-0 cache-sentinel-1 cache-node-0 cache-node-2")]
@@ -51,7 +51,7 @@ public sealed class FailoverCommandTests
         Assert.Equal("3", await project.RedisCli("cache-node-0", "cache", "INCR", "count"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_restarted_primary_that_waits_for_a_lost_replica_joins_the_replica_that_is_promoted_by_hand()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: replication, replicas: 2 }", "persistence: { mode: rdb }"));
@@ -76,7 +76,7 @@ public sealed class FailoverCommandTests
         Assert.Equal("3", await project.RedisCli("cache-node-0", "cache", "INCR", "count"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_that_is_only_busy_is_not_replaced()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: replication, replicas: 1 }", Tls));

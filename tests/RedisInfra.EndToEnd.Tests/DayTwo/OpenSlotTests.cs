@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>A cluster slot that an interrupted migration left open.</summary>
 public sealed class OpenSlotTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Repair_reports_an_open_slot_and_up_closes_it()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: cluster, shards: 3, replicasPerShard: 0 }", ""));
@@ -20,7 +20,7 @@ public sealed class OpenSlotTests
         Assert.DoesNotContain("[7-<-", await project.RedisCli("cache-shard-1-0", "cache", "CLUSTER", "NODES"), StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_scale_out_is_reverted_only_once_the_target_of_its_moving_slot_is_back()
     {
         const string Source = "cache-shard-0-0", Target = "cache-shard-3-0", Slot = "3300";

@@ -8,7 +8,7 @@ public sealed class StackClientTests
 {
     private const string Node = "cache-node-0";
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_program_reads_the_status_backs_up_and_restores()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
@@ -32,7 +32,7 @@ public sealed class StackClientTests
         Assert.Equal("hello", await project.RedisCli(Node, "cache", "GET", "greeting"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_program_rotates_the_passwords()
     {
         await using var project = new TestProject(LocalStacks.Standalone);

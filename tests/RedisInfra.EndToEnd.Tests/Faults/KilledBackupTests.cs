@@ -12,7 +12,7 @@ public sealed class KilledBackupTests
 
     private static readonly string s_fill = $"for i = 1, {Keys} do redis.call('SET', 'key-' .. i, string.rep(i, 20)) end";
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_backup_or_restore_killed_at_a_random_moment_succeeds_when_repeated()
     {
         var random = new Random(Seed);

@@ -16,7 +16,7 @@ public sealed class KilledDrillTests
               networking: { port: 12100, sentinelPort: 12110 }
         """;
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("verify")]
     [ThoroughData("up")]
     public async Task The_next_run_restarts_a_node_that_a_killed_drill_left_down(string next)
@@ -46,7 +46,7 @@ public sealed class KilledDrillTests
         Assert.Equal("PONG", await project.RedisCli("cache-node-0", "cache", "PING"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_frozen_node_in_the_journal_file_of_an_earlier_release_is_resumed()
     {
         await using var project = new TestProject(Stack);

@@ -5,7 +5,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Runs of the CLI that are killed or that overlap.</summary>
 public sealed class KilledRunTests
 {
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_run_killed_at_any_point_is_followed_by_one_that_converges()
     {
         await using var project = new TestProject(LocalStacks.FourTopologies);
@@ -35,7 +35,7 @@ public sealed class KilledRunTests
         await project.LeavesNoProcess();
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_second_run_at_the_same_time_is_refused()
     {
         await using var project = new TestProject(LocalStacks.FourTopologies);
@@ -55,7 +55,7 @@ public sealed class KilledRunTests
         Assert.Equal(0, first.ExitCode);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Concurrent_runs_either_succeed_or_report_the_stack_lock()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
@@ -72,7 +72,7 @@ public sealed class KilledRunTests
         Assert.Single(project.Servers());
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(1, 4)]
     [ThoroughData(2, 100)]
     public async Task A_run_killed_at_a_random_moment_is_followed_by_one_that_converges_and_keeps_the_data(int seed, int kills)

@@ -6,7 +6,7 @@ public sealed class LostKeysTests
     private const string Node = "cache-node-0";
     private const string Fill = "for i = 1, 10000 do redis.call('SET', 'key-' .. i, i) end";
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Data_lost_while_a_node_was_down_fails_up_and_verify_until_the_loss_is_accepted()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
@@ -28,7 +28,7 @@ public sealed class LostKeysTests
         await project.Succeeds("verify");
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-")]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-")]
     [InlineData("{ kind: replication, replicas: 1 }", "cache-node-")]
@@ -49,7 +49,7 @@ public sealed class LostKeysTests
         Assert.Equal("1000", await KeyCount(primary));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Up_after_an_interrupted_destroy_keeps_the_remaining_cluster_data(bool replicaCrashed)
@@ -76,7 +76,7 @@ public sealed class LostKeysTests
         Assert.Equal("1000", await project.RedisCli("cache-shard-2-0", "cache", "DBSIZE"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("2s", 2, "tls: { enabled: true }", 0)]
     [InlineData("2s", 1, "tls: { enabled: true }", 0)]
     [InlineData("30s", 2, "tls: { enabled: true }", 0)]
@@ -102,7 +102,7 @@ public sealed class LostKeysTests
         Assert.Equal("1000", await KeyCount("cache-shard-2-0"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task An_update_that_loses_existing_keys_fails()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
@@ -116,7 +116,7 @@ public sealed class LostKeysTests
         Assert.True(up.ExitCode == 1, up.ToString());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_change_that_empties_a_deployment_needs_confirmation()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: replication, replicas: 1 }", ""));
@@ -134,7 +134,7 @@ public sealed class LostKeysTests
         Assert.Equal("0", await project.RedisCli("cache-shard-0-0", "cache", "DBSIZE"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_memory_limit_below_the_used_memory_is_refused_before_any_change()
     {
         await using var project = new TestProject(LocalStacks.Standalone);

@@ -21,7 +21,7 @@ public sealed class PartitionTests
             events: { topology: { kind: cluster, shards: 3, replicasPerShard: 1 }, networking: { port: 12140 } }
         """;
 
-    [RedisFact(Effort.Thorough), TimingSensitive]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, Needs.QuietMachine)]
     public async Task The_partition_drill_passes_on_topologies_with_automatic_failover()
     {
         await using var project = new TestProject(ThreeTopologies);
@@ -47,7 +47,7 @@ public sealed class PartitionTests
         }
     }
 
-    [RedisTheory(Effort.Ci), TimingSensitive]
+    [Theory, Runs(Tier.Ci, Needs.Redis, Needs.QuietMachine)]
     [ThoroughData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "sessions-node-0")]
     [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "sessions-shard-0-0")]
     public async Task At_default_timeouts_a_partition_never_has_two_writable_primaries_and_loses_no_confirmed_write(string topology, string node)
@@ -74,7 +74,7 @@ public sealed class PartitionTests
         Assert.True((double?)drill["twoPrimariesMs"] == 0, $"two primaries accepted writes: {drill}");
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_default_budget_fails_a_primary_without_a_fence()
     {
         await using var project = new TestProject("""
@@ -96,7 +96,7 @@ public sealed class PartitionTests
         Assert.Contains("two nodes accepted writes", verified.ToString(), StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_drill_does_not_apply_where_iptables_refuses()
     {
         await using var project = new TestProject(Sessions) { CommandPrefix = ["sh", "-c", "PATH=$PWD/bin:$PATH exec \"$@\"", "sh"] };
@@ -112,7 +112,7 @@ public sealed class PartitionTests
         Assert.Contains("Permission denied", (string?)drill["detail"], StringComparison.Ordinal);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("verify")]
     [ThoroughData("up")]
     [ThoroughData("destroy")]
@@ -137,7 +137,7 @@ public sealed class PartitionTests
             Assert.Equal("PONG", await project.RedisCli("sessions-node-1", "sessions", "PING"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_partition_ends_while_the_node_starts_processes()
     {
         await using var project = new TestProject("""

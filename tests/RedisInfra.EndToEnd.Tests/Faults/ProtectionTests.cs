@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Nodes whose monitor loops and supervisors have stopped.</summary>
 public sealed class ProtectionTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Status_and_verify_report_missing_protection_and_the_update_restores_it_without_a_restart()
     {
         await using var project = new TestProject(LocalStacks.Standalone);

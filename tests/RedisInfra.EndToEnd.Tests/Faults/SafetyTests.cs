@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>The main promises, with TLS and the default timeouts. CI runs this on every tested server.</summary>
-[TimingSensitive]
+[Runs(Needs.QuietMachine)]
 public sealed class SafetyTests
 {
     // 20 MB that do not compress, and a transaction with a command that the user `default` may not run.
@@ -19,7 +19,7 @@ public sealed class SafetyTests
 
     private const string Length = "local bytes = 0 for i = 1, 204 do bytes = bytes + redis.call('strlen', '{b}' .. i) end return bytes";
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "data-node")]
     [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "data-shard-0")]
     public async Task Every_drill_a_backup_and_an_import_keep_all_data(string topology, string shard)

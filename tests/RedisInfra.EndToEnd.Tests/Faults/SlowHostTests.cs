@@ -3,11 +3,12 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>A host on which the CLI and all servers share a fifth of a core.</summary>
 public sealed class SlowHostTests
 {
-    [CgroupFact, TimingSensitive]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, Needs.Root, Needs.QuietMachine)]
     public async Task Deployments_on_a_fifth_of_a_core_bootstrap_and_switch_over_without_a_false_failure()
     {
         using var turn = await SlowHostLock.TakeAsync();
-        using var cgroup = Cgroup.TryCreate(0.2)!;
+        using var cgroup = Cgroup.TryCreate(0.2);
+        Requires.That(cgroup is not null, "no cgroup with a limit on the CPU can be created");
         await using var project = new TestProject("""
             config:
               redisinfra:defaults:
@@ -19,7 +20,7 @@ public sealed class SlowHostTests
                 events: { topology: { kind: cluster, shards: 3, replicasPerShard: 1 }, networking: { port: 12040 } }
             """)
         {
-            CommandPrefix = cgroup.CommandPrefix,
+            CommandPrefix = cgroup!.CommandPrefix,
         };
 
         var up = await project.Run("up", "--skip-drills");

@@ -7,7 +7,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Clients that do not read their replies are disconnected before a cache evicts its keys.</summary>
 public sealed class SlowReaderTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Slow_readers_cost_a_cache_no_keys()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: standalone }", "memory: { limit: 128Mi, policy: allkeys-lru }"));

@@ -23,7 +23,7 @@ public sealed partial class MonitoringTests
             cache: { topology: { kind: standalone }, platform: { kind: local }, networking: { port: 12300 }, monitoring: { enabled: true, port: 12390 } }
         """;
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Alerts_fire_on_faults_and_clear_after_repair()
     {
         await using var project = new TestProject(Stack);
@@ -56,7 +56,7 @@ public sealed partial class MonitoringTests
         await Prometheus.WaitUntilEmptyAsync(async () => expected.Intersect(await prometheus.FiringAsync(), StringComparer.Ordinal));
     }
 
-    [RootFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, Needs.Root)]
     public async Task A_full_disk_fires_an_alert_until_there_is_space()
     {
         await using var project = new TestProject(StandaloneStack);

@@ -16,7 +16,7 @@ public sealed class StackPrometheusTests
             catalog: { topology: { kind: replication, replicas: 1 }, networking: { port: 12310 }, monitoring: { port: 12391 } }
         """;
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Prometheus_covers_all_deployments_reloads_changes_and_is_destroyed_with_the_stack()
     {
         await using var project = new TestProject(Stack);

@@ -30,7 +30,7 @@ public sealed class MovingInTests
     // A test run in the background or under nohup would hand its ignored signals down.
     private static readonly string[] s_withDefaultSignals = ["env", "--default-signal=HUP,QUIT"];
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("standalone", false)]
     [InlineData("cluster", true)]
     public async Task The_guide_moves_a_primary_with_sentinels_that_fails_over(string topology, bool crashes)
@@ -57,7 +57,7 @@ public sealed class MovingInTests
         Assert.Equal("1", await AskAsync(Replica, "INCR", "late"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("standalone", false)]
     [InlineData("cluster", true)]
     public async Task The_guide_moves_a_cluster_that_fails_over(string topology, bool crashes)
@@ -81,7 +81,7 @@ public sealed class MovingInTests
         await AssertSameDataAsync(project, [Replica, .. OtherShards]);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task An_import_resumes_keeps_keys_that_expire_during_its_lag_and_undoes_lost_writes()
     {
         await using var project = Create();
@@ -112,7 +112,7 @@ public sealed class MovingInTests
         await AssertSameDataAsync(project, Replica);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Differences_are_found_under_writes_and_prevent_the_cut_over()
     {
         await using var project = Create();
@@ -136,7 +136,7 @@ public sealed class MovingInTests
         Assert.Equal("1", await AskAsync(Primary, "INCR", "late"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("TERM")]
     [InlineData("HUP")]
     [InlineData("QUIT")]
@@ -163,7 +163,7 @@ public sealed class MovingInTests
         Assert.Equal("1", await AskAsync(Primary, "INCR", "late"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_import_starts_over_after_a_restart_unless_the_source_lost_its_keys()
     {
         await using var project = Create();
@@ -182,7 +182,7 @@ public sealed class MovingInTests
         Assert.Equal("2000", await AskTargetAsync(project, "GET", "{b}2000"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("")]
     [InlineData("rename-command PSYNC \"\"\nrename-command SYNC \"\"")]
     public async Task A_source_that_requires_client_certificates_is_moved(string directives)
@@ -205,7 +205,7 @@ public sealed class MovingInTests
         Assert.Equal(await AskAsync(Primary, "GET", "{0}counter"), await AskTargetAsync(project, "GET", "{0}counter"));
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(false)]
     [ThoroughData(true)]
     public async Task A_promoted_replica_that_the_primary_still_lists_prevents_the_cut_over(bool hasSentinels)
@@ -228,7 +228,7 @@ public sealed class MovingInTests
         Assert.Equal("1", await AskAsync(Primary, "INCR", "late"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_silent_replica_delays_the_cut_over_and_is_reported()
     {
         await using var project = Create();
@@ -244,7 +244,7 @@ public sealed class MovingInTests
         MessageAssert.Contains($"127.0.0.1:{Replica} ... [source-replica-lost]", import.Output);
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_failed_cut_over_keeps_trying_to_reopen_the_source(bool recovers)
@@ -266,7 +266,7 @@ public sealed class MovingInTests
         MessageAssert.Contains(recovers ? "1" : "NOREPLICAS", await AskAsync(Primary, "INCR", "late"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_import_keeps_its_copy_if_one_shard_of_the_source_lost_its_keys()
     {
         await using var project = Create();
@@ -283,7 +283,7 @@ public sealed class MovingInTests
         Assert.Equal("2000", await AskTargetAsync(project, "GET", "{c}2000"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_failover_of_the_deployment_at_the_last_moment_prevents_the_cut_over()
     {
         await using var project = Create("sentinel, replicas: 1");
@@ -300,7 +300,7 @@ public sealed class MovingInTests
         MessageAssert.Contains("redisinfra", await project.RedisCli("sessions-node-1", "sessions", "KEYS", "redisinfra*"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_key_that_was_not_compared_is_named_and_never_called_equal()
     {
         await using var project = Create();
@@ -317,7 +317,7 @@ public sealed class MovingInTests
         Assert.DoesNotContain("no difference", result.Output, StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Thorough, "script")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "script")]
     public async Task The_source_takes_writes_again_after_the_terminal_is_lost()
     {
         await using var project = Create();
@@ -337,7 +337,7 @@ public sealed class MovingInTests
         await WaitForAsync(Primary, "SET late 1", "OK");
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_import_under_nohup_ignores_a_hang_up()
     {
         await using var project = Create();

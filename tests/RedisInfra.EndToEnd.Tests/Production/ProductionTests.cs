@@ -5,16 +5,16 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>The deployments of Pulumi.prod.yaml, full and busy. bench/production.sh runs these tests at full size.</summary>
 public sealed class ProductionTests
 {
-    [RedisFact(Effort.Ci, "prometheus-redis-exporter")]
+    [Fact, Runs(Tier.Ci, Needs.Redis, "prometheus-redis-exporter")]
     public Task A_full_busy_sentinel_deployment_is_changed_without_losing_a_write() => RunAsync("sessions");
 
-    [RedisFact(Effort.Thorough, "prometheus-redis-exporter")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "prometheus-redis-exporter")]
     public Task A_full_busy_cluster_is_changed_without_losing_a_write() => RunAsync("events");
 
-    [RedisFact(Effort.Thorough, "prometheus-redis-exporter")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "prometheus-redis-exporter")]
     public Task A_killed_sentinel_primary_returns_at_once() => KillAsync("sessions");
 
-    [RedisFact(Effort.Thorough, "prometheus-redis-exporter")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "prometheus-redis-exporter")]
     public Task A_killed_cluster_primary_returns_at_once() => KillAsync("events");
 
     private static async Task KillAsync(string deployment)

@@ -7,7 +7,7 @@ public sealed class RotationTests
 {
     private const string Tls = "tls: { enabled: true, clientCertificates: required }";
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }")]
     [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 1 }")]
     public async Task A_client_that_reloads_its_secrets_after_each_rotation_sees_no_error(string topology)
@@ -19,7 +19,7 @@ public sealed class RotationTests
         var application = await Application.StartAsync(project);
         var commandLines = new CommandLineSampler();
         string[][] round = [[], ["--certificates"]];
-        string[][] rotations = Efforts.Thorough ? [.. round, .. round] : round;
+        string[][] rotations = TestRun.Includes(Tier.Thorough) ? [.. round, .. round] : round;
         foreach (var options in rotations)
         {
             await project.Succeeds(["rotate", .. options]);
@@ -38,7 +38,7 @@ public sealed class RotationTests
         Assert.DoesNotContain(secrets, secret => seen.Contains(secret, StringComparison.Ordinal));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_previous_password_expires_after_the_grace_period_or_the_next_rotation()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: standalone }", "auth: { users: { shop: { keys: [\"*\"] } } }"));
@@ -57,7 +57,7 @@ public sealed class RotationTests
         Assert.Equal((false, true), (await MayLogIn(project, second), await MayLogIn(project, third)));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-0")]
     [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-0-0")]
     public async Task Skipping_a_rotation_number_is_refused_for_passwords_and_certificates(string topology, string node)

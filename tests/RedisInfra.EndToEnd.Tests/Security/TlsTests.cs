@@ -15,7 +15,7 @@ public sealed class TlsTests
 
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(10);
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-", 2)]
     [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 2)] // shard 2 has the slot of {x}
     public async Task Enabling_and_disabling_TLS_keeps_all_data(string topology, string nodePrefix, int nodes)
@@ -32,7 +32,7 @@ public sealed class TlsTests
         }
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Renewed_certificate_files_are_applied_while_a_client_writes_and_expired_ones_are_refused()
     {
         const string Topology = "{ kind: sentinel, replicas: 1, sentinels: 3 }";
@@ -72,7 +72,7 @@ public sealed class TlsTests
         Assert.Contains($" {TimeProvider.System.GetUtcNow().AddDays(200):yyyy-MM-dd}", verified.Output, StringComparison.Ordinal);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-0", "")]
     [ThoroughData("{ kind: replication, replicas: 1 }", "cache-node-0", "redis: { io-threads: 2 }")] // the same update restarts the nodes
     [ThoroughData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "cache-node-0", "redis: { io-threads: 2 }")]
@@ -100,7 +100,7 @@ public sealed class TlsTests
         Assert.Equal(otherChange.Length == 0, dataServers.SequenceEqual(project.DataServerIds()));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_loop_of_a_pod_replaces_an_expired_certificate()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: standalone }", Tls));

@@ -8,7 +8,7 @@ public sealed class UsersTests
 {
     private const string Jobs = "jobs: { keys: [\"jobs:*\"], channels: [\"jobs:*\"], commands: queue }";
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData("{ kind: sentinel, replicas: 1 }", "cache-node-0")]
     [InlineData("{ kind: cluster, replicasPerShard: 0 }", "cache-shard-0-0")]
     public async Task Users_are_changed_and_removed_without_restarts_or_disconnecting_other_users(string topology, string node)

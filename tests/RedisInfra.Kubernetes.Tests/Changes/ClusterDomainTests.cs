@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>A first deployment with a <c>clusterDomain</c> that the cluster does not have.</summary>
 public sealed class ClusterDomainTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_wrong_domain_is_named_and_can_be_corrected_until_a_node_has_started()
     {
         static string StackWith(string domain) => Stacks.Of(Stacks.Sentinel, $"{Stacks.Small}, {Stacks.Tls}", $"clusterDomain: {domain}");

@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>A GitOps controller compares the rendered directory with the cluster, and applies whatever differs.</summary>
 public sealed class GitOpsTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_cluster_does_not_differ_from_the_rendered_directory_once_the_Jobs_have_finished()
     {
         await using var data = await TestDeployment.UpAsync(Stacks.Of(Stacks.Standalone, platform: Stacks.VerifierImage));
@@ -20,7 +20,7 @@ public sealed class GitOpsTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_revert_that_is_rendered_into_an_empty_directory_gets_a_new_Job_and_pruning_deletes_the_others()
     {
         static string StackWith(string policy) =>

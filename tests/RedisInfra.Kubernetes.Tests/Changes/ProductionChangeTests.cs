@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>The documented changes, made with the real Pulumi engine in a stack that has the production rules.</summary>
 public sealed class ProductionChangeTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Volumes_grow_a_shard_is_removed_and_the_stack_is_destroyed()
     {
         await using var data = await PulumiDeployment.CreateAsync();

@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>Removing shards from a Redis Cluster with <c>pulumi up</c>, including updates that are interrupted while slots move.</summary>
 public sealed class ShardRemovalTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task No_slot_is_dropped_by_an_interrupted_a_reverted_or_a_repeated_removal()
     {
         await using var data = await PulumiDeployment.CreateAsync();

@@ -30,14 +30,14 @@ public sealed class UnsafeChangeTests
         Embedded,
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public Task A_stack_file_under_Pulumi() => UnderPulumiAsync(Entry.StackFile, program: null, "");
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public Task A_component_in_a_users_program() =>
         UnderPulumiAsync(Entry.Component, PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"), "\n  redisinfra:scenario: settings");
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_rendering_with_a_reachable_cluster()
     {
         const string Cluster = "\n  redisinfra:cluster: { context: redisinfra-test }";
@@ -46,7 +46,7 @@ public sealed class UnsafeChangeTests
         await AssertVerdictsAsync(Entry.Render, settings => data.RenderAsync(settings.OnKubernetes + Cluster, "--with-secrets"));
     }
 
-    [RedisFact(Effort.Ci), Isolated]
+    [Fact, Runs(Tier.Ci, Needs.Redis, Needs.Isolation)]
     public async Task The_embedded_engine()
     {
         await using var project = new TestProject(new Settings().OnLocal);

@@ -8,7 +8,7 @@ public sealed class VolumeGrowthTests
     private const string AddFinalizer = """{ "metadata": { "finalizers": ["redisinfra.test/hold"] } }""";
     private const string RemoveFinalizers = """{ "metadata": { "finalizers": null } }""";
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_growth_is_refused_until_the_class_expands_and_is_finished_after_an_interruption()
     {
         await using var data = await PulumiDeployment.CreateAsync();
@@ -66,7 +66,7 @@ public sealed class VolumeGrowthTests
         }
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task With_kubectl_the_volumes_grow_and_a_new_replica_gets_the_new_size()
     {
         await using var data = await TestDeployment.UpAsync(StackOf(1, "size: 1Gi"));

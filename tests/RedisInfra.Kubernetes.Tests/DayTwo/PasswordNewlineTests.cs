@@ -6,7 +6,7 @@ public sealed class PasswordNewlineTests
     private const string Code = "[password-newline]";
     private const string Password = "a-password-from-a-text-file";
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_deployment_runs_and_the_newline_is_reported_until_it_is_removed()
     {
         await using var data = await TestDeployment.CreateAsync();

@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>The day-two commands on a deployment that <c>pulumi up</c> made.</summary>
 public sealed class PulumiDayTwoTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_commands_work_with_and_without_pulumis_state_and_only_pulumi_rotates()
     {
         var stack = Stacks.Of(Stacks.Replication, $"{Stacks.Small}, {Stacks.Tls}");

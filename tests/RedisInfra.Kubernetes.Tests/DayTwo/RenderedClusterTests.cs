@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>The day-two commands on a Redis Cluster, whose nodes redirect clients to names that resolve only inside Kubernetes.</summary>
 public sealed class RenderedClusterTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_commands_follow_redirects_and_a_restart_loses_no_write()
     {
         var settings = $"{Stacks.Small}, tls: {{ enabled: true, clientCertificates: required }}";
@@ -30,7 +30,7 @@ public sealed class RenderedClusterTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_manual_failover_brings_back_a_cluster_that_lost_most_primaries()
     {
         var stack = Stacks.Of(Stacks.Cluster, $"{Stacks.Small}, {Stacks.Tls}");

@@ -13,7 +13,7 @@ public sealed class RenderedSentinelTests
         "zoneSpread: required",
         "{ budgets: { zone: { writeGap: 2m } } }");
 
-    [ClusterFact]
+    [Fact, Runs(Tier.Ci, Needs.Cluster)]
     public async Task An_operator_with_a_fresh_clone_and_the_documented_roles_runs_every_command()
     {
         await using var data = await TestDeployment.UpAsync(s_stack);
@@ -36,7 +36,7 @@ public sealed class RenderedSentinelTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task All_pods_are_restarted_and_the_ca_is_rotated_from_a_fresh_clone()
     {
         await using var data = await TestDeployment.UpAsync(s_stack);

@@ -10,7 +10,7 @@ public sealed class StoppedPodTests
 
     private static readonly string s_stack = Stacks.Of(Stacks.Standalone, $"{Stacks.Small}, persistence: {{ fsync: always }}");
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Repair_starts_a_pod_that_waits_on_damaged_files()
     {
         await using var data = await TestDeployment.UpAsync(s_stack);
@@ -29,7 +29,7 @@ public sealed class StoppedPodTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Repair_reaches_the_files_of_a_crash_looping_pod_and_a_pending_pod_is_explained()
     {
         await using var data = await TestDeployment.UpAsync(s_stack);

@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>The form Job of a reverted change cannot start, and stays active for hours.</summary>
 public sealed class SupersededJobTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_Job_of_a_bad_image_blocks_neither_restart_nor_rotate_after_the_revert()
     {
         var stack = Stacks.Of("{ kind: replication, replicas: 1 }");

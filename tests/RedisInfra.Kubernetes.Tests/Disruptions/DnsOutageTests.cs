@@ -5,7 +5,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>Failovers while cluster DNS times out, for a client that already has the addresses.</summary>
 public sealed class DnsOutageTests(ITestOutputHelper output)
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_paused_and_a_deleted_primary_are_replaced_while_dns_times_out()
     {
         await using var cluster = await TestCluster.StartOwnAsync();

@@ -11,7 +11,7 @@ public sealed class DrainTests(ITestOutputHelper output)
 
     private static readonly TimeSpan s_cordonTime = TimeSpan.FromSeconds(8);
 
-    [ClusterTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Cluster)]
     [InlineData(10, 10)]
     public async Task Back_to_back_drains_of_the_primarys_node_lose_no_acknowledged_write(int sentinelDrains, int clusterDrains)
     {
@@ -19,7 +19,7 @@ public sealed class DrainTests(ITestOutputHelper output)
         await Task.WhenAll(DrainRepeatedlyAsync(cluster, Stacks.Sentinel, sentinelDrains), DrainRepeatedlyAsync(cluster, Stacks.Cluster, clusterDrains));
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_sentinels_replace_a_primary_whose_node_is_lost_before_their_own_retry_is_due()
     {
         await using var cluster = await TestCluster.StartOwnAsync();

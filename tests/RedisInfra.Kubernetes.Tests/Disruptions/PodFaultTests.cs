@@ -5,7 +5,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>A killed server, a full volume and a changed Secret, while a client writes.</summary>
 public sealed class PodFaultTests(ITestOutputHelper output)
 {
-    [ClusterTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Cluster)]
     [InlineData(Stacks.Sentinel, "data-node")]
     [InlineData(Stacks.Cluster, "data-shard-0")]
     public Task A_killed_server_and_a_killed_container_are_replaced_without_the_detection_time(string topology, string statefulSet) =>
@@ -34,7 +34,7 @@ public sealed class PodFaultTests(ITestOutputHelper output)
             }
         });
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public Task A_node_with_a_full_volume_backs_off_and_recovers_when_there_is_room() =>
         Deployments.OnNewAsync(Stacks.Of(Stacks.Sentinel, "memory: { limit: 256Mi, maxmemory: 64Mi }").Replace("size: 1Gi", "size: 160Mi", StringComparison.Ordinal), async data =>
         {
@@ -66,7 +66,7 @@ public sealed class PodFaultTests(ITestOutputHelper output)
             Assert.Equal(0, writes.Lost);
         });
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_changed_existing_secret_reaches_every_node_and_the_previous_password_survives_a_restart()
     {
         const string Before = "the-password-before", After = "the-password-after";

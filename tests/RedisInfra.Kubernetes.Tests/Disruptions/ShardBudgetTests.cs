@@ -7,7 +7,7 @@ public sealed class ShardBudgetTests
     private static readonly string s_stack =
         Stacks.Of(Stacks.Cluster, $"{Stacks.Small}, failover: {{ nodeTimeout: 15s, handoverTimeout: 30s }}", "spread: required");
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Each_of_three_nodes_is_drained_although_its_pods_cannot_move()
     {
         await using var cluster = await TestCluster.StartOwnAsync();
@@ -33,7 +33,7 @@ public sealed class ShardBudgetTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task All_primaries_can_be_evicted_at_once_but_no_second_pod_of_a_shard()
     {
         await using var data = await TestDeployment.UpAsync(s_stack);

@@ -8,7 +8,7 @@ public sealed class ZoneTests(ITestOutputHelper output)
 {
     private static readonly string[][] s_zones = [["node-1", "node-4"], ["node-2"], ["node-3"]];
 
-    [ClusterTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Cluster)]
     [InlineData(Stacks.Sentinel, 18)]
     [InlineData(Stacks.Cluster, 20.5)]
     public async Task Each_zone_can_be_lost_and_its_volumes_replaced(string topology, double freezeBudgetSeconds)
@@ -49,7 +49,7 @@ public sealed class ZoneTests(ITestOutputHelper output)
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public Task The_scheduler_uses_all_zones_and_the_verification_Job_drills_one() => Deployments.OnNewAsync(
         Stacks.Of(Stacks.Cluster, platform: $"{Stacks.VerifierImage}, drillPods: true", verification: "{ drills: [zone], budgets: { writeGap: 2m } }"),
         async data => ReportLine.Of(await data.UntilJobsSucceedAsync(), "zone").AssertMeasured());

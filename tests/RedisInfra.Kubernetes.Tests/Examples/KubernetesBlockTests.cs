@@ -13,7 +13,7 @@ public sealed partial class KubernetesBlockTests
         volumeBindingMode: WaitForFirstConsumer
         """;
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Every_stack_deploys_and_verifies()
     {
         // Other tests rely on the shared cluster having no Prometheus Operator.

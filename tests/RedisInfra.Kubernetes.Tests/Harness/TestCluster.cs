@@ -24,11 +24,6 @@ internal sealed class TestCluster : IAsyncDisposable
         };
     }
 
-    /// <summary>The value for xUnit's <c>Skip</c>: null if a cluster can run on this machine.</summary>
-    public static string? SkipReason => OperatingSystem.IsLinux() && System.Environment.IsPrivilegedProcess
-        ? Programs.SkipReason("docker", "micromamba")
-        : "the test cluster needs root on Linux";
-
     public static IReadOnlyList<string> Nodes { get; } = ["node-1", "node-2", "node-3"];
 
     public string Kubeconfig { get; }

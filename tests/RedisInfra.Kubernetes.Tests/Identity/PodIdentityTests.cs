@@ -8,7 +8,7 @@ public sealed class PodIdentityTests
     private const string Pod = "data-node-0";
     private const string Settings = $"{Stacks.Small}, {Stacks.Tls}, monitoring: {{ enabled: true }}";
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_data_survives_a_change_of_user_and_ids_that_the_cluster_assigns()
     {
         await using var data = await TestDeployment.UpAsync(Stacks.Of(Stacks.Standalone, Settings));

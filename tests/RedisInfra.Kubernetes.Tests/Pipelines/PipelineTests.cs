@@ -4,8 +4,7 @@ namespace RedisInfra.Kubernetes.Tests.Pipelines;
 
 /// <summary>The shipped workflow on the shipped stacks, with the real Pulumi engine, Docker and a cluster.</summary>
 /// <remarks>It runs alone, because its pods and containers keep two cores busy.</remarks>
-[TimingSensitive]
-[TimeLimit(2700)]
+[Runs(Needs.QuietMachine)]
 public sealed class PipelineTests
 {
     /// <summary>What the shipped prod stack expects of AKS: a storage class, and the CRD of Azure's managed Prometheus.</summary>
@@ -29,7 +28,7 @@ public sealed class PipelineTests
 
     private readonly IReadOnlyList<PipelineJob> _jobs = ShippedPipeline.Read(ShippedPipeline.GitHub);
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public Task Two_changes_go_through_dev_and_staging_to_prod_and_leave_no_drift() => WithProjectAsync(async (project, cluster) =>
     {
         await FirstPushDeploysEveryStackAsync(project, cluster);

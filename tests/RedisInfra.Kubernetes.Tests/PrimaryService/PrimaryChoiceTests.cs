@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>The rules by which a proxy chooses the primary, including the partitions that the test cluster cannot make.</summary>
 public sealed class PrimaryChoiceTests
 {
-    [ClusterFact]
+    [Fact, Runs(Tier.Ci, Needs.Cluster)]
     public async Task A_proxy_chooses_at_most_one_node_and_never_a_replaced_primary()
     {
         const string Configuration = "global\n  lua-load /cases/choose-primary-cases.lua\nfrontend unused\n  bind 127.0.0.1:6379\n  timeout client 1s\n";

@@ -11,7 +11,7 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
     private const string First = "data-node-0";
     private const string Second = "data-node-1";
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_manual_failover_reaches_clients_with_and_without_primaryService()
     {
         await using var data = await TestDeployment.UpAsync(Stacks.Of(OneReplica));
@@ -47,7 +47,7 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Rotations_and_turning_the_option_on_and_off_lose_no_write()
     {
         static string Stack(int rotation, string platform = ProxySetting) => Stacks.Of(
@@ -88,7 +88,7 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
     }
 
     /// <summary>The measurement in docs/reference/benchmarks.md.</summary>
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Deleting_the_primary_costs_at_most_twice_what_it_costs_a_Sentinel_client()
     {
         var medians = await Task.WhenAll(

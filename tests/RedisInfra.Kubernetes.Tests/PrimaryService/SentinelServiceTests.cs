@@ -6,7 +6,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>A client without Sentinel support uses the primary Service of a <c>sentinel</c> deployment.</summary>
 public sealed class SentinelServiceTests(ITestOutputHelper output)
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_client_of_the_primary_Service_keeps_working_across_a_switchover_and_a_crash()
     {
         await using var data = await TestDeployment.UpAsync(Stacks.Of(Stacks.Sentinel, $"{Stacks.Small}, {Stacks.Tls}", $"{ProxySetting}, alias: redis-master"));
@@ -29,7 +29,7 @@ public sealed class SentinelServiceTests(ITestOutputHelper output)
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task It_survives_the_loss_of_the_Kubernetes_node_that_runs_the_primary_and_a_proxy()
     {
         await using var cluster = await TestCluster.StartOwnAsync();

@@ -7,7 +7,7 @@ public sealed class FailedChangeTests
 
     private static readonly string s_first = StackWith("128Mi", "allkeys-lru");
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_change_whose_Job_failed_is_retried_and_reverted()
     {
         await using var data = await PulumiDeployment.CreateAsync();
@@ -32,7 +32,7 @@ public sealed class FailedChangeTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_Job_runs_again_after_an_interrupted_rollout_is_reverted_and_after_it_was_deleted()
     {
         await using var data = await PulumiDeployment.CreateAsync();
@@ -61,7 +61,7 @@ public sealed class FailedChangeTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task With_kubectl_a_revert_runs_the_Job_again_while_the_earlier_Jobs_exist()
     {
         await using var data = await TestDeployment.UpAsync(s_first);

@@ -7,7 +7,7 @@ public sealed class NamespaceTests
 {
     private const string Unprotected = "protect: false";
 
-    [ClusterTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Cluster)]
     [InlineData(Stacks.Standalone, Stacks.Small)]
     [InlineData(Stacks.Sentinel, Stacks.Tls)]
     [InlineData(Stacks.Cluster, Stacks.Tls)]
@@ -37,7 +37,7 @@ public sealed class NamespaceTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_second_stack_shares_the_namespace_but_cannot_take_over_a_deployment()
     {
         await using var first = await PulumiDeployment.CreateAsync();
@@ -54,7 +54,7 @@ public sealed class NamespaceTests
         await first.Pulumi.Succeeds("up", "--yes", "--refresh", "--expect-no-changes");
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_namespace_that_the_main_provider_created_survives_the_move_to_its_own_provider()
     {
         await using var data = await PulumiDeployment.CreateAsync();

@@ -12,7 +12,7 @@ public sealed class PatchTests
                 { kind: PodDisruptionBudget, patch: "spec: { maxUnavailable: 0 }" } ]
         """;
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_preview_shows_a_patch_and_the_update_applies_what_render_writes()
     {
         await using var data = await PulumiDeployment.CreateAsync();

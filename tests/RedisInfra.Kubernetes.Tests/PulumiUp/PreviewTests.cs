@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>Previews that read the cluster.</summary>
 public sealed class PreviewTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_first_change_of_an_object_passes_its_preview()
     {
         const string OnDelete = "updateStrategy: onDelete";
@@ -26,7 +26,7 @@ public sealed class PreviewTests
         await data.Pulumi.Succeeds("preview", "--expect-no-changes");
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Two_components_with_one_name_in_one_namespace_are_refused()
     {
         await using var data = await PulumiDeployment.CreateAsync(program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Kubernetes.Tests;
 
 /// <summary>The Redis settings of <c>Pulumi.prod.yaml</c>, with smaller sizes and the test cluster's storage class.</summary>
-[TimingSensitive]
+[Runs(Needs.QuietMachine)]
 public sealed class ProductionStackTests
 {
     private const string PodMonitors = """
@@ -21,7 +21,7 @@ public sealed class ProductionStackTests
     private const string FillBatch =
         "for i = 1, 10 do local t = {} for j = 1, 2500 do t[j] = redis.sha1hex(i .. ':' .. j) end redis.call('rpush', KEYS[1], table.concat(t)) end";
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_shipped_settings_pass_every_drill_and_a_backup_is_restored()
     {
         await using var stack = await PulumiDeployment.CreateAsync();

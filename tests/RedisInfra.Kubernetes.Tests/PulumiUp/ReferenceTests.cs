@@ -5,7 +5,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>A component whose namespace and Secret are other resources' outputs, under the real Pulumi engine.</summary>
 public sealed class ReferenceTests
 {
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task One_update_creates_a_namespace_a_Secret_Redis_and_an_application_and_the_guards_still_run()
     {
         await using var data = await PulumiDeployment.CreateAsync(program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));

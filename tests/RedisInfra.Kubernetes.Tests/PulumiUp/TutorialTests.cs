@@ -7,7 +7,7 @@ public sealed partial class TutorialTests
 {
     private const string EndOfBlock = "--- end of block ---";
 
-    [ClusterTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Cluster)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task The_tutorial_leads_from_a_kubeconfig_to_a_verified_deployment(bool withPulumi)

@@ -7,7 +7,7 @@ public sealed class RecoveryTests
 {
     private const int StoragePort = 4568;
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_runbook_brings_back_every_key_after_the_namespace_is_deleted()
     {
         Requires.That(Programs.Find("docker-registry") is not null, "needs docker-registry");

@@ -51,7 +51,7 @@ public sealed class StrictClusterTests
         // Other tests run beside this one, so the default budget would measure the machine.
         "{ budgets: { writeGap: 120s } }");
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_deployment_is_verified_drilled_backed_up_and_rotated_in_a_strict_namespace()
     {
         await using var data = await TestDeployment.CreateAsync();

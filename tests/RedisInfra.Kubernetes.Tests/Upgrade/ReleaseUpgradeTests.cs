@@ -3,11 +3,11 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>Today's CLI updates a deployment that a released CLI rendered. See docs/reference/compatibility.md.</summary>
 public sealed class ReleaseUpgradeTests
 {
-    [ClusterTheory]
+    [Theory, Runs(Tier.Ci, Needs.Cluster)]
     [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
     public Task Sentinels_keep_their_passwords_volumes_and_acknowledged_writes(string release) => UpgradeAsync(release, Stacks.Sentinel);
 
-    [ClusterTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Cluster)]
     [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
     public Task A_cluster_keeps_its_passwords_volumes_and_acknowledged_writes(string release) => UpgradeAsync(release, Stacks.Cluster);
 

@@ -7,7 +7,7 @@ public sealed class BareComponentVerificationTests
 {
     private const string Pod = "data-node-0";
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Lost_keys_fail_the_update_until_the_loss_is_accepted_and_destroy_deletes_the_record()
     {
         await using var data = await CreateAsync();
@@ -42,7 +42,7 @@ public sealed class BareComponentVerificationTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Credentials_that_cannot_port_forward_still_deploy_and_get_a_warning()
     {
         await using var data = await CreateAsync();

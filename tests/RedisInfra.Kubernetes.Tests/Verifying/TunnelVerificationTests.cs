@@ -10,7 +10,7 @@ public sealed class TunnelVerificationTests
 {
     private static readonly string[] s_replicated = ["cluster", "replication", "sentinel"];
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task All_four_topologies_pass_without_a_verifier_image_and_a_crash_drill_reports_numbers()
     {
         await using var stack = await PulumiDeployment.CreateAsync();
@@ -35,7 +35,7 @@ public sealed class TunnelVerificationTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_graceful_freeze_and_restart_drills_report_numbers()
     {
         await using var stack = await PulumiDeployment.CreateAsync();
@@ -50,7 +50,7 @@ public sealed class TunnelVerificationTests
         });
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_outputs_work_after_a_drill_and_a_primary_Service_without_proxies_fails_the_check()
     {
         await using var stack = await PulumiDeployment.CreateAsync();

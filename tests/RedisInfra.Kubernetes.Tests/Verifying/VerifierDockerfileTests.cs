@@ -7,7 +7,7 @@ public sealed class VerifierDockerfileTests : IDisposable
 
     public void Dispose() => Directory.Delete(_source, recursive: true);
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task The_copied_projects_are_complete_and_need_no_pulumi_package()
     {
         var publish = await CopyAsync();
@@ -21,7 +21,7 @@ public sealed class VerifierDockerfileTests : IDisposable
         Assert.DoesNotContain("\"Pulumi", assets);
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_build_stage_produces_a_verifier_that_starts()
     {
         await RunAsync((await CopyAsync()).Replace("-o /app", "-o app", StringComparison.Ordinal));

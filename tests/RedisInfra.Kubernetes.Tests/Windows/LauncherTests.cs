@@ -18,7 +18,7 @@ public sealed class LauncherTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    [RedisFact(Effort.Ci, "wine")]
+    [Fact, Runs(Tier.Ci, Needs.Redis, "wine")]
     public async Task On_Windows_it_refuses_local_before_the_build_and_runs_another_stack()
     {
         await File.WriteAllTextAsync(Path.Combine(Tools, "dotnet.cmd"), "@echo dotnet %*\r\n@if \"%~1\"==\"publish\" exit /b 0\r\n@exit /b 3\r\n");

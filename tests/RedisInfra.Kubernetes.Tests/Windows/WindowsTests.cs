@@ -7,7 +7,7 @@ public sealed class WindowsTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    [RedisFact(Effort.Ci, "wine")]
+    [Fact, Runs(Tier.Ci, Needs.Redis, "wine")]
     public async Task A_clone_with_autocrlf_renders_the_same_bytes_on_Windows_as_a_normal_clone_on_Linux()
     {
         var (linux, windows) = (await CloneAsync(autocrlf: "false"), await CloneAsync(autocrlf: "true"));
@@ -25,7 +25,7 @@ public sealed class WindowsTests : IDisposable
         }
     }
 
-    [RedisFact(Effort.Thorough, "wine")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "wine")]
     public async Task The_commands_that_need_no_deployment_work()
     {
         await using var project = new TestProject(Repository.Read("Pulumi.staging.yaml").ReplaceLineEndings("\r\n"), "staging") { DestroysOnDispose = false };
@@ -58,7 +58,7 @@ public sealed class WindowsTests : IDisposable
         Assert.All(["[local-needs-linux]", "--stack dev", "WSL"], part => Assert.Contains(part, local.Error));
     }
 
-    [ClusterFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_day_two_commands_work_on_a_cluster()
     {
         var stack = Stacks.Of(Stacks.Sentinel, verification: "{ budgets: { writeGap: 2m } }");

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A Sentinel election that promotes no replica.</summary>
 public sealed class SplitVoteTests
 {
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Two_sentinels_that_voted_for_themselves_elect_a_leader_without_waiting_for_the_failover_timeout()
     {
         using var lab = await Lab.Sentinel(nodes: 2).WithoutFastFailover().Up();
@@ -32,7 +32,7 @@ public sealed class SplitVoteTests
         await Eventually.Equal(true, () => voters.TrueForAll(s => s.Ask("SENTINEL", "MASTER", "mymaster")!.Contains("failover-timeout\n600000", StringComparison.Ordinal)));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task An_election_that_found_no_eligible_replica_does_not_delay_the_next_failover()
     {
         using var lab = await Lab.Sentinel(nodes: 2).WithoutFastFailover().Up();

@@ -14,7 +14,7 @@ public sealed class StaleNameTests
 
     public static TheoryData<string> Shells => Functions.Shells;
 
-    [RedisTheory(Effort.Ci, "busybox")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_stopping_primary_waits_a_limited_time_until_it_and_the_sentinels_can_reach_a_replica(string shell) => Assert.Equal(
         "30:a:1\n45:fails\n0:\nlog [awaiting-candidate]\nlog [awaiting-candidate]",
@@ -30,7 +30,7 @@ public sealed class StaleNameTests
             replicas=''; try 0
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_sentinel_drops_its_connections_to_a_server_that_it_knows_under_another_name(string shell) => Assert.Equal(
         "log b:1 [sentinel-misdirected]\nb:1 ends 7",

@@ -9,7 +9,7 @@ public sealed class StaleReplicaTests
 {
     private static readonly Dictionary<string, string> s_inPod = new(StringComparer.Ordinal) { ["TEND"] = "yes" };
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_that_cannot_switch_over_reports_it_and_is_not_replaced_by_its_stale_replica()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -26,7 +26,7 @@ public sealed class StaleReplicaTests
         await Eventually.Equal(("1", "100"), () => (replica.Ask("GET", "{b}"), replica.Info("slave_priority")), story: lab.Logs);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_cluster_replica_stays_out_of_elections_while_it_lacks_writes()
     {
         using var lab = await Lab.Cluster().Up();
@@ -38,7 +38,7 @@ public sealed class StaleReplicaTests
         await Eventually.Equal("cluster-replica-no-failover\nno", () => replica.Ask("CONFIG", "GET", "cluster-replica-no-failover"), story: lab.Logs);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("sentinel")]
     [ThoroughData("manual")]
     public async Task In_a_pod_a_replica_is_reattached_and_is_ready_only_if_it_streams_from_the_primary_or_was_current_when_the_primary_died(string failover)

@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A replica whose full syncs keep failing spares its primary.</summary>
 public sealed class SyncBackOffTests
 {
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(true)]
     [ThoroughData(false)]
     public async Task A_replica_that_cannot_store_a_snapshot_pauses_between_attempts_and_recovers(bool auth)

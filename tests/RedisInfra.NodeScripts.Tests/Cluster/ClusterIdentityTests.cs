@@ -8,7 +8,7 @@ public sealed partial class ClusterIdentityTests
 {
     private const int Keys = 600;
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData(Flaw.Empty)]
     [InlineData(Flaw.Cut)]
     [ThoroughData(Flaw.Foreign)]
@@ -24,7 +24,7 @@ public sealed partial class ClusterIdentityTests
         }
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_with_an_empty_nodes_conf_rejoins_before_the_failover()
     {
         using var lab = await Lab.Cluster().Up();
@@ -33,7 +33,7 @@ public sealed partial class ClusterIdentityTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_lost_its_disk_becomes_a_replica_without_a_reconcile()
     {
         using var lab = await Lab.Cluster().WithoutFastFailover().Up();
@@ -47,7 +47,7 @@ public sealed partial class ClusterIdentityTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_shard_that_lost_every_disk_records_that_it_is_not_new()
     {
         using var lab = await Lab.Cluster().Up();
@@ -63,7 +63,7 @@ public sealed partial class ClusterIdentityTests
         Assert.EndsWith("-again-alone\n", Record(), StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_that_lost_its_data_before_learning_of_its_replica_loses_no_keys()
     {
         using var lab = await Lab.Cluster().WithoutFastFailover().Up();
@@ -78,7 +78,7 @@ public sealed partial class ClusterIdentityTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_empty_primary_waits_for_a_node_that_is_down_and_may_be_its_replica()
     {
         using var lab = await Lab.Cluster().WithoutFastFailover().Up();

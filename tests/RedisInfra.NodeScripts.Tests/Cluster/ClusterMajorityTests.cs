@@ -7,7 +7,7 @@ public sealed class ClusterMajorityTests
 {
     private const int Keys = 3000;
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(2, false)]
     [InlineData(2, true)]
     [InlineData(3, false)]

@@ -8,7 +8,7 @@ public sealed class ClusterRepairTests
 {
     private const int Keys = 600;
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Slots_of_a_lost_node_id_go_to_the_node_that_has_their_data(bool hasReplica)
@@ -26,7 +26,7 @@ public sealed class ClusterRepairTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_returns_empty_after_its_replacement_rejoins_its_shard_by_itself()
     {
         using var lab = await Lab.Cluster().Up();
@@ -42,7 +42,7 @@ public sealed class ClusterRepairTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_removed_node_that_is_down_and_owns_slots_is_reported()
     {
         using var lab = await Lab.Cluster(shards: 4).Up();
@@ -58,7 +58,7 @@ public sealed class ClusterRepairTests
         MessageAssert.Contains($"{dropped[0].Address} ... 4096 ... [dropped-owner-down]", output);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_reconnects_to_a_primary_whose_new_address_it_learned_by_gossip()
     {
         using var lab = await Lab.Cluster().WithoutFastFailover().Up();

@@ -13,7 +13,7 @@ public sealed class ReshardingTests
 
     private static readonly string[] s_names = ["plain", "with \"quotes\", $(a) \\ * and\na line break", "last"];
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("source", "failover")]
     [InlineData("target", "failover")]
     [ThoroughData("both", "failover")]
@@ -40,7 +40,7 @@ public sealed class ReshardingTests
         Assert.Equal((s_tags.Length * s_names.Length) + 2, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_removed_shard_that_is_down_during_its_first_slot_is_kept_until_it_returns_the_keys()
     {
         using var lab = await Lab.Cluster().Up();
@@ -61,7 +61,7 @@ public sealed class ReshardingTests
         Assert.Equal(s_names.Length, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_move_to_a_full_primary_is_rolled_back()
     {
         using var lab = await Lab.Cluster().Up();
@@ -75,7 +75,7 @@ public sealed class ReshardingTests
         Assert.Equal(s_names.Length, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_new_shard_that_restarts_empty_during_its_first_slot_gets_the_keys_from_its_replica()
     {
         using var lab = await Lab.Cluster().Up();
@@ -92,7 +92,7 @@ public sealed class ReshardingTests
         Assert.All(KeysOf("b"), key => Assert.Contains("kept", lab.Nodes.Select(node => node.Ask("GET", key))));
     }
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [ThoroughData(true, 0, "failover")]
     [ThoroughData(true, 6, "failover")]
     [ThoroughData(true, 0, "restart")]
@@ -125,7 +125,7 @@ public sealed class ReshardingTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_key_moves_although_it_exceeds_the_limit_on_client_buffers()
     {
         using var lab = await Lab.Cluster().Up();
@@ -141,7 +141,7 @@ public sealed class ReshardingTests
         Assert.Equal(("4000000", "maxmemory-clients\n1048576"), (target.Ask("STRLEN", "{k596}"), target.Ask("CONFIG", "GET", "maxmemory-clients")));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_new_shard_gets_the_functions_first_and_no_slot_while_a_key_is_too_large_or_the_data_does_not_fit()
     {
         using var lab = await Lab.Cluster().Up();
@@ -173,7 +173,7 @@ public sealed class ReshardingTests
         Assert.DoesNotContain(added[0].Ask("CLUSTER", "MYID")!, SlotMap(lab.First), StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_does_not_leave_if_its_data_does_not_fit_on_the_others()
     {
         using var lab = await Lab.Cluster(shards: 4).Up();

@@ -12,7 +12,7 @@ public sealed class SlotMigrationTests
     /// <summary>The hash tag of slot 0, which is the first to move.</summary>
     private const string Moving = "{k596}";
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_busy_cluster_grows_atomically_if_the_server_can_and_then_has_no_limit_on_a_key()
     {
         using var lab = await Lab.Cluster().WithLongNodeTimeout().Up();
@@ -30,7 +30,7 @@ public sealed class SlotMigrationTests
         Assert.Equal(!isAtomic, lab.First.Ask("INFO", "commandstats")!.Contains("cmdstat_migrate:", StringComparison.Ordinal));
     }
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [ThoroughData("update")]
     [ThoroughData("update, which is then reverted")]
     [ThoroughData("source")]
@@ -66,7 +66,7 @@ public sealed class SlotMigrationTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_slow_move_goes_on_while_it_advances_and_reports_nothing_after_its_end()
     {
         using var lab = await Lab.Cluster().Up();
@@ -85,7 +85,7 @@ public sealed class SlotMigrationTests
         Assert.DoesNotContain("resharding:", beforeAndAfter[1], StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Ci, "gcc")]
+    [Fact, Runs(Tier.Ci, Needs.Redis, "gcc")]
     public async Task No_slot_moves_while_a_compaction_rule_or_an_index_would_stay_behind()
     {
         using var lab = Lab.Cluster();
@@ -114,7 +114,7 @@ public sealed class SlotMigrationTests
         Assert.Equal("TSDB-TYPE", added[0].Ask("TYPE", Moving));
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task Every_setting_that_a_large_key_needs_is_named_at_once(string shell)
     {
@@ -123,7 +123,7 @@ public sealed class SlotMigrationTests
         MessageAssert.Contains("failover.nodeTimeout ... 49s ... proto-max-bulk-len ... 602Mi ... client-query-buffer-limit ... 602Mi", remedy);
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task Mixed_versions_use_MIGRATE_and_a_silent_node_decides_nothing(string shell) => Assert.Equal(
         "redis-8.8\nmigrate\nlog d:1 [no-answer]",
@@ -132,7 +132,7 @@ public sealed class SlotMigrationTests
             for NODES in b:1 'b:1 c:1' 'b:1 d:1'; do common_move_method a:1 || :; done
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task MIGRATE_takes_over_when_the_servers_give_up_twice(string shell) => Assert.Equal(
         "best\nbest\nmigrate",
@@ -143,7 +143,7 @@ public sealed class SlotMigrationTests
             for _ in 1 2 3; do rebalance_in_time a:1; done
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [InlineData("9.0.5", "4", "migrate")]
     [InlineData("9.1.1", "4", "migrate")]
     [InlineData("9.1.0", "", "migrate")]
@@ -158,7 +158,7 @@ public sealed class SlotMigrationTests
             NODES=a:1 common_move_method a:1
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [InlineData("stuck_pid:$$", "USR1")]
     [InlineData("stuck_pid:$PPID", "TERM")]
     [InlineData("running:1", "TERM")]
@@ -172,7 +172,7 @@ public sealed class SlotMigrationTests
             { end_stuck_fork; kill $! || :; wait $! || kill -l $?; } 2>/dev/null
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [InlineData("b", "moves on")]
     [InlineData("other", "log s:1 a:1 [keys-not-moved]")]
     public async Task A_move_waits_for_the_planned_replica_and_for_no_follower(string connected, string outcome) => Assert.Equal(
@@ -185,7 +185,7 @@ public sealed class SlotMigrationTests
             if await_target_replicas "$(with b)"; then echo moves on; fi
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [InlineData("0", "1", "a:1")]
     [InlineData("1", "2", "a:1")]
     [InlineData("2", "2", "")]

@@ -17,13 +17,13 @@ public sealed class UnassignedSlotTests
 
     public static TheoryData<string> Shells => Functions.Shells;
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_shard_without_slots_gets_its_planned_slots(string shell) => Assert.Equal(
         "log 10.0.0.1:6379\nasks 10.0.0.1:6379 CLUSTER ADDSLOTSRANGE 5461 10922",
         await AssignAsync(shell, "owns 0 0-5460; owns 2 10923-16383; OWNERS='10.0.0.0:6379 10.0.0.2:6379'"));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Other_unassigned_slots_go_to_an_empty_shard_or_to_the_first(string shell)
     {
@@ -35,7 +35,7 @@ public sealed class UnassignedSlotTests
             await AssignAsync(shell, "owns 0 0-5460; owns 1 5461-10922; owns 2 10923-16382; OWNERS='10.0.0.0:6379 10.0.0.1:6379 10.0.0.2:6379'"));
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Nothing_is_assigned_if_every_slot_has_an_owner(string shell) =>
         Assert.Equal("", await AssignAsync(shell, "owns 0 0-16383; OWNERS='10.0.0.0:6379'"));

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The <c>apply</c> verb changes a running node, or reports that it needs a restart.</summary>
 public sealed class ApplyTests
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_changed_memory_limit_is_applied_without_a_restart()
     {
         using var lab = await Lab.Standalone().Up();
@@ -15,7 +15,7 @@ public sealed class ApplyTests
         Assert.Equal(process, lab.First.Info("process_id"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Several_save_points_are_applied_together()
     {
         using var lab = await Lab.Standalone().Up();
@@ -23,7 +23,7 @@ public sealed class ApplyTests
         Assert.Equal("save\n900 1 300 10", lab.First.Ask("CONFIG", "GET", "save"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_changed_port_or_a_removed_directive_takes_a_restart()
     {
         using var lab = await Lab.Standalone().Up();
@@ -31,7 +31,7 @@ public sealed class ApplyTests
         Assert.Equal(3, await Change(lab.First, conf => conf.Replace("port ", "port 1", StringComparison.Ordinal)));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_changed_application_password_is_applied()
     {
         using var lab = await Lab.Standalone().Up();
@@ -41,7 +41,7 @@ public sealed class ApplyTests
         Assert.Equal("PONG", connection.Send("PING"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_changed_replication_password_is_applied_to_nodes_and_sentinels()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -57,7 +57,7 @@ public sealed class ApplyTests
         await lab.Form();
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_sentinel_applies_a_new_timeout_live_but_needs_a_restart_for_a_new_port()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -67,7 +67,7 @@ public sealed class ApplyTests
         Assert.Equal(3, await Change(sentinel, conf => conf.Replace("port ", "port 1", StringComparison.Ordinal), "sentinel.conf"));
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("redis.conf")]
     [InlineData("sentinel.conf")]
     public async Task Enabling_auth_again_on_a_node_that_started_without_it_needs_a_restart(string conf)

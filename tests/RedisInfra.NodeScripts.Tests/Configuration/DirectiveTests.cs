@@ -10,7 +10,7 @@ public sealed class DirectiveTests
     // Debian's build rejects this directive, because it uses another allocator.
     private const string NeedsBundledAllocator = "activedefrag";
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_catalog_allows_or_explains_every_directive_of_the_server()
     {
         using var lab = await Lab.Standalone().Up();
@@ -22,7 +22,7 @@ public sealed class DirectiveTests
         Assert.All(DirectiveCatalog.All.Values, directive => Assert.NotEmpty(directive.Text));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_running_server_accepts_live_directives_and_prints_them_as_planned()
     {
         using var lab = await Lab.Standalone().Up();
@@ -38,7 +38,7 @@ public sealed class DirectiveTests
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_server_accepts_every_keyword_and_limit_that_a_stack_file_allows()
     {
         using var lab = await Lab.Standalone().Up();
@@ -52,7 +52,7 @@ public sealed class DirectiveTests
         Assert.Equal((0, ""), await lab.First.Run("readable", configuration));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Keyspace_event_flags_are_normalized_as_the_server_does_and_refused_if_it_would_drop_one()
     {
         using var lab = await Lab.Standalone().Up();
@@ -67,7 +67,7 @@ public sealed class DirectiveTests
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_configuration_that_the_server_rejects_is_reported_before_a_restart()
     {
         using var lab = await Lab.Standalone().Up();
@@ -87,7 +87,7 @@ public sealed class DirectiveTests
         }
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task Only_a_server_that_has_a_protected_bus_is_told_to_allow_a_plain_one(string shell) => Assert.Equal(
         "newer: cluster-bus-port-protected-mode no\nolder:",

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Manual changes to running nodes are reported and reverted.</summary>
 public sealed class DriftTests
 {
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData("none")]
     [ThoroughData("manual")]
     [InlineData("sentinel")]
@@ -16,7 +16,7 @@ public sealed class DriftTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Manually_changed_settings_are_reverted()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -33,7 +33,7 @@ public sealed class DriftTests
         ]);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Manually_changed_users_are_reverted()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -52,7 +52,7 @@ public sealed class DriftTests
     }
 
     // A running server changes the order in which it lists ACL rules.
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task ACL_rules_in_another_order_are_not_drift()
     {
         using var lab = await Lab.Standalone().Up();
@@ -64,7 +64,7 @@ public sealed class DriftTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("none", "aof", "no")]
     [InlineData("sentinel", "aof", "no")]
     [InlineData("cluster", "aof", "no")]

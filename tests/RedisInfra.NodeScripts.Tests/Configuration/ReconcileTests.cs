@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The <c>form</c> verb reconciles a deployment with its plan, and the <c>formed</c> verb reports how the two differ.</summary>
 public sealed class ReconcileTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Reconciling_a_healthy_cluster_changes_nothing()
     {
         using var lab = await Lab.Cluster().Up();
@@ -23,7 +23,7 @@ public sealed class ReconcileTests
         orderby words[8]
         select $"{words[0]} {string.Join(' ', words[8..])}";
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Nodes_that_do_not_answer_are_reported_by_address()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -35,7 +35,7 @@ public sealed class ReconcileTests
         MessageAssert.Contains($"{lab.Sentinels[1].Address} ... [no-answer]", output);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task One_client_inspects_all_nodes_and_a_hung_node_hides_no_other()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -54,7 +54,7 @@ public sealed class ReconcileTests
         Assert.Contains(lab.Nodes[1].Address, Assert.Single(silent), StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_bootstrap_killed_at_any_moment_is_finished_by_the_next()
     {
         using var lab = Lab.Cluster();
@@ -65,7 +65,7 @@ public sealed class ReconcileTests
         Assert.Equal(0, (await lab.Formed()).ExitCode);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_replica_of_the_wrong_node_is_reattached_to_the_primary()
     {
         using var lab = await Lab.Manual().Up();
@@ -74,7 +74,7 @@ public sealed class ReconcileTests
         Assert.Equal(lab.First.Address, lab.Nodes[2].PrimaryAddress);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_cluster_replica_that_lost_its_volume_rejoins_its_shard()
     {
         using var lab = await Lab.Cluster().Up();
@@ -87,7 +87,7 @@ public sealed class ReconcileTests
         Assert.All(lab.Nodes, node => Assert.Equal(6, node.Ask("CLUSTER", "NODES")!.Trim().Split('\n').Length));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Sentinels_forget_a_replica_that_left_the_plan()
     {
         using var lab = await Lab.Sentinel(nodes: 4).Up();

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A switchover announces its new primary to the sentinels even if requests time out for a while.</summary>
 public sealed class AnnouncementTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_announcement_arrives_although_the_host_slows_down_after_the_exchange()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -27,7 +27,7 @@ public sealed class AnnouncementTests
         Assert.Contains(candidate.Address, lab.Sentinels.Select(sentinel => sentinel.NamedPrimary));
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task A_sentinel_that_missed_one_request_gets_the_repeated_announcement(string shell) => Assert.Equal(
         "a:1\na:1 b:1",

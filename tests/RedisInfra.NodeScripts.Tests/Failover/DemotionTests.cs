@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A demoted primary closes its clients' connections, because many clients look the primary up again only then.</summary>
 public sealed class DemotionTests
 {
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual")]
     [InlineData("sentinel")]
     public async Task A_switchover_without_a_stop_closes_the_connections(string failover)
@@ -20,7 +20,7 @@ public sealed class DemotionTests
         clients.AssertClosed();
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_failover_that_an_operator_requests_closes_the_connections()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -31,7 +31,7 @@ public sealed class DemotionTests
         clients.AssertClosed();
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_loser_of_a_split_brain_closes_the_connections()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -45,7 +45,7 @@ public sealed class DemotionTests
         clients.AssertClosed();
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_failback_in_a_pod_closes_the_connections()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -60,7 +60,7 @@ public sealed class DemotionTests
         await loop;
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_that_only_gets_another_primary_keeps_its_readers()
     {
         using var lab = await Lab.Manual().Up();

@@ -7,7 +7,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Repairing sentinels whose clock jumped back, or that name different primaries in one epoch and so never agree by themselves.</summary>
 public sealed class DissentingSentinelTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_sentinel_that_names_another_primary_in_the_same_epoch_is_corrected()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -20,7 +20,7 @@ public sealed class DissentingSentinelTests
     }
 
     /// <summary>A sentinel demotes a node that it has taken for a second primary for eight seconds, even if another sentinel has just promoted it.</summary>
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_sentinel_sees_a_demotion_before_it_would_undo_the_next_promotion()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -43,7 +43,7 @@ public sealed class DissentingSentinelTests
         Assert.InRange(takenForPrimary, 0, 8000);
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(2)]
     [InlineData(3)]
     public async Task A_majority_of_sentinels_that_monitor_a_replica_is_corrected(int astray)
@@ -60,7 +60,7 @@ public sealed class DissentingSentinelTests
         Assert.Equal(10, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_dissenting_sentinel_learns_of_a_switchover()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -74,7 +74,7 @@ public sealed class DissentingSentinelTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [RedisFact(Effort.Thorough, "cc")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "cc")]
     public Task A_sentinel_that_lost_its_connection_before_its_clock_was_set_back_finds_the_primary_again() => FormsWithClocksSetBack(lab =>
     {
         lab.First.Kill();
@@ -83,7 +83,7 @@ public sealed class DissentingSentinelTests
     });
 
     // A sentinel also resets itself when it learns of a new primary.
-    [RedisFact(Effort.Thorough, "cc")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "cc")]
     public Task A_sentinel_that_sees_the_primary_as_down_after_a_clock_jump_finds_it_again() => FormsWithClocksSetBack(lab =>
     {
         var sentinel = lab.Sentinels[0];
@@ -92,11 +92,11 @@ public sealed class DissentingSentinelTests
         return Eventually.Equal(true, () => sentinel.Ask("SENTINEL", "MASTER", "mymaster")?.Contains("s_down,master,disconnected", StringComparison.Ordinal));
     });
 
-    [RedisFact(Effort.Ci, "cc")]
+    [Fact, Runs(Tier.Ci, Needs.Redis, "cc")]
     public Task Sentinels_stalled_by_a_clock_jump_are_reported_and_repaired() => FormsWithClocksSetBack(async lab =>
         Assert.Contains("[clock-set-back]", (await lab.Formed()).Output, StringComparison.Ordinal));
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("sleep 2; cat \"$SECRETS_DIR/replication\"", "repaired")]
     [InlineData(":", "postponed")]
     public async Task A_repaired_sentinel_keeps_its_password_if_the_primary_is_slow_or_silent(string reply, string outcome)

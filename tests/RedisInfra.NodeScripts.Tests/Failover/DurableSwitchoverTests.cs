@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A rollout and a switchover wait until the replica's AOF would survive a crash.</summary>
 public sealed class DurableSwitchoverTests
 {
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual")]
     [ThoroughData("sentinel")]
     [ThoroughData("cluster")]

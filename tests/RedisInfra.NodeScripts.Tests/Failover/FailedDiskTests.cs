@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A cluster's primary that cannot save gives its role to a replica that can.</summary>
 public sealed class FailedDiskTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_replica_takes_over_from_a_cluster_primary_that_cannot_save()
     {
         using var lab = await Lab.Cluster().WithPersistence("rdb").Up();
@@ -21,7 +21,7 @@ public sealed class FailedDiskTests
         Assert.Equal("kept", replica.Ask("GET", "{b}before"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(0, "PING")]
     [InlineData(1, "PING")]
     [InlineData(1, "BGSAVE")]
@@ -42,7 +42,7 @@ public sealed class FailedDiskTests
         await Eventually.Equal("master", () => lab.Nodes[1].Role, seconds: 50, story: lab.Logs);
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task A_failed_attempt_is_repeated_soon_and_then_once_a_minute(string shell) => Assert.Equal(
         "8 10 14 22 38 70 130 190",
@@ -53,7 +53,7 @@ public sealed class FailedDiskTests
             for sample in $(seq 200); do watch_disk; wait; done
             """));
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_keeps_serving_reads_if_its_replica_cannot_save_either()
     {
         using var lab = await Lab.Cluster().WithPersistence("rdb").Up();

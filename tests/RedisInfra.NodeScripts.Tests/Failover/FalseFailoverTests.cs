@@ -4,14 +4,13 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>A primary that is slow, full or hidden from one replica keeps its role at the default timeouts.</summary>
-[Isolated]
-[TimingSensitive]
+[Runs(Needs.Isolation, Needs.QuietMachine)]
 public sealed class FalseFailoverTests
 {
     private const string ReplicaGroup = "4242";
     private const string ThreeSecondScript = "local function now() local t = redis.call('TIME') return t[1] + t[2] / 1e6 end local began = now() repeat until now() - began > 3";
 
-    [RedisTheory(Effort.Thorough, "iptables", "setpriv")]
+    [Theory, Runs(Tier.Thorough, Needs.Redis, "iptables", "setpriv")]
     [InlineData("sentinel")]
     [InlineData("cluster")]
     public async Task A_pause_a_script_maxclients_and_a_firewall_cause_no_failover(string failover)

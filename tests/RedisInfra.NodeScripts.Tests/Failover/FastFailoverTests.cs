@@ -7,7 +7,7 @@ public sealed class FastFailoverTests
 {
     private const string Code = "[fast-failover]";
 
-    [RedisTheory(Effort.Ci, "busybox")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, "busybox")]
     [InlineData("sentinel", "sh")]
     [InlineData("cluster", "sh")]
     [InlineData("sentinel", "busybox ash")]
@@ -29,7 +29,7 @@ public sealed class FastFailoverTests
         Assert.Equal(100, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_replica_with_the_most_data_takes_over_although_a_sentinel_died_too()
     {
         using var lab = await Watched(Lab.Sentinel());
@@ -45,7 +45,7 @@ public sealed class FastFailoverTests
         Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(ahead.Address, sentinel.NamedPrimary));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_returns_empty_at_once_starts_no_second_failover()
     {
         using var lab = await Watched(Lab.Sentinel());
@@ -64,7 +64,7 @@ public sealed class FastFailoverTests
         Assert.DoesNotContain(lab.Sentinels, sentinel => sentinel.HasLogged("+try-failover"));
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task After_an_unfinished_election_a_replica_stands_only_if_no_sentinel_is_silent(bool isLeaderSilent)
@@ -84,7 +84,7 @@ public sealed class FastFailoverTests
         Assert.Equal(expected, (replica.Role, lab.Sentinels[0].NamedPrimary));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_closed_connection_is_no_proof_while_the_primary_answers()
     {
         using var lab = await Watched(Lab.Sentinel());
@@ -96,7 +96,7 @@ public sealed class FastFailoverTests
         Assert.DoesNotContain(Code, lab.Logs(), StringComparison.Ordinal);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("turned off")]
     [InlineData("paused")]
     [InlineData("announced")]

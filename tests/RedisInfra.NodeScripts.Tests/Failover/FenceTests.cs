@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A primary refuses writes while it may be replaced without knowing it. The <c>partition</c> drill's tests check that this comes before the election.</summary>
 public sealed class FenceTests
 {
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("sentinel")]
     [ThoroughData("cluster")]
     public async Task A_primary_refuses_writes_while_it_hears_from_no_other_node(string failover)
@@ -23,7 +23,7 @@ public sealed class FenceTests
         await Eventually.Equal(("OK", true), () => (primary.Ask("SET", "{b}", "1"), primary.HasLogged("[unfenced]")), story: lab.Logs);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("sentinel")]
     [ThoroughData("cluster")]
     public async Task A_restarted_primary_accepts_writes_during_the_resync_unless_it_is_cut_off(string failover)
@@ -46,7 +46,7 @@ public sealed class FenceTests
         Assert.DoesNotContain("state=online", primary.Ask("INFO", "replication"), StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_full_primary_that_is_cut_off_together_with_a_replica_refuses_writes()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -62,7 +62,7 @@ public sealed class FenceTests
         await Eventually.Equal("OK", () => client.Send("SET", "key", "1"), story: lab.Logs);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_keeps_accepting_writes_while_its_only_replica_is_down()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -75,7 +75,7 @@ public sealed class FenceTests
         Assert.Equal(("OK", false), (lab.First.Ask("SET", "key", "1"), lab.First.HasLogged("[fenced]")));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("FENCE=no")]
     [InlineData("FENCE_SECONDS=598")]
     public async Task A_short_cut_stops_no_writes_without_the_fence_or_with_a_long_detection_time(string fact)
@@ -91,7 +91,7 @@ public sealed class FenceTests
         Assert.Equal(("OK", false), (lab.First.Ask("SET", "key", "1"), lab.First.HasLogged("[fenced]")));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("sentinel")]
     [InlineData("cluster")]
     public async Task A_loop_with_new_scripts_fences_a_primary_that_was_cut_off_before_it_began(string failover)

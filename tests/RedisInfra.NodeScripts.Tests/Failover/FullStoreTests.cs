@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A primary that has reached <c>maxmemory</c> can still be reconciled and demoted.</summary>
 public sealed class FullStoreTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task An_update_raises_the_limit_of_a_full_primary_that_refuses_subscriptions()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -18,7 +18,7 @@ public sealed class FullStoreTests
         await Eventually.Equal("OK", () => lab.Primary().Ask("SET", "key", "value"), story: lab.Logs);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_full_second_primary_is_demoted()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();

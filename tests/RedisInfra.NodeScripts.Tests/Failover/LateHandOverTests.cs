@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A hand-over that stalls or ends halfway erases no later primary's writes, and leaves a primary.</summary>
 public sealed class LateHandOverTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_role_command_is_lost_if_the_node_was_promoted_since_its_premise_was_checked()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -23,7 +23,7 @@ public sealed class LateHandOverTests
         Assert.Equal("master", node.Role);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("announce_primary")]
     [ThoroughData("announce_exchange")]
     [ThoroughData("finish_exchange")]
@@ -60,7 +60,7 @@ public sealed class LateHandOverTests
         Assert.Equal((true, "master", "later"), (AllName(lab, elected), elected.Role, elected.Ask("GET", "key")));
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(true)]
     [ThoroughData(false)]
     public async Task An_only_replica_that_was_announced_but_not_promoted_takes_the_role(bool primaryReturns)
@@ -77,7 +77,7 @@ public sealed class LateHandOverTests
         await Eventually.Equal(("master", "10"), () => (replica.Role, replica.Ask("DBSIZE")), story: lab.Logs);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_that_is_promoted_late_does_not_keep_the_role()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -91,7 +91,7 @@ public sealed class LateHandOverTests
         await Eventually.Equal(lab.First.Address, () => late.PrimaryAddress, story: lab.Logs);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_restarted_node_is_not_elected_in_its_first_sync_while_the_new_primary_stalls()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();

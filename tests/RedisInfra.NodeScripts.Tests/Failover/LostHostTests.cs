@@ -7,7 +7,7 @@ public sealed class LostHostTests
 {
     private const int Keys = 1000;
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(true)]
     [ThoroughData(false)]
     public async Task No_key_is_lost_when_the_primary_and_most_sentinels_crash(bool filesStay)
@@ -21,7 +21,7 @@ public sealed class LostHostTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task No_key_is_lost_when_one_node_of_each_shard_crashes()
     {
         using var lab = await Lab.Cluster().Up();

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The <c>promote</c> command, and a deployment whose primary Service follows the promoted node.</summary>
 public sealed class ManualFailoverTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Only_the_freshest_replica_of_a_lost_primary_is_promoted()
     {
         using var lab = await Lab.Manual().Up();
@@ -27,7 +27,7 @@ public sealed class ManualFailoverTests
         await Eventually.Equal(fresh.Address, () => lab.First.PrimaryAddress, story: lab.Logs);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_outdated_primary_leaves_the_promotion_to_the_operator_while_a_replica_is_unreachable()
     {
         using var lab = await Lab.Manual().WithPersistence("rdb").Up();
@@ -50,7 +50,7 @@ public sealed class ManualFailoverTests
         await Eventually.Equal((reachable.Address, "20"), () => (lab.First.PrimaryAddress, lab.First.Ask("DBSIZE")), story: lab.Logs);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task With_a_primary_Service_a_split_brain_is_resolved_in_favour_of_the_node_behind_the_Service()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();

@@ -11,7 +11,7 @@ public sealed class MixedReleaseTests
     /// <summary>The last release whose role commands did not check their premises.</summary>
     private const string WithoutPremises = "632c97d8";
 
-    [RedisTheory(Effort.Thorough, "git")]
+    [Theory, Runs(Tier.Thorough, Needs.Redis, "git")]
     [InlineData(WithoutElection, "sentinel", 0)]
     [InlineData(WithoutElection, "sentinel", 1)]
     [InlineData(WithoutElection, "cluster", 0)]

@@ -16,17 +16,17 @@ public sealed partial class ModelTests
     [GeneratedRegex(@"(?<=`)\w+(?=`)", RegexOptions.None, 10_000)]
     private static partial Regex ShellFunction { get; }
 
-    [RedisTheory(Effort.Thorough, "spin", "gcc")]
+    [Theory, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
     [InlineData("")]
     [InlineData("-DRIVAL")]
     [InlineData("-DRESTART")]
     [InlineData("-DALL_THREE")]
     public async Task Only_one_node_takes_writes(string switches) => AssertNoViolation(await SearchAsync(switches));
 
-    [RedisFact(Effort.Thorough, "spin", "gcc")]
+    [Fact, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
     public async Task A_late_hand_over_erases_no_write_and_leaves_a_primary() => AssertNoViolation(await SearchAsync("", Succession));
 
-    [RedisTheory(Effort.Thorough, "spin", "gcc")]
+    [Theory, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
     [InlineData("-DWITHOUT=attach_premise", LostWrite)]
     [InlineData("-DWITHOUT=same_connection", LostWrite)]
     [InlineData("-DWITHOUT=early_epoch", LostWrite)]
@@ -37,7 +37,7 @@ public sealed partial class ModelTests
     public async Task A_late_hand_over_needs_each_safeguard_and_can_still_finish(string switches, string violation) =>
         Assert.Contains(violation, await SearchAsync(switches, Succession), StringComparison.Ordinal);
 
-    [RedisTheory(Effort.Thorough, "spin", "gcc")]
+    [Theory, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
     [InlineData("-DRELEASE_96F5F0FB")]
     [InlineData("-DWITHOUT=vote_majority")]
     [InlineData("-DWITHOUT=giving_way")]
@@ -50,12 +50,12 @@ public sealed partial class ModelTests
     public async Task Two_nodes_take_writes_without_a_safeguard(string switches) =>
         Assert.Contains(TwoWriters, await SearchAsync(switches), StringComparison.Ordinal);
 
-    [RedisFact(Effort.Thorough, "spin", "gcc")]
+    [Fact, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
     public async Task A_sentinel_that_is_elected_late_can_still_replace_a_restarted_primary() =>
         Assert.Contains(TwoWriters, await SearchAsync("-DRESTART -DLATE_LEADER"), StringComparison.Ordinal);
 
     /// <summary>A model in which nothing happens would be safe too. These switches assert that the node never takes writes.</summary>
-    [RedisTheory(Effort.Thorough, "spin", "gcc")]
+    [Theory, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
     [InlineData("-DFIND_FAST_PROMOTION")]
     [InlineData("-DRESTART -DFIND_CONFIRMATION")]
     public async Task The_safeguards_let_a_node_take_writes(string switches) =>

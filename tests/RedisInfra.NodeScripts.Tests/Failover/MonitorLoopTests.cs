@@ -19,12 +19,12 @@ public sealed class MonitorLoopTests
 
     public static TheoryData<string> Shells => Functions.Shells;
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_healthy_cluster_node_sends_no_repair_command(string shell) =>
         Assert.Equal("", await RepairLinksAsync(shell, ""));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_node_with_a_new_id_replicates_from_the_primary_of_its_shard(string shell)
     {
@@ -35,7 +35,7 @@ public sealed class MonitorLoopTests
         Assert.DoesNotContain("REPLICATE", await RepairLinksAsync(shell, stranger + "first=$(echo \"$first\" | sed 's/ master/ master,fail/')\n"), StringComparison.Ordinal);
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_replica_of_a_demoted_primary_moves_to_the_new_one_and_does_not_take_over(string shell) => Assert.Equal(
         "asks 127.0.0.1:6379 CLUSTER REPLICATE bbbb000000000000000000000000000000000000",
@@ -52,7 +52,7 @@ public sealed class MonitorLoopTests
             ORDER=''; ! is_successor 10.0.0.1:6379
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_replica_with_a_steady_link_looks_for_its_shards_primary_twice_a_minute(string shell) => Assert.Equal(
         "2 4 8 16 32 62 92",
@@ -64,7 +64,7 @@ public sealed class MonitorLoopTests
             for second in $(seq 100); do watch_link slave up 0 100 steady; done
             """));
 
-    [RedisTheory(Effort.Everyday)]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("yes", "a", "no")] // it synchronized before the first sample
     [InlineData("yes", "none none", "restarted")]
     [InlineData("yes", "none a", "no")]
@@ -85,7 +85,7 @@ public sealed class MonitorLoopTests
             echo "$STALE"
             """));
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_chained_replica_moves_to_the_primary_long_after_its_link_has_changed()
     {
         using var lab = await Lab.Cluster().Up();
@@ -110,7 +110,7 @@ public sealed class MonitorLoopTests
         await Eventually.Equal(primary.Address, () => chained.PrimaryAddress, seconds: 90, story: lab.Logs);
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_failed_peer_gets_a_CLUSTER_MEET_at_its_new_address(string shell)
     {
@@ -119,13 +119,13 @@ public sealed class MonitorLoopTests
         Assert.Equal(met, await RepairLinksAsync(shell, "second='bbbb000000000000000000000000000000000000 10.0.0.2:6379@16379 master,fail - 0 1 2 disconnected'\n"));
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_replica_reconnects_to_its_primarys_new_address(string shell) => Assert.Equal(
         "log 10.0.0.11:6379\nasks 10.0.0.9:6379 CLUSTER REPLICATE aaaa000000000000000000000000000000000000",
         await RepairLinksAsync(shell, "first=$(echo \"$first\" | sed 's/10.0.0.1:/10.0.0.11:/')\n"));
 
-    [RedisTheory(Effort.Ci, "busybox")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_replica_is_promoted_if_one_zone_or_host_has_half_of_the_primaries(string shell)
     {
@@ -144,7 +144,7 @@ public sealed class MonitorLoopTests
         Assert.Equal("", await RepairLinksAsync(shell, hosts + "me=$me$NL$(echo \"$me\" | sed 's/^cccc/0000/; s/myself,//')\n"));
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Data_nodes_reload_a_renewed_certificate_and_sentinels_restart_one_at_a_time(string shell)
     {
@@ -162,7 +162,7 @@ public sealed class MonitorLoopTests
             await Functions.Run(shell, renewal + "NODE_KIND=sentinel\nfor SECONDS_NOW in 0 60 120; do load_renewed_certificate; done"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_planned_primary_fails_back_because_clients_use_its_address()
     {
         using var lab = Lab.Manual(nodes: 2);
@@ -176,7 +176,7 @@ public sealed class MonitorLoopTests
         Assert.Equal(20, lab.Count());
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_stopping_node_does_not_fail_back(string shell)
     {

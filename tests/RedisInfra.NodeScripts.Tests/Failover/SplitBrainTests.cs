@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A split brain is resolved, and the writes that only the demoted primary had are reported.</summary>
 public sealed class SplitBrainTests
 {
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(1)]
     [InlineData(0)] // the old one still has a replica, the new one none
     public async Task A_half_finished_failover_is_resolved_after_all_sentinels_lost_their_state(int leaderOfTheThird)
@@ -34,7 +34,7 @@ public sealed class SplitBrainTests
         await AssertResolved(lab, lab.Nodes[1], loser: lab.First);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Without_sentinels_the_primary_with_the_higher_offset_wins_a_split_brain()
     {
         using var lab = await Lab.Manual().Up();
@@ -50,7 +50,7 @@ public sealed class SplitBrainTests
         await AssertResolved(lab, lab.Nodes[1], loser: lab.First, leads: lab.First);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("promoted", "aof")]
     [ThoroughData("old", "aof")]
     [ThoroughData("old", "rdb")]

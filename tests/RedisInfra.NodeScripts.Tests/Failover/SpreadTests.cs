@@ -7,7 +7,7 @@ public sealed class SpreadTests
 {
     public static TheoryData<string> Shells => Functions.Shells;
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Zones_come_before_hosts_and_a_move_may_make_room_for_another(string shell) => Assert.Equal(
         "b/2=c/3=z\na/1=a/4=x\nnone\nnone",
@@ -19,7 +19,7 @@ public sealed class SpreadTests
             """));
 
     // Each argument of `settle` is a shard, as PRIMARY=REPLICA. Three shards can be spread unless they leave a zone unused.
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Every_layout_of_three_shards_in_three_zones_settles_with_a_primary_in_each_zone() => Assert.Equal("1000", await Functions.Run("sh", """
         settle() {
           for round in 1 2 3 4 5; do

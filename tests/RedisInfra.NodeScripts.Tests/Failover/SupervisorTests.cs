@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The loops beside a server keep running, with the installed scripts.</summary>
 public sealed class SupervisorTests
 {
-    [RedisTheory(Effort.Ci, "busybox")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, "busybox")]
     [InlineData("KILL", "sh")]
     [InlineData("STOP", "busybox ash")]
     [ThoroughData("STOP", "bash --posix")]
@@ -24,7 +24,7 @@ public sealed class SupervisorTests
         await Eventually.Equal(("OK", "100"), () => (primary.Ask("SET", "key", "1"), replica.Info("slave_priority")), story: lab.Logs);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_loop_takes_up_new_scripts_reports_a_lost_supervisor_and_ends_with_its_server()
     {
         using var lab = Lab.Standalone();

@@ -6,16 +6,16 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A stopping primary switches over to a replica without losing writes.</summary>
 public sealed class SwitchoverTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_switchover_loses_no_acknowledged_write_in_replication() => AssertSwitchoversLoseNoWrite("manual");
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public Task A_switchover_loses_no_acknowledged_write_with_sentinels() => AssertSwitchoversLoseNoWrite("sentinel");
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_switchover_loses_no_acknowledged_write_in_a_cluster() => AssertSwitchoversLoseNoWrite("cluster");
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_switchover_prefers_the_planned_first_node()
     {
         using var lab = await Lab.Manual().Up();
@@ -26,7 +26,7 @@ public sealed class SwitchoverTests
         Assert.Equal("master", lab.First.Role);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_switchover_succeeds_even_if_the_reply_to_FAILOVER_times_out()
     {
         using var lab = await Lab.Manual().Up();
@@ -38,7 +38,7 @@ public sealed class SwitchoverTests
         Assert.Single(lab.FirstShard, node => node.Role is "master");
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData("manual")]
     [InlineData("sentinel")]
     [ThoroughData("cluster")]
@@ -53,7 +53,7 @@ public sealed class SwitchoverTests
         Assert.Contains(lab.FirstShard, node => node.Role is "master");
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_replica_takes_over_although_its_connection_from_a_lost_host_is_still_listed()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -70,7 +70,7 @@ public sealed class SwitchoverTests
         Assert.Equal("master", replica.Role);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_loop_closes_only_the_dead_connection_of_a_replica_that_has_returned()
     {
         using var lab = await Lab.Manual().Up();
@@ -86,7 +86,7 @@ public sealed class SwitchoverTests
         await lab.WaitForReplication();
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_up_to_date_replica_is_promoted_whichever_Sentinel_would_choose()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -105,7 +105,7 @@ public sealed class SwitchoverTests
         Assert.Equal("slave", behind.Role);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_that_is_being_removed_is_not_promoted()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -121,7 +121,7 @@ public sealed class SwitchoverTests
         Assert.Equal("slave", dropped.Role);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_other_sentinels_learn_the_new_primary_if_one_dies_meanwhile()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -133,7 +133,7 @@ public sealed class SwitchoverTests
         Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(heir.Address, sentinel.NamedPrimary));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Sentinels_wait_for_a_restarting_primary_with_unreplicated_writes()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -153,7 +153,7 @@ public sealed class SwitchoverTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Without_a_replica_that_answers_a_primary_just_stops()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -163,7 +163,7 @@ public sealed class SwitchoverTests
         Assert.Null(lab.First.Ask("PING"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_node_that_still_waits_for_its_role_stops_too()
     {
         using var lab = Lab.Manual();
@@ -172,7 +172,7 @@ public sealed class SwitchoverTests
         Assert.True(exitCode == 0, output);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Sentinels_agree_after_back_to_back_switchovers()
     {
         using var lab = await Lab.Sentinel().Up();

@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A node's <c>min-replicas-to-write</c> follows its role, and a replaced primary replicates from the new primary.</summary>
 public sealed class WriteGuardTests
 {
-    [RedisTheory(Effort.Ci, "busybox")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, "busybox")]
     [InlineData("sh")]
     [InlineData("busybox ash")]
     public async Task A_promoted_node_accepts_writes_at_once_and_requires_a_replica_after_the_first_connects(string shell)
@@ -29,7 +29,7 @@ public sealed class WriteGuardTests
         await Eventually.Equal(true, () => lab.Nodes[1].Ask("SET", "key", "value")?.StartsWith("-NOREPLICAS", StringComparison.Ordinal) is true);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_node_that_starts_as_primary_refuses_writes_until_a_replica_connects()
     {
         using var lab = await Lab.Manual().Up();
@@ -41,7 +41,7 @@ public sealed class WriteGuardTests
         await Eventually.Equal("OK", () => lab.First.Ask("SET", "key", "value"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task An_unplanned_follower_does_not_stand_in_for_the_required_replica()
     {
         using var lab = await Lab.Manual().Up();
@@ -58,7 +58,7 @@ public sealed class WriteGuardTests
         await WaitForMinReplicas(lab.First, "1");
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_required_replica_count_changes_without_a_restart()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -77,7 +77,7 @@ public sealed class WriteGuardTests
         await WaitForMinReplicas(lab.Nodes[1], "1");
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_replaced_primary_that_resumes_demotes_itself_before_the_sentinels_do()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -98,7 +98,7 @@ public sealed class WriteGuardTests
         await WaitForMinReplicas(lab.Primary(), "1");
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_new_loop_demotes_a_second_primary_even_if_it_has_a_replica()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -111,7 +111,7 @@ public sealed class WriteGuardTests
         await Eventually.Equal((lab.First.Address, true), () => (second.PrimaryAddress, second.HasLogged("[demoted]")), story: lab.Logs);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_comes_back_takes_no_write_before_the_sentinels_have_seen_it()
     {
         using var lab = await Lab.Sentinel().WithoutFastFailover().Up();
@@ -128,7 +128,7 @@ public sealed class WriteGuardTests
         await WaitForMinReplicas(lab.Primary(), "1");
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_restarted_cluster_primary_refuses_writes_while_it_is_marked_as_failed()
     {
         using var lab = await Lab.Cluster().Up();
@@ -148,7 +148,7 @@ public sealed class WriteGuardTests
         await Eventually.Equal("OK", () => primary.Ask("SET", "{b}", "value"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_only_synchronized_replica_stops_after_a_new_one_has_synchronized()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();

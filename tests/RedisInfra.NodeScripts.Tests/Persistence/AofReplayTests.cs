@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A restart keeps transactions with commands that the user <c>default</c> may not run. <c>SafetyTests</c> has that for a whole deployment.</summary>
 public sealed class AofReplayTests
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_command_that_was_disabled_later_is_replayed_and_stays_disabled()
     {
         using var lab = await Lab.Standalone().Up();
@@ -23,7 +23,7 @@ public sealed class AofReplayTests
         Assert.StartsWith("-NOPERM", application.Send("HINCRBY", "h", "a", "1"), StringComparison.Ordinal);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_server_does_not_start_if_the_rewrite_fails() => Assert.Equal("refused", await Functions.RunInWorld("sh", RecordedReplies.DefaultServer, "files.sh", """
         new_aof; lines "dir $DATA_DIR" 'appendonly yes' >redis.conf
         # The server cannot create its next increment.

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Repeated crashes do not fill a node's volume.</summary>
 public sealed class CrashLeftoverTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_start_deletes_unfinished_files_and_keeps_all_others()
     {
         using var lab = await Lab.Standalone().Up();
@@ -29,7 +29,7 @@ public sealed class CrashLeftoverTests
         Assert.Equal(kept, files.Where(file => File.Exists(Path.Combine(lab.First.DataDirectory, file))));
     }
 
-    [RedisFact(Effort.Everyday)]
+    [Fact, Runs(Needs.Redis)]
     public async Task Only_the_latest_copy_with_an_incomplete_write_stays_beside_the_damaged_ones() => Assert.Equal(
         "damaged-1/dump.rdb damaged-3/dump.rdb damaged-5/dump.rdb",
         await Functions.RunInWorld("sh", RecordedReplies.DefaultServer, "files.sh", """

@@ -19,7 +19,7 @@ public sealed class DamageTests
 
     public static IEnumerable<object[]> Alone => from damage in s_aofDamage.Concat(s_snapshotDamage) where damage is not "cut log" select new object[] { damage };
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual", "cut manifest", true)]
     [InlineData("cluster", "zeroed log", false)]
     [ThoroughMemberData(nameof(WithPeers))]
@@ -39,7 +39,7 @@ public sealed class DamageTests
         Assert.Contains("beside damaged files", node.Ask("CONFIG", "GET", "proc-title-template"), StringComparison.Ordinal);
     }
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("zeroed log")]
     [InlineData("empty manifest")]
     [InlineData("garbage after the log")]
@@ -66,7 +66,7 @@ public sealed class DamageTests
             Assert.InRange(lab.Count(), 1, Keys - 1);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_server_that_crashes_three_times_at_startup_is_not_restarted_at_once()
     {
         using var lab = await Lab.Standalone().Up();
@@ -92,7 +92,7 @@ public sealed class DamageTests
         await Eventually.Equal(false, () => File.Exists(Path.Combine(lab.First.DataDirectory, "unserved")));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_standalone_node_starts_with_a_partial_last_write_in_its_AOF()
     {
         using var lab = await Lab.Standalone().Up();
@@ -104,7 +104,7 @@ public sealed class DamageTests
         Assert.Equal(Keys - 1, lab.Count());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_node_waits_for_an_unfinished_repair_of_its_files()
     {
         using var lab = await Lab.Standalone().Up();
@@ -120,7 +120,7 @@ public sealed class DamageTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("sentinel")]
     [ThoroughData("cluster")]
     public async Task The_server_checks_the_large_AOF_of_a_crashed_primary_and_leaves_damage_to_the_next_start(string failover)
@@ -146,7 +146,7 @@ public sealed class DamageTests
         Assert.Equal(Keys + 1, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_server_checks_the_large_snapshot_of_a_crashed_primary_and_leaves_damage_to_the_next_start()
     {
         using var lab = await Lab.Standalone().WithPersistence("rdb").Up();

@@ -18,7 +18,7 @@ public sealed class DataFileSelectionTests
         appears() { echo x >"$DATA_DIR/$1"; touch -d "2026-01-01 $2" "$DATA_DIR/$1"; }
         """;
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task An_emptied_incremental_AOF_is_damage_unless_the_manifest_omits_it(string shell) => Assert.Equal("appendonly.aof.1.incr.aof|whole", await Functions.Run(shell, Log + """
 
@@ -28,7 +28,7 @@ public sealed class DataFileSelectionTests
         [ -n "$(emptied_increments "$log")" ] || echo whole
         """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task The_snapshot_is_loaded_despite_a_newer_manifest_if_the_AOF_was_about_to_be_replaced(string shell) => Assert.Equal("aof\nrdb", await Functions.Run(shell, Log + """
 
@@ -39,7 +39,7 @@ public sealed class DataFileSelectionTests
         persistence_on_disk
         """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task The_AOF_base_is_still_readable_without_its_incremental_file(string shell) => Assert.Equal("file appendonly.aof.1.base.rdb seq 1 type b", await Functions.Run(shell, Log + """
 

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Data files from a newer server version, which the installed server cannot read.</summary>
 public sealed class FormatTests
 {
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("aof")]
     [InlineData("none")]
     public async Task A_primary_with_data_from_a_newer_version_waits_and_keeps_its_files(string mode)
@@ -24,7 +24,7 @@ public sealed class FormatTests
         Assert.Equal(mode is "none" ? 0 : 10, lab.Count());
     }
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("manual")]
     [InlineData("cluster")]
     public async Task A_replica_with_data_from_a_newer_version_resyncs_from_its_primary(string failover)

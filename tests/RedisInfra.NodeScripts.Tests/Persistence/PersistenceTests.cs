@@ -23,7 +23,7 @@ public sealed class PersistenceTests
         .Where(change => change[0] != change[1])
         .Select((change, index) => new[] { s_failovers[(index + index / 3) % 3], change[0], change[1] });
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("rdb", "aof")]
     [InlineData("both", "rdb")]
     [InlineData("none", "aof")]
@@ -40,7 +40,7 @@ public sealed class PersistenceTests
         await RestartAndAssertKeys(lab);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("none", "stop", true)]
     [ThoroughData("none", "stop", false)]
     [ThoroughData("manual", "stop", true)]
@@ -63,7 +63,7 @@ public sealed class PersistenceTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("rdb", "aof")]
     [InlineData("aof", "rdb")]
     [ThoroughMemberData(nameof(ChangesOfKeptData))]
@@ -77,7 +77,7 @@ public sealed class PersistenceTests
         AssertKeptAsPlanned(lab);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("rdb", "aof")]
     [InlineData("both", "rdb")]
     [InlineData("none", "aof")]
@@ -92,7 +92,7 @@ public sealed class PersistenceTests
         AssertKeptAsPlanned(lab);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("rdb", "aof")]
     [InlineData("aof", "rdb")]
     [ThoroughMemberData(nameof(Conversions))]
@@ -109,7 +109,7 @@ public sealed class PersistenceTests
         AssertKeptAsPlanned(lab);
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [MemberData(nameof(ChangesWithReplicas))]
     public async Task All_nodes_keep_their_data_through_a_persistence_change_whether_running_or_killed(string failover, string from, string to)
     {

@@ -7,7 +7,7 @@ public sealed class ResumeTests
 {
     private const int Keys = 300;
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual")]
     [ThoroughData("sentinel")]
     [ThoroughData("cluster")]
@@ -26,7 +26,7 @@ public sealed class ResumeTests
         Assert.Equal(fullSyncs, primary.Info("sync_full"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_resumes_as_a_replica_after_its_switchover()
     {
         using var lab = await Lab.Small("sentinel").WithPersistence("both").Up();
@@ -40,7 +40,7 @@ public sealed class ResumeTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("key-load-delay", "loading the snapshot")]
     [InlineData("rdb-key-save-delay", "append only file rewriting started")]
     public async Task A_kill_before_the_new_AOF_is_complete_keeps_the_data_of_the_stop(string delay, string step)
@@ -58,7 +58,7 @@ public sealed class ResumeTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_that_is_promoted_and_killed_before_its_new_AOF_is_complete_rolls_no_node_back()
     {
         using var lab = await Lab.Small("sentinel").WithPersistence("both").Up();

@@ -9,7 +9,7 @@ public sealed class TruncatedAofTests
     private const int WithinAWrite = 5;
     private const int BetweenTwoWrites = 0;
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual", "crash", WithinAWrite)]
     [ThoroughData("cluster", "run on", BetweenTwoWrites)]
     [ThoroughData("manual", "run on", BetweenTwoWrites)]
@@ -33,7 +33,7 @@ public sealed class TruncatedAofTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("manual")]
     [InlineData("sentinel")]
     public async Task The_restarted_replica_with_the_highest_offset_is_promoted_even_if_it_starts_last(string failover)
@@ -53,7 +53,7 @@ public sealed class TruncatedAofTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_keeps_its_truncated_AOF_if_its_replica_has_less()
     {
         using var lab = await Lab.Small("manual").Up();

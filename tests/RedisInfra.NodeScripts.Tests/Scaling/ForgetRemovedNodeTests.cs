@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Sentinels and cluster members forget a node that was removed from the plan, however it stopped.</summary>
 public sealed class ForgetRemovedNodeTests
 {
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Sentinels_that_leave_are_forgotten_even_by_one_that_answers_late()
     {
         using var lab = await Lab.Sentinel(sentinels: 5).Up();
@@ -18,7 +18,7 @@ public sealed class ForgetRemovedNodeTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Two_removed_sentinels_are_forgotten_even_if_one_is_down()
     {
         using var lab = await Lab.Sentinel(sentinels: 5).Up();
@@ -29,7 +29,7 @@ public sealed class ForgetRemovedNodeTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_reconcile_forgets_removed_nodes_that_were_killed_before_they_left()
     {
         using var lab = await Lab.Sentinel(nodes: 4, sentinels: 5).Up();
@@ -40,7 +40,7 @@ public sealed class ForgetRemovedNodeTests
         Assert.All(lab.Sentinels, sentinel => Assert.DoesNotContain("s_down", sentinel.Ask("SENTINEL", "SENTINELS", "mymaster") + sentinel.Ask("SENTINEL", "REPLICAS", "mymaster"), StringComparison.Ordinal));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("sentinel")]
     [InlineData("cluster")]
     public async Task A_removed_node_with_outdated_auth_settings_is_forgotten(string failover)

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A node refuses to leave the deployment while it has the only copy of its data.</summary>
 public sealed class LastCopyTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_node_refuses_to_leave_if_no_planned_node_has_data()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -18,7 +18,7 @@ public sealed class LastCopyTests
         Assert.Equal("300", holder.Ask("DBSIZE"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_refuses_to_leave_if_no_node_can_take_its_slots()
     {
         using var lab = await Lab.Cluster(shards: 4).Up();

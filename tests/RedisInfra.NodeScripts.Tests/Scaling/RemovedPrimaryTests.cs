@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A primary that was removed from the plan has the only copy of some data, and must switch over before it leaves.</summary>
 public sealed class RemovedPrimaryTests
 {
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(true)]
     [ThoroughData(false)]
     public async Task A_restarted_node_with_less_data_replicates_from_the_removed_primary(bool hasItsData)
@@ -31,7 +31,7 @@ public sealed class RemovedPrimaryTests
         Assert.Equal("slave", dropped.Role);
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task An_unresponsive_node_saves_and_keeps_its_data(string shell) => Assert.Equal("SAVE\nkeeps its data", await Functions.Run(shell, """
         DATA_DIR=/nowhere PERSISTENCE_MODE=none SAVES_ON_STOP=yes NODE_KIND=data

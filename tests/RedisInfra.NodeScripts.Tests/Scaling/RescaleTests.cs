@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Adding and removing nodes and shards without losing data.</summary>
 public sealed class RescaleTests
 {
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_cluster_grows_by_a_shard_and_shrinks_again_with_its_data()
     {
         using var lab = await Lab.Cluster().WithLongNodeTimeout().Up();
@@ -27,7 +27,7 @@ public sealed class RescaleTests
         AssertComplete(lab);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_shard_gets_its_share_of_slots_after_an_interrupted_rebalance()
     {
         using var lab = await Lab.Cluster(shards: 4).WithLongNodeTimeout().Up();
@@ -47,7 +47,7 @@ public sealed class RescaleTests
         AssertComplete(lab);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Nodes_that_leave_take_no_data_with_them()
     {
         using var lab = await Lab.Cluster(shards: 4).WithLongNodeTimeout().Up();
@@ -66,10 +66,10 @@ public sealed class RescaleTests
         AssertComplete(lab);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_removed_shard_migrates_its_keys_although_writes_require_a_replica() => DropAShard(_ => { });
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_removed_shard_migrates_its_keys_although_its_replica_is_dead() => DropAShard(removed => removed.Single(node => node.Role is "slave").Kill());
 
     private static async Task DropAShard(Action<IReadOnlyList<Node>> first)
@@ -85,7 +85,7 @@ public sealed class RescaleTests
         AssertComplete(lab);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Sentinels_forget_a_primary_that_leaves()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -94,13 +94,13 @@ public sealed class RescaleTests
         Assert.All(lab.Sentinels, sentinel => Assert.DoesNotContain(lab.First.Address, sentinel.Ask("SENTINEL", "REPLICAS", "mymaster"), StringComparison.Ordinal));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_dropped_primary_hands_over_to_a_planned_replica_without_loss() => DropThePrimary("manual");
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task Sentinel_replaces_a_removed_primary_without_loss() => DropThePrimary("sentinel");
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("manual")]
     [InlineData("sentinel")]
     public async Task A_removed_primary_that_rejects_every_password_is_replaced(string failover)

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A standalone node that gains replicas without a restart is monitored like any other primary (found by chaos seed 470005).</summary>
 public sealed class StandaloneGrowthTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_former_standalone_node_records_the_replication_offset_of_its_AOF()
     {
         using var lab = await Grown();
@@ -13,7 +13,7 @@ public sealed class StandaloneGrowthTests
         await Eventually.Equal(true, () => File.Exists(note) && File.ReadAllText(note).Contains(lab.Nodes[1].Info("master_replid")!, StringComparison.Ordinal), seconds: 30);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_former_standalone_node_remembers_a_manual_promotion()
     {
         using var lab = await Grown();
@@ -25,7 +25,7 @@ public sealed class StandaloneGrowthTests
         await Eventually.Equal(false, () => File.ReadAllText(Path.Combine(lab.First.DataDirectory, "redis.conf")).Contains("\nreplicaof ", StringComparison.Ordinal), seconds: 30);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_primary_accepts_writes_until_its_first_replicas_have_synchronized(bool restarts)

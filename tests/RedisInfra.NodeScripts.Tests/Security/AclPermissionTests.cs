@@ -36,7 +36,7 @@ public sealed class AclPermissionTests
         DisabledCommands = ["eval", "substr"],
     };
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Only_the_operator_has_admin_and_dangerous_commands_beyond_the_listed_exceptions()
     {
         using var lab = Lab.Standalone();
@@ -57,7 +57,7 @@ public sealed class AclPermissionTests
         Assert.Equal(calls.Select(c => c.Command), AclTestHelper.Allowed(server, calls, "operator"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Sentinels_refuse_everything_but_discovery_without_the_operators_password()
     {
         using var lab = Lab.Sentinel(nodes: 2, sentinels: 3);
@@ -83,7 +83,7 @@ public sealed class AclPermissionTests
         Assert.StartsWith("-NOAUTH", stranger.Send("SENTINEL", "MASTERS"), StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_library_evaluates_random_ACL_rules_as_the_server_does()
     {
         using var lab = await Lab.Standalone().Up();

@@ -7,7 +7,7 @@ public sealed class SecretsTests
 {
     private static readonly string[] s_passwords = ["default-password", "operator-password", "replication-password"];
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task No_password_shows_in_the_arguments_of_any_process()
     {
         using var lab = Lab.Sentinel();

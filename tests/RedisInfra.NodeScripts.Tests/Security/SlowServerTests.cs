@@ -20,13 +20,13 @@ public sealed class SlowServerTests
 
         """;
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task Form_restores_its_users(string shell) => Assert.Equal(
         "ACL SETUSER shop\n1\nlog 10.0.0.9:6379",
         await Functions.Run(shell, SlowServer + """restore_settings "$ME"; cat "$WORK/received"; echo "$REQUEST_TIMEOUT" """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task A_rotation_reaches_it(string shell) => Assert.Equal(
         "ACL SETUSER shop\nCONFIG SET masterauth",

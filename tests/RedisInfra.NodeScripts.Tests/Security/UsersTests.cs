@@ -10,7 +10,7 @@ public sealed class UsersTests
     private static readonly string[] s_stay = ["stays", "default", "operator", "replication"];
     private static readonly string[] s_go = ["gone", "replaced"];
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("apply")]
     [InlineData("secrets")]
     public async Task Users_are_added_changed_and_removed_without_disconnecting_other_users(string verb)
@@ -48,7 +48,7 @@ public sealed class UsersTests
         Assert.Equal("PONG", lab.Nodes[1].Connect("comes").Send("PING"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_rejected_ACL_user_is_reported_on_every_apply_and_the_server_keeps_running()
     {
         using var lab = Lab.Standalone();

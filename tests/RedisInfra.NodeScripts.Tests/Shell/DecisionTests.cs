@@ -14,7 +14,7 @@ public sealed class DecisionTests
 
     public static TheoryData<string> Shells => Functions.Shells;
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [InlineData("check_choices")]
     [InlineData("check_verdicts")]
     [InlineData("check_reports")]
@@ -25,7 +25,7 @@ public sealed class DecisionTests
             Assert.Equal("", await Functions.RunInWorld(shell, server, "failover.sh", table));
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_cluster_address_has_the_open_port_in_the_format_of_every_version(string shell) => Assert.Equal(
         "10.0.0.1:7\n10.0.0.1:7\n10.0.0.1:7\nname:7",
@@ -33,7 +33,7 @@ public sealed class DecisionTests
             printf '10.0.0.1:%s\n' 7@9 7@9,,tls-port=0,shard-id=a 0@9,,tls-port=7,shard-id=a 0@9,name,tls-port=7,shard-id=a | by_name
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_reply_of_the_shared_client_counts_only_between_the_marks_of_its_own_node(string shell)
     {
@@ -51,7 +51,7 @@ public sealed class DecisionTests
         Assert.Equal("again b:1 c:1 e:1\n#a\n\nx\n#d\nshared marked_queries a:1 d:1", output);
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task Form_inspects_less_often_until_something_changes(string shell) => Assert.Equal(
         "0.2 0.4 0.6 0.8 1.0 1.0 0.2 0.4 2.6",
@@ -69,7 +69,7 @@ public sealed class DecisionTests
             form
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_renewed_certificate_is_retried_until_the_server_accepts_it(string shell) => Assert.Equal(
         "restart\nlog [certificate-rejected]\nfailed\ntls-cert-file",
@@ -85,7 +85,7 @@ public sealed class DecisionTests
             reload_certificate; reload_certificate
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task No_node_is_promoted_while_a_removed_primary_can_still_switch_over(string shell) => Assert.Equal(
         "asked:\nunheard:\nwaits\npaused:\ngone:\na:1 leads\nlog dropped:1 [no-answer]",
@@ -102,7 +102,7 @@ public sealed class DecisionTests
             for state in asked unheard paused gone; do echo "$state:"; choose_primary_without_sentinels; done
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_primary_with_old_files_stops_waiting_for_a_dead_replica_but_never_for_a_busy_one(string shell) => Assert.Equal(
         "BUSY: waits waits waits\nCould not connect: primary primary primary\nlog a:1 [peer-overloaded]",
@@ -120,7 +120,7 @@ public sealed class DecisionTests
             done
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task An_outdated_primary_promotes_a_replica_only_if_every_peer_answers(string shell) => Assert.Equal(
         "without b:1:\nwith b:1:\npromotes a:1",
@@ -133,7 +133,7 @@ public sealed class DecisionTests
             echo 'with b:1:'; MISSING=''; decide_primary_that_lacks_data
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_replica_of_a_removed_node_takes_its_planned_role(string shell) => Assert.Equal(
         "primary\na:1",
@@ -143,7 +143,7 @@ public sealed class DecisionTests
             for FIRST in $ORDER; do last_role; done
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_container_leaves_the_deployment_only_if_it_was_removed_from_the_plan(string shell) => Assert.Equal(
         "stop\nstop\nleave",
@@ -155,7 +155,7 @@ public sealed class DecisionTests
             for ME in a:1 b:1 c:1; do how_to_stop; done
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_switchover_that_one_replica_refuses_is_offered_to_the_next(string shell) => Assert.Equal(
         "b:1 leads\nlog a:1 [switchover]\nlog b:1 [switchover]",
@@ -168,7 +168,7 @@ public sealed class DecisionTests
             switch_over
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_reconcile_without_progress_fails_and_reports_what_is_missing(string shell) => Assert.Equal(
         "failed at 60\nlog [no-progress]\nlog a:1",
@@ -183,7 +183,7 @@ public sealed class DecisionTests
             form || echo "failed at $clock"
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_primary_whose_switchover_fails_logs_that_and_stops(string shell) => Assert.Equal(
         $"stops\nlog {Codes.SwitchoverFailed}",
@@ -197,7 +197,7 @@ public sealed class DecisionTests
             stop
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task The_name_of_the_largest_key_is_remembered_but_never_passed_as_an_argument(string shell) => Assert.Equal(
         "private has 50\n b:1=80",
@@ -209,7 +209,7 @@ public sealed class DecisionTests
             echo "$INCOMING"
             """));
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_failure_of_the_cluster_manager_is_logged_with_its_error(string shell) => Assert.Equal(
         $"log a:1 {Codes.ClusterManagerFailed}",

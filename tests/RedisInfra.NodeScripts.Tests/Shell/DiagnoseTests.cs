@@ -14,7 +14,7 @@ public sealed class DiagnoseTests
     private const string ReplicaSynced = "1:M * Synchronization with replica 10.0.0.2:6379 succeeded";
     private const string DiskFull = "1:M # Error writing to the AOF file: No space left on device";
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [InlineData("[port-in-use]", "1:M # Warning: Could not create server TCP listening socket 127.0.0.1:6379: bind: Address already in use")]
     [InlineData("[rdb-version]", Ready, Connecting, "1:S # Can't handle RDB format version 12", Connecting)]
     [InlineData("[replication-auth]", Ready, Connecting, WrongPassword, Connecting)]

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The scripts understand the replies and messages of each real server. The cases are in <c>States/recorded.sh</c>.</summary>
 public sealed class ServerReplyTests
 {
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [InlineData("check_fields; check_messages")]
     [InlineData("rearrange_replies; check_fields")]
     public async Task Recorded_replies_are_understood_whatever_the_order_of_their_fields(string checks)
@@ -14,11 +14,11 @@ public sealed class ServerReplyTests
             Assert.Equal((server, ""), (server, await Functions.RunInWorld(shell, server, "recorded.sh", checks)));
     }
 
-    [RedisFact(Effort.Everyday, "openssl"), Isolated]
+    [Fact, Runs(Needs.Redis, "openssl", Needs.Isolation)]
     public async Task The_replies_of_the_installed_server_are_understood() => Assert.Equal("", await Functions.RunInWorld(
         "sh", RecordedReplies.DefaultServer, "recorded.sh", """sh "$REPLIES/../record.sh" "$WORK/new"; REPLIES=$WORK/new; check_fields; check_messages"""));
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task GNU_timeout_is_used_where_it_has_another_name() => Assert.Equal("GNU", await Functions.Run("sh", """
         gnutimeout() { echo GNU; }
         . "$SCRIPTS/lib.sh"

@@ -6,7 +6,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The scripts pass ShellCheck and run under BusyBox.</summary>
 public sealed class ShellTests
 {
-    [RedisFact(Effort.Ci, "shellcheck")]
+    [Fact, Runs(Tier.Ci, Needs.Redis, "shellcheck")]
     public async Task Shellcheck_finds_nothing()
     {
         var check = new ProcessStartInfo("shellcheck", ["-a", "-x", "-e", "SC2034,SC2153,SC3043", "node.sh", "diagnose.sh"])
@@ -21,13 +21,13 @@ public sealed class ShellTests
         Assert.True(process.ExitCode == 0, findings);
     }
 
-    [RedisFact(Effort.Thorough, "busybox")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "busybox")]
     public Task Busybox_runs_replication() => RunsIn("busybox ash", shell => Lab.Manual(shell: shell));
 
-    [RedisFact(Effort.Ci, "busybox")]
+    [Fact, Runs(Tier.Ci, Needs.Redis, "busybox")]
     public Task Busybox_runs_sentinels() => RunsIn("busybox ash", shell => Lab.Sentinel(shell: shell));
 
-    [RedisFact(Effort.Thorough, "busybox")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "busybox")]
     public Task Busybox_runs_a_cluster() => RunsIn("busybox ash", shell => Lab.Cluster(shell: shell));
 
     private static async Task RunsIn(string shell, Func<string, Lab> create)

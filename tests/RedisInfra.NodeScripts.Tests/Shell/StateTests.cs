@@ -17,7 +17,7 @@ public sealed partial class StateTests
     [GeneratedRegex(@"^\w+(?=\(\))", RegexOptions.Multiline, 10_000)]
     private static partial Regex Definition { get; }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(States))]
     public async Task Each_predicate_passes_its_test_under_every_shell(string state)
     {
@@ -25,7 +25,7 @@ public sealed partial class StateTests
             Assert.Equal((shell, ""), (shell, await Try(shell, state, server: server)));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [MemberData(nameof(States))]
     public async Task A_predicate_test_fails_for_a_constant_function(string state)
     {
@@ -33,7 +33,7 @@ public sealed partial class StateTests
         Assert.Contains($"{state} should hold", await Try("sh", state, $"{state}() {{ false; }}"), StringComparison.Ordinal);
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
     public async Task A_predicate_test_fails_if_the_predicate_changes_a_variable(string shell) =>
         Assert.Contains("link_is_up changed PEERS", await Try(shell, "link_is_up", "link_is_up() { PEERS=c:1; [ \"$1\" = master_link_status:up ]; }"), StringComparison.Ordinal);

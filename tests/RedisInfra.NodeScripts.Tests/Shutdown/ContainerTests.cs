@@ -7,7 +7,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A node that runs as a container's first process and is stopped by a signal.</summary>
 public sealed class ContainerTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_switches_over_before_its_container_exits()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -28,7 +28,7 @@ public sealed class ContainerTests
         Assert.Equal(("master", "20"), (lab.Nodes[1].Role, lab.Nodes[1].Ask("DBSIZE")));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_busy_node_saves_its_data_when_its_container_stops()
     {
         using var lab = await Lab.Standalone().WithPersistence("none").Up();
@@ -45,7 +45,7 @@ public sealed class ContainerTests
         Assert.Equal(300, lab.Count());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_snapshot_is_test_restored_in_a_separate_server()
     {
         using var lab = await Lab.Standalone().Up();

@@ -7,7 +7,7 @@ public sealed class FailedSaveTests
 {
     private const int Keys = 300;
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_AOF_stays_enabled_until_a_snapshot_has_succeeded()
     {
         using var lab = await Lab.Standalone().WithPersistence("aof").Up();
@@ -28,7 +28,7 @@ public sealed class FailedSaveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_server_that_cannot_save_is_not_stopped()
     {
         using var lab = await Lab.Standalone().WithPersistence("rdb").Up();
@@ -46,7 +46,7 @@ public sealed class FailedSaveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_replica_that_cannot_save_stops_because_its_primary_has_the_data()
     {
         using var lab = await Lab.Small("manual").WithPersistence("rdb").Up();
@@ -59,7 +59,7 @@ public sealed class FailedSaveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_cannot_save_hands_over()
     {
         using var lab = await Lab.Small("manual").WithPersistence("rdb").Up();
@@ -73,7 +73,7 @@ public sealed class FailedSaveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_node_reports_in_advance_that_stopping_would_lose_data()
     {
         using var lab = await Lab.Small("manual").WithPersistence("none").Up();
@@ -89,7 +89,7 @@ public sealed class FailedSaveTests
         Assert.False(File.Exists(snapshots[0])); // a leftover snapshot could later be loaded as current data
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task An_unresponsive_node_is_not_safe_to_stop()
     {
         using var lab = await Lab.Standalone().WithPersistence("none").Up();
@@ -99,7 +99,7 @@ public sealed class FailedSaveTests
         Assert.Contains("[no-answer]", output, StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_server_that_is_still_saving_is_allowed_to_finish()
     {
         using var lab = await Lab.Standalone().WithPersistence("rdb").Up();
@@ -115,7 +115,7 @@ public sealed class FailedSaveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_stop_waits_beyond_its_timeout_for_a_save_that_advances()
     {
         using var lab = await Lab.Standalone().WithPersistence("rdb").Up();

@@ -12,7 +12,7 @@ public sealed class UnresponsiveTests
 
     private static Dictionary<string, string> Impatient => new(StringComparer.Ordinal) { ["ANSWER_SECONDS"] = "0", ["KEEPS_DATA"] = "yes" };
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("none", "none", "full", "max number of clients ... [maxclients]")]
     [InlineData("none", "rdb", "busy", "BUSY ... [busy]")]
     [ThoroughData("manual", "none", "paused", "[no-answer]")]
@@ -39,7 +39,7 @@ public sealed class UnresponsiveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_paused_server_is_distinguished_from_a_running_and_a_dead_one()
     {
         using var lab = await Lab.Standalone().Up();
@@ -52,7 +52,7 @@ public sealed class UnresponsiveTests
         Assert.Equal("no", await AskAsync());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_change_waits_for_a_server_that_recovers()
     {
         using var lab = await Lab.Standalone().WithPersistence("none").Up();
@@ -60,7 +60,7 @@ public sealed class UnresponsiveTests
         Assert.Equal((0, ""), await lab.First.Run(["apply", ConfOf(lab.First)], new() { ["ANSWER_SECONDS"] = "60" }));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_server_that_is_out_of_memory_turns_its_aof_off_before_the_files_are_deleted()
     {
         using var lab = await Lab.Standalone().WithPersistence("aof").Up();
@@ -72,7 +72,7 @@ public sealed class UnresponsiveTests
         Assert.Equal("0", lab.First.Info("aof_enabled"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("manual")]
     [InlineData("cluster")]
     public async Task A_paused_replica_is_killed_because_its_primary_has_the_data(string failover)
@@ -87,7 +87,7 @@ public sealed class UnresponsiveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_server_that_rejects_the_password_saves_its_data_before_it_restarts()
     {
         using var lab = Lab.Standalone().WithPersistence("none");
@@ -103,7 +103,7 @@ public sealed class UnresponsiveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_full_server_can_be_destroyed_and_saves_when_its_container_stops()
     {
         using var lab = Lab.Standalone().WithPersistence("none");
@@ -123,7 +123,7 @@ public sealed class UnresponsiveTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("none")]
     [ThoroughData("sentinel")]
     [ThoroughData("cluster")]

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Nodes that restart at new addresses while the others remember the old ones.</summary>
 public sealed class AddressChangeTests
 {
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Nodes_recover_if_they_crash_again_before_the_sentinels_learn_their_new_addresses()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -34,7 +34,7 @@ public sealed class AddressChangeTests
         Assert.True(lab.Count() == 100, $"{lab.Count()} keys{lab.Logs()}");
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Nodes_that_all_replicate_from_a_dead_address_get_the_primary_that_the_sentinels_name()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
@@ -54,7 +54,7 @@ public sealed class AddressChangeTests
         Assert.True(lab.Count() == 100, $"{lab.Count()} keys{lab.Logs()}");
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData(false)]
     [InlineData(true)]
     public async Task Nodes_of_a_cluster_that_all_come_back_elsewhere_find_each_other(bool damaged)
@@ -76,7 +76,7 @@ public sealed class AddressChangeTests
         Assert.Equal(100, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Empty_cluster_primaries_find_their_replicas_at_new_addresses()
     {
         using var lab = await Lab.Cluster().Up();
@@ -101,7 +101,7 @@ public sealed class AddressChangeTests
         Assert.True(lab.Count() == 100, $"{lab.Count()} keys{lab.Logs()}");
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replaced_cluster_primary_accepts_no_write_even_if_all_peers_changed_their_addresses()
     {
         using var lab = await Lab.Cluster().Up();
@@ -125,7 +125,7 @@ public sealed class AddressChangeTests
         }, seconds: 60, lab.Logs);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_cluster_primary_marked_as_failed_serves_only_after_its_replica_is_promoted()
     {
         using var lab = await Lab.Cluster().Up();

@@ -5,34 +5,34 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A primary that restarts without its data must not empty its replicas.</summary>
 public sealed class EmptyGuardTests
 {
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_primary_that_lost_its_volume_resyncs_from_a_replica_in_replication() => AssertRejoinsAsReplica("manual", node => node.LoseEverything());
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_primary_that_lost_its_volume_resyncs_from_a_replica_with_sentinels() => AssertRejoinsAsReplica("sentinel", node => node.LoseEverything());
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_primary_that_lost_its_volume_resyncs_from_a_replica_in_a_cluster() => AssertRejoinsAsReplica("cluster", node => node.LoseEverything());
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_primary_restarted_without_a_dataset_resyncs_from_a_replica_in_replication() => AssertRejoinsAsReplica("manual", node => node.LoseDataset());
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_primary_restarted_without_a_dataset_resyncs_from_a_replica_with_sentinels() => AssertRejoinsAsReplica("sentinel", node => node.LoseDataset());
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_primary_restarted_without_a_dataset_resyncs_from_a_replica_in_a_cluster() => AssertRejoinsAsReplica("cluster", node => node.LoseDataset());
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task Replication_starts_empty_if_no_node_kept_data() => AssertStartsEmpty("manual");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_deployment_with_sentinels_starts_empty_if_no_node_kept_data() => AssertStartsEmpty("sentinel");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_cluster_starts_empty_if_no_node_kept_data() => AssertStartsEmpty("cluster");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_empty_primary_promotes_a_replica_that_the_sentinels_consider_ineligible()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -78,7 +78,7 @@ public sealed class EmptyGuardTests
     }
 
     /// <summary>The chaos program found this case with seed 480013.</summary>
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_empty_replica_is_not_promoted_while_the_only_node_with_data_is_frozen()
     {
         using var lab = await Lab.Sentinel().WithPersistence("none").Up();

@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The first start of each topology.</summary>
 public sealed class FirstStartTests
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_standalone_node_starts_as_a_ready_primary()
     {
         using var lab = await Lab.Standalone().Up();
@@ -13,7 +13,7 @@ public sealed class FirstStartTests
         Assert.Equal(0, (await lab.First.Run("ready")).ExitCode);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task In_replication_the_first_node_is_the_primary_and_the_others_replicate_from_it()
     {
         using var lab = await Lab.Manual().Up();
@@ -21,7 +21,7 @@ public sealed class FirstStartTests
         Assert.All(lab.Nodes[1..], node => Assert.Equal(lab.First.Address, node.PrimaryAddress));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task With_sentinels_all_of_them_know_the_first_node_its_replicas_and_each_other()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -31,7 +31,7 @@ public sealed class FirstStartTests
             Assert.Contains($"name=mymaster,status=ok,address={lab.First.Address},slaves=2,sentinels=3", sentinel.Ask("INFO", "sentinel"), StringComparison.Ordinal));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task New_sentinels_wait_for_a_primary_that_starts_slowly()
     {
         using var lab = Lab.Sentinel();
@@ -45,7 +45,7 @@ public sealed class FirstStartTests
         Assert.All(lab.Sentinels, node => Assert.True(node.HasLogged(Codes.Monitoring), lab.Logs()));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_cluster_has_each_shard_on_its_planned_nodes()
     {
         using var lab = await Lab.Cluster().Up();
@@ -57,7 +57,7 @@ public sealed class FirstStartTests
         Assert.Contains("0-5460", lab.Nodes[0].Ask("CLUSTER", "NODES")!.Split('\n').Single(line => line.Contains("myself", StringComparison.Ordinal)), StringComparison.Ordinal);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_deployment_without_passwords_bootstraps_and_switches_over()
     {
         using var lab = await Lab.Sentinel(auth: false).Up();
@@ -67,7 +67,7 @@ public sealed class FirstStartTests
         await lab.Form();
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Configuration_is_for_the_owner_only_also_when_Redis_and_Sentinel_rewrote_it()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -77,7 +77,7 @@ public sealed class FirstStartTests
         Assert.All(files, file => Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file)));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_replica_is_ready_once_it_has_synchronized_and_stays_so_without_its_primary()
     {
         using var lab = Lab.Manual(nodes: 2);

@@ -7,7 +7,7 @@ public sealed class IncompleteConfigurationTests
 {
     private const string FirstLine = "# Written by RedisInfra. Incomplete without its end line.\n";
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("conf/redis.conf")]
     [InlineData("conf/sentinel.conf")]
     [InlineData("conf/node.env")]
@@ -27,7 +27,7 @@ public sealed class IncompleteConfigurationTests
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_truncated_config_copy_is_restored_and_one_from_CONFIG_REWRITE_is_kept()
     {
         using var lab = Lab.Manual(nodes: 2);

@@ -7,7 +7,7 @@ public sealed class OutdatedFilesTests
 {
     private const int Keys = 300;
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("sentinel")]
     [ThoroughData("cluster")]
     [ThoroughData("manual")]
@@ -21,7 +21,7 @@ public sealed class OutdatedFilesTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("manual")]
     [InlineData("sentinel")]
     [InlineData("cluster")]
@@ -36,7 +36,7 @@ public sealed class OutdatedFilesTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(false, false)]
     [InlineData(true, false)]
     [InlineData(false, true)]
@@ -67,7 +67,7 @@ public sealed class OutdatedFilesTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_that_never_had_the_data_is_not_promoted()
     {
         using var lab = await Lab.Small("sentinel").Up();
@@ -86,7 +86,7 @@ public sealed class OutdatedFilesTests
         await Eventually.Equal("100", () => lab.Nodes[1].Info("slave_priority"));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true, Keys)]
     [InlineData(false, Keys / 2)]
     public async Task A_stale_replica_is_promoted_only_if_its_primary_does_not_come_back(bool comesBack, int kept)
@@ -105,7 +105,7 @@ public sealed class OutdatedFilesTests
         Assert.Equal(kept, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_crashed_primary_whose_snapshot_predates_its_first_replica_yields_to_that_replica()
     {
         using var lab = await Lab.Manual(nodes: 1).WithPersistence("rdb").Up();
@@ -121,7 +121,7 @@ public sealed class OutdatedFilesTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_with_a_truncated_AOF_keeps_its_data_if_its_replica_is_further_behind()
     {
         using var lab = await Lab.Small("manual").Up();

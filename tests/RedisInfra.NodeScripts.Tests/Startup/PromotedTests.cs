@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A promoted replica restarts as the primary, although Redis keeps <c>replicaof</c> in its file until CONFIG REWRITE.</summary>
 public sealed class PromotedTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_manually_promoted_replica_restarts_as_the_primary()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -21,7 +21,7 @@ public sealed class PromotedTests
         await Eventually.Equal(("master", "20"), () => (replica.Role, replica.Ask("DBSIZE")), story: lab.Logs);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_reconcile_promotes_the_planned_primary_again_because_clients_write_to_it()
     {
         using var lab = await Lab.Manual().Up();
@@ -36,7 +36,7 @@ public sealed class PromotedTests
         Assert.Equal(("master", 20), (lab.First.Role, lab.Count()));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_that_crashed_before_its_promotion_was_saved_restarts_as_the_primary()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();

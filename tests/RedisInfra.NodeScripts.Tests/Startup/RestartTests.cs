@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The role that a node takes after a stop or a crash.</summary>
 public sealed class RestartTests
 {
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_replica_starts_while_the_sentinels_name_no_primary_yet()
     {
         using var lab = await Lab.Sentinel().WithoutFastFailover().Up();
@@ -17,16 +17,16 @@ public sealed class RestartTests
         await Eventually.Equal("slave", () => replica.Role);
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task After_a_switchover_the_old_primary_comes_back_as_a_replica_in_replication() => StopAndStart("manual");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task After_a_switchover_the_old_primary_comes_back_as_a_replica_with_sentinels() => StopAndStart("sentinel");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task After_a_switchover_the_old_primary_comes_back_as_a_replica_in_a_cluster() => StopAndStart("cluster");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_crashed_primary_comes_back_as_a_replica_when_another_was_promoted_by_hand()
     {
         using var lab = await Lab.Manual().Up();
@@ -38,22 +38,22 @@ public sealed class RestartTests
         Assert.Equal(lab.First, lab.Primary()); // handed back, since clients write to it
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_crashed_primary_comes_back_as_a_replica_when_sentinels_promoted_another() => CrashAndStart("sentinel");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_crashed_primary_comes_back_as_a_replica_when_the_cluster_promoted_another() => CrashAndStart("cluster");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task All_nodes_crashed_at_once_return_with_one_primary_and_all_data_in_replication() => CrashEverybody("manual");
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task All_nodes_crashed_at_once_return_with_one_primary_and_all_data_with_sentinels() => CrashEverybody("sentinel");
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task All_nodes_crashed_at_once_return_with_one_primary_and_all_data_in_a_cluster() => CrashEverybody("cluster");
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Of_two_restarted_primaries_the_one_promoted_later_wins()
     {
         using var lab = await Lab.Manual(nodes: 2).Up();
@@ -70,7 +70,7 @@ public sealed class RestartTests
         Assert.Equal("newer", lab.First.Ask("GET", "key"));
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_restarted_primary_does_not_replicate_from_a_stale_former_primary_that_resumes()
     {
         using var lab = await Lab.Sentinel().WithoutFastFailover().Up();

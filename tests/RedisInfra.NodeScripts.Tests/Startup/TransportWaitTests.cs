@@ -18,7 +18,7 @@ public sealed class TransportWaitTests
 
     public static TheoryData<string> Shells => Functions.Shells;
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task A_changed_node_logs_the_peers_it_waits_for_and_starts_once_they_stop(string shell)
     {
@@ -30,7 +30,7 @@ public sealed class TransportWaitTests
         Assert.Equal(waited, await WaitAsync(shell, "echo \"$ORDER\" >\"$DATA_DIR/peers\"; ORDER='10.0.0.9:6380 10.0.0.1:6380'"));
     }
 
-    [RedisTheory(Effort.Everyday, "busybox")]
+    [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
     public async Task An_unchanged_node_starts_at_once_and_a_changed_one_after_three_rounds_without_old_peers(string shell)
     {

@@ -12,7 +12,7 @@ internal static partial class Functions
     /// Each shell with the recordings of another server, which covers all of both in three runs. In a plain run, only
     /// the shell and the server of the default image.
     /// </summary>
-    public static IEnumerable<(string Shell, string Server)> ShellsWithServers => Efforts.InCi || Efforts.Thorough
+    public static IEnumerable<(string Shell, string Server)> ShellsWithServers => TestRun.Includes(Tier.Ci)
         ? ((IEnumerable<string>)Shells).Zip(RecordedReplies.Servers)
         : [("sh", RecordedReplies.DefaultServer)];
 

@@ -7,7 +7,7 @@ using Pulumi.Utilities;
 namespace RedisInfra.Offline.Tests.Behaviour;
 
 /// <summary>The form in which a resource's inputs reach the mocks.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class WireFormTests
 {
     [Fact]

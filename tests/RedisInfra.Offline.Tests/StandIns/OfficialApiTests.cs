@@ -8,7 +8,7 @@ public sealed class OfficialApiTests
     public static TheoryData<string> Packages => [.. StandIn.Packages];
 
     // No source is searched for imports: a namespace is either complete, or it does not exist and importing it fails.
-    [OfficialApiTheory]
+    [Theory]
     [MemberData(nameof(Packages))]
     public void Each_namespace_that_can_be_imported_has_exactly_the_official_type_names(string package)
     {
@@ -23,20 +23,20 @@ public sealed class OfficialApiTests
     public void Each_type_is_in_the_list_of_official_names(string package) =>
         AssertHasExactly(package, File.ReadLines(Repository.Path($"offline/api/{package}.names")));
 
-    [OfficialApiTheory]
+    [Theory]
     [MemberData(nameof(Packages))]
     public void Each_listed_type_and_member_is_official(string package) => Assert.Empty(Official(package).Missing(Own(package)));
 
-    [OfficialApiTheory]
+    [Theory]
     [MemberData(nameof(Packages))]
     public void Each_listed_constructor_and_method_has_all_official_overloads(string package) =>
         Assert.Empty(Official(package).MissingOverloads(Own(package)));
 
     // ConformityTests compares the hand-written stand-in with this copy.
-    [OfficialApiTheory]
+    [Theory]
     [InlineData("Pulumi.txt")]
     public void The_listing_of_the_SDK_is_a_complete_copy(string file) => Assert.Equal(
-        File.ReadLines(Path.Combine(OfficialApiTheoryAttribute.Folder, file)), File.ReadLines(Repository.Path($"offline/api/{file}")));
+        File.ReadLines(Path.Combine(ListingsFolder(), file)), File.ReadLines(Repository.Path($"offline/api/{file}")));
 
     [Theory]
     [MemberData(nameof(Packages))]
@@ -76,7 +76,20 @@ public sealed class OfficialApiTests
     }
 
     private static ApiListing Official(string package) =>
-        ApiListing.Parse(File.ReadLines(Path.Combine(OfficialApiTheoryAttribute.Folder, $"{package}.txt")));
+        ApiListing.Parse(File.ReadLines(Path.Combine(ListingsFolder(), $"{package}.txt")));
 
     private static ApiListing Own(string package) => ApiListing.Parse(File.ReadLines(Repository.Path($"offline/api/{package}.txt")));
+
+    /// <summary>The listings are not part of the repository, so even CI skips the test without them.</summary>
+    private static string ListingsFolder()
+    {
+        const string Variable = "REDISINFRA_OFFICIAL_API";
+        var chosen = Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } path ? path : null;
+        var folder = Path.GetFullPath(chosen ?? "../shared/official-api", Repository.Path(""));
+        // A mistyped variable fails the test instead of skipping it.
+        Assert.True(
+            chosen is not null || Directory.Exists(folder),
+            $"{Requires.SkipMarker}the official API listings are not in {folder}; set {Variable} to their directory");
+        return folder;
+    }
 }

@@ -1,7 +1,7 @@
 namespace RedisInfra.Operations.Tests;
 
 /// <summary>How the Kubernetes client reads kubeconfigs and reports failures, against a stub API server.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class KubernetesClusterTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("redisinfra-kubeconfig-").FullName;

@@ -36,8 +36,7 @@ public sealed class RollingRestartTests
         Assert.Contains(Full, failure.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    [NeedsLinux("it uses shell commands or Unix files")]
+    [Fact, Runs(Needs.Linux)]
     public async Task An_interrupted_restart_names_the_node_and_the_command_that_starts_it()
     {
         using var stop = new CancellationTokenSource();

@@ -51,8 +51,7 @@ public sealed class RenameTests : IDisposable
         Assert.Equal("owned-by-other-project", (await _rig.Check(_rig.Plan())).Errors.Single().Code);
     }
 
-    [Fact]
-    [NeedsLinux("it uses the local platform")]
+    [Fact, Runs(Needs.Linux)] // it uses the local platform
     public void A_command_notices_that_the_folder_of_a_users_own_program_was_moved()
     {
         var next = Plan("cache", port: 6379);

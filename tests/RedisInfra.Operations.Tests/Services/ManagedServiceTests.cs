@@ -6,7 +6,7 @@ using StackExchange.Redis;
 namespace RedisInfra.Operations.Tests;
 
 /// <summary>Status, import, backup and restore work through the endpoint of a managed service.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class ManagedServiceTests : IDisposable
 {
     private const int KeyCount = 108;
@@ -19,7 +19,7 @@ public sealed class ManagedServiceTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(ServiceKind.Cache, ServiceKind.Managed)]
     [InlineData(ServiceKind.ClusteredCache, ServiceKind.ClusteredManaged)]
     [InlineData(ServiceKind.Managed, ServiceKind.Cache)]
@@ -53,7 +53,7 @@ public sealed class ManagedServiceTests : IDisposable
         Assert.False(await target.Keys.KeyExistsAsync("stale"));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_live_migration_copies_the_writes_that_follow_the_first_copy()
     {
         await using var source = await LocalService.StartAsync(ServiceKind.ClusteredCache);
@@ -69,7 +69,7 @@ public sealed class ManagedServiceTests : IDisposable
         Assert.Equal(await ReadAsync(source.Keys), await ReadAsync(target.Keys));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_server_loads_a_services_backup_as_its_own_file()
     {
         await using var source = await LocalService.StartAsync(ServiceKind.Managed);
@@ -84,7 +84,7 @@ public sealed class ManagedServiceTests : IDisposable
         Assert.Equal(1, (int)await loaded.Keys.ExecuteAsync("FCALL", "one", 0));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Data_that_a_service_cannot_take_is_refused_before_any_change()
     {
         await using var source = await LocalService.StartAsync(ServiceKind.Cache);
@@ -103,7 +103,7 @@ public sealed class ManagedServiceTests : IDisposable
         Assert.True(await target.Keys.KeyExistsAsync("kept"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task An_Entra_identity_needs_a_policy_that_allows_all_commands()
     {
         await using var service = await LocalService.StartAsync(
@@ -122,7 +122,7 @@ public sealed class ManagedServiceTests : IDisposable
         MessageAssert.Contains("Data Owner ... [identity-not-permitted]", Assert.Single((await StatusAsync(As("contributor"))).Problems));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Status_reports_what_it_can_read_and_names_what_it_cannot()
     {
         await using var service = await LocalService.StartAsync(ServiceKind.Managed);

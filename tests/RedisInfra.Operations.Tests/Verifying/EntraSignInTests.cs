@@ -18,8 +18,7 @@ public sealed class EntraSignInTests
 
     private static readonly string s_token = TokenOf($$"""{"aud":"redis","oid":"{{Identity}}"}""");
 
-    [RedisFact]
-    [Isolated]
+    [Fact, Runs(Needs.Redis, Needs.Isolation)]
     public async Task A_service_without_keys_is_verified_with_a_token_that_the_report_does_not_show()
     {
         var port = FreePort();

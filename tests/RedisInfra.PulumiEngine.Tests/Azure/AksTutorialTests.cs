@@ -3,12 +3,12 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The updates of the Azure tutorial under the real engine. Azure and Kubernetes are doubles, so no image is pushed and no backup is taken.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class AksTutorialTests
 {
     private static readonly string s_tutorial = Repository.Read("docs/tutorials/production-on-azure.md").Split("```yaml\n")[1].Split("```")[0];
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task Two_updates_of_an_empty_subscription_schedule_backups_without_a_key()
     {
         Assert.EndsWith(s_tutorial, Repository.Read("templates/redisinfra/aks/Pulumi.prod.yaml"), StringComparison.Ordinal);
@@ -43,7 +43,7 @@ public sealed class AksTutorialTests
         Assert.Equal((true, true, false), (Exists(stack, "StorageAccount"), Exists(stack, "BlobContainer"), Exists(stack, "ManagedCluster")));
     }
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task Backups_are_added_to_a_deployed_stack_and_found_again_after_a_destroy()
     {
         var shipped = Repository.Read("Pulumi.prod.yaml").Replace("    events:", "    # events:", StringComparison.Ordinal);
@@ -66,7 +66,7 @@ public sealed class AksTutorialTests
         Assert.Equal(backups.ToJsonString(), (await stack.Outputs())["backups"]!.ToJsonString());
     }
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task An_image_that_cannot_be_pulled_fails_even_the_first_update()
     {
         using var cluster = new FakeApiServer { PullFailure = "ErrImagePull" };
@@ -78,7 +78,7 @@ public sealed class AksTutorialTests
         await stack.Up("--skip-preview");
     }
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task The_preview_warns_of_a_Kubernetes_that_gives_pods_no_zone()
     {
         using var cluster = new FakeApiServer();

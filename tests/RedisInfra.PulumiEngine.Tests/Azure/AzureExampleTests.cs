@@ -3,10 +3,10 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The Azure example under the real engine. The provider is a double, whose preview knows none of the values that the example passes to Redis.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class AzureExampleTests
 {
-    [PulumiFact(NeedsBridge = true)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public async Task The_first_preview_lists_every_resource_and_one_update_creates_them()
     {
         await using var stack = await PulumiStack.Init("config:\n  redisinfra:example: azure", program: PulumiStack.BuildOf("examples/composition"));

@@ -1,7 +1,7 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>An Azure cache behind a private endpoint, under the real engine. The provider is a double, and a real server with TLS plays the cache.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class PrivateEndpointTests
 {
     private const string StackFile = """
@@ -26,7 +26,7 @@ public sealed class PrivateEndpointTests
 
     private static string Sample => PulumiStack.BuildOf("tests/RedisInfra.PulumiSample");
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task The_application_and_the_drill_wait_for_the_DNS_resources_and_for_the_name()
     {
         await using var stack = await PulumiStack.Init(Component, program: Sample);
@@ -52,17 +52,17 @@ public sealed class PrivateEndpointTests
         MessageAssert.Contains("cache.platform.name ... [service-replacement]", (await stack.Fails("preview")).Output);
     }
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public Task A_stack_that_could_not_be_verified_gets_its_drills_in_the_next_update() => AssertDrillsFollowAsync(StackFile, program: null);
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public Task A_component_that_could_not_be_verified_gets_its_drills_in_the_next_update() =>
         AssertDrillsFollowAsync($"{Component}\n  redisinfra:application: false", Sample);
 
-    [PulumiFact(Effort.Thorough, "git", NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
     public Task An_upgrade_does_not_repeat_the_drills_of_a_stack() => AssertUpgradeRebootsNothingAsync(isComponent: false);
 
-    [PulumiFact(Effort.Thorough, "git", NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
     public Task An_upgrade_does_not_repeat_the_drills_of_a_component() => AssertUpgradeRebootsNothingAsync(isComponent: true);
 
     private static async Task AssertUpgradeRebootsNothingAsync(bool isComponent)

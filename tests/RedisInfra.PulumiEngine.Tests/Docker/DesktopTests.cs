@@ -4,13 +4,12 @@ using StackExchange.Redis;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Both engines on a daemon whose container addresses are unreachable, and which only <c>docker context</c> selects.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class DesktopTests
 {
     private const int Keys = 20;
 
-    [PulumiFact(Effort.Thorough, "dockerd")]
-    [TimingSensitive]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "dockerd", Needs.QuietMachine)]
     public async Task The_dev_stack_is_deployed_verified_and_drilled_without_edits()
     {
         await using var daemon = await StartDaemonAsync();
@@ -30,7 +29,7 @@ public sealed class DesktopTests
         await project.Succeeds("backup", "--to", "backups");
     }
 
-    [PulumiFact(Effort.Thorough, "dockerd")]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "dockerd")]
     public async Task The_embedded_engine_scales_repairs_moves_and_destroys()
     {
         await using var daemon = await StartDaemonAsync();
@@ -43,7 +42,7 @@ public sealed class DesktopTests
         Assert.Empty(daemon.Docker("ps", "--all", "--quiet"));
     }
 
-    [PulumiFact(Effort.Thorough, "dockerd")]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "dockerd")]
     public async Task Pulumi_follows_the_context_and_scales_repairs_moves_and_destroys()
     {
         await using var daemon = await StartDaemonAsync();

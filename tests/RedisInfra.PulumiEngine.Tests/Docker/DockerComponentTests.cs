@@ -8,7 +8,7 @@ namespace RedisInfra.PulumiEngine.Tests;
 /// <summary>A user's own program on Docker, whose image is a secret output.</summary>
 public sealed class DockerComponentTests
 {
-    [PulumiFact(Effort.Thorough, "docker")]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "docker")]
     public async Task The_record_has_no_hash_of_the_secret_and_a_new_parent_is_refused()
     {
         string[] docker = ["platform: docker", $"image: {TestImage.Name}"];

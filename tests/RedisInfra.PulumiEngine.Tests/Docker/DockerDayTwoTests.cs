@@ -3,10 +3,10 @@ using RedisInfra.Docker.Tests;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The day-two commands work on containers that <c>pulumi up</c> deployed.</summary>
-[Independent]
+[Runs(InParallel = true)]
 public sealed class DockerDayTwoTests
 {
-    [PulumiFact(Effort.Thorough, "docker")]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "docker")]
     public async Task The_commands_work_and_the_next_update_has_no_changes()
     {
         await using var cache = await DockerCache.Init(DockerCache.StackFile("{ kind: replication, replicas: 1 }"));

@@ -3,14 +3,14 @@ using RedisInfra.Docker.Tests;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Changes, crashes and interruptions of Docker deployments under the Pulumi engine.</summary>
-[Independent]
+[Runs(InParallel = true)]
 public sealed class DockerUpdateTests
 {
     private const string Standalone = "{ kind: standalone }";
     private const string Node = "cache-node-0";
     private const string Refusal = "[owned-by-other-engine]";
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Replicas_and_sentinels_scale_in_with_one_update_and_failed_nodes_return()
     {
         await using var cache = await DockerCache.Init(DockerCache.StackFile("{ kind: sentinel, replicas: 2, sentinels: 5 }"));
@@ -34,7 +34,7 @@ public sealed class DockerUpdateTests
         Assert.Empty(cache.Leftovers());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task The_primary_is_replaced_only_after_its_replicas_long_sync()
     {
         var file = DockerCache.StackFile("{ kind: replication, replicas: 1 }", SlowSync.Persistence);
@@ -48,7 +48,7 @@ public sealed class DockerUpdateTests
         await cache.Stack.Up("--expect-no-changes");
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task An_emptied_acl_file_is_uploaded_again()
     {
         await using var cache = await DockerCache.Init(DockerCache.StackFile(Standalone));
@@ -63,7 +63,7 @@ public sealed class DockerUpdateTests
         await cache.Stack.Up("--expect-no-changes");
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Shards_scale_in_with_one_update()
     {
         await using var cache = await DockerCache.Init(DockerCache.StackFile("{ kind: cluster, shards: 4, replicasPerShard: 0 }"));
@@ -74,7 +74,7 @@ public sealed class DockerUpdateTests
         Assert.Equal(3, cache.Running().Length);
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Replacing_resources_keeps_the_data_and_destroy_succeeds_when_everything_is_gone()
     {
         await using var cache = await DockerCache.Init(DockerCache.StackFile(Standalone, "persistence: { mode: none }"));
@@ -93,7 +93,7 @@ public sealed class DockerUpdateTests
         Assert.Empty(cache.Leftovers());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_reverted_change_leaves_a_node_that_returns_after_a_crash_or_its_removal()
     {
         var original = DockerCache.StackFile(Standalone);
@@ -117,7 +117,7 @@ public sealed class DockerUpdateTests
         await cache.AssertHasAllKeys();
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_reverted_skip_of_a_ca_generation_leaves_trusted_certificates()
     {
         static string Rotation(int number) => DockerCache.StackFile(Standalone, $"tls: {{ enabled: true, rotation: {number} }}");
@@ -133,7 +133,7 @@ public sealed class DockerUpdateTests
         await cache.Change(Rotation(0));
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task Destroy_leaves_nothing_after_an_interrupted_create()
     {
         await using var cache = await DockerCache.Init(DockerCache.StackFile("{ kind: replication, replicas: 1 }"));
@@ -148,7 +148,7 @@ public sealed class DockerUpdateTests
         Assert.Empty(cache.Leftovers());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Each_engine_refuses_the_nodes_of_the_other()
     {
         var file = DockerCache.StackFile(Standalone);

@@ -4,12 +4,12 @@ using static RedisInfra.PulumiEngine.Tests.SampleProgram;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>A user's own program with <c>new Redis(...)</c> gets the guards and the verification.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class BareComponentTests
 {
     private const string Node = "cache-node-0";
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_component_is_guarded_and_verified_with_only_its_record_or_its_files()
     {
         await using var stack = await Sample(Config());
@@ -49,7 +49,7 @@ public sealed class BareComponentTests
         await stack.Succeeds("preview");
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Deleted_node_directories_fail_the_update_until_the_loss_is_accepted()
     {
         await using var stack = await Sample(Config());
@@ -65,7 +65,7 @@ public sealed class BareComponentTests
         await stack.Up("--skip-preview");
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task A_production_deployment_is_deleted_only_after_its_protection_is_lifted()
     {
         string[] production = ["production: true", "topology: replication", "verify: false", "protect: false"];
@@ -87,7 +87,7 @@ public sealed class BareComponentTests
         Assert.False(Directory.Exists(stack.Project.DeploymentPath("cache", Node)));
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_changed_directory_is_refused_and_destroy_removes_the_pointer_to_it()
     {
         await using var stack = await Sample(Config("directory: first"));
@@ -102,7 +102,7 @@ public sealed class BareComponentTests
         await stack.Succeeds("preview");
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Drills_run_once_after_a_change_and_not_at_all_without_verification()
     {
         await using var stack = await Sample(Config("drill: true", "verify: false"));
@@ -119,7 +119,7 @@ public sealed class BareComponentTests
         Assert.Equal(2, StartCount());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Advice_is_printed_only_on_request()
     {
         const string Advice = "cache.platform.verificationImage: ";

@@ -1,10 +1,10 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Both engines describe a change in the same way. The guard tests compare further changes on their own deployments.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class ChangeImpactTests
 {
-    [PulumiTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Pulumi)]
     [InlineData(EngineStack.Pulumi)]
     [InlineData(EngineStack.Embedded)]
     public async Task Both_engines_predict_the_same_for_sentinels(string engine)

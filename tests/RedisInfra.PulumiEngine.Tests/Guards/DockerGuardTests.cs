@@ -5,10 +5,10 @@ using RedisInfra.Topology;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The guards that need Docker give the same verdict and code under both engines.</summary>
-[Independent]
+[Runs(InParallel = true)]
 public sealed class DockerGuardTests
 {
-    [PulumiTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Pulumi)]
     [InlineData(EngineStack.Pulumi, 11310)]
     [ThoroughData(EngineStack.Embedded, 11410)]
     public async Task Both_engines_give_the_same_verdicts(string engine, int port)

@@ -4,7 +4,7 @@ using static RedisInfra.PulumiEngine.Tests.SampleProgram;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Saved plans, <c>--target</c>, and a process that outlives its update.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class EngineOptionTests
 {
     private const string Replication = "{ kind: replication, replicas: 1 }";
@@ -21,14 +21,14 @@ public sealed class EngineOptionTests
         (Config("databases: 32", "tls: true", "topology: replication"), LocalCache.StackFile(Replication, Databases, "tls: { enabled: true }")),
     ];
 
-    [PulumiTheory]
+    [Theory, Runs(Tier.Ci, Needs.Pulumi)]
     [InlineData(true)]
     [ThoroughData(false)]
     public async Task A_saved_plan_holds_and_no_password_is_printed(bool isComponent)
     {
         await using var stack = await PulumiStack.Init("", program: isComponent ? Assembly : null);
         var printed = "";
-        foreach (var (component, stackFile) in Efforts.Thorough ? s_changes : s_changes[..1])
+        foreach (var (component, stackFile) in TestRun.Includes(Tier.Thorough) ? s_changes : s_changes[..1])
         {
             stack.WriteStack(isComponent ? component : stackFile);
             printed += await stack.UpWithPlan() + await File.ReadAllTextAsync(Path.Combine(stack.Project.Root, "plan.json"));
@@ -40,13 +40,13 @@ public sealed class EngineOptionTests
         Assert.All(passwords, password => Assert.DoesNotContain(password, printed, StringComparison.Ordinal));
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public Task An_unrelated_resource_can_be_targeted_before_a_local_component_exists() => AssertOnlyTargetIsCreated(Config("tls: true"));
 
-    [PulumiFact(NeedsBridge = true)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public Task An_unrelated_resource_can_be_targeted_before_an_Azure_component_exists() => AssertOnlyTargetIsCreated("config:\n  redisinfra:scenario: azure");
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task The_lock_ends_with_an_update_that_succeeds_fails_or_is_refused()
     {
         await using var stack = await Sample("");
@@ -62,7 +62,7 @@ public sealed class EngineOptionTests
     }
 
     // An update that targets nothing stands in for `--run-program`, which the test engine lacks. Both leave every resource as it is.
-    [PulumiTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Pulumi)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_broken_deployment_does_not_fail_a_program_that_runs_for_a_destroy(bool isComponent)

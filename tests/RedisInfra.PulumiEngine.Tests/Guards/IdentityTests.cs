@@ -3,10 +3,10 @@ using static RedisInfra.PulumiEngine.Tests.SampleProgram;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Under Pulumi, an alias, a stack rename and a second checkout never reach the wrong data.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class IdentityTests
 {
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_refused_name_parent_or_checkout_leaves_a_component_that_the_old_program_updates()
     {
         const string Protected = "protect: true";
@@ -27,7 +27,7 @@ public sealed class IdentityTests
         Assert.Equal(servers, stack.Project.ServerIds());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_refusal_reaches_a_blocked_program_and_can_be_reverted_under_a_protected_parent()
     {
         string[] inherited = ["parent: Team", "protectParent: true"];
@@ -43,7 +43,7 @@ public sealed class IdentityTests
         Assert.Single(stack.Project.ServerIds());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_stack_file_is_refused_after_a_stack_rename_and_in_a_second_checkout()
     {
         await using var cache = await LocalCache.Deploy(LocalStacks.Standalone);

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The guards of <c>local</c> give the same verdict and code under both engines, for a stack file and for a component. <c>UnsafeChangeTests</c> has the table for all platforms.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class LocalGuardTests
 {
     private const string Node = "cache-node-0";
@@ -14,7 +14,7 @@ public sealed class LocalGuardTests
 
     private static readonly string s_deployed = Stack();
 
-    [PulumiTheory]
+    [Theory, Runs(Tier.Ci, Needs.Pulumi)]
     [InlineData(EngineStack.Pulumi)]
     [InlineData(EngineStack.Embedded)]
     [ThoroughData(EngineStack.Components)]
@@ -63,7 +63,7 @@ public sealed class LocalGuardTests
         AssertHoldsNoSecret(await File.ReadAllTextAsync(recordFile), stack.Project);
     }
 
-    [PulumiTheory(Effort.Thorough, "prometheus-redis-exporter")]
+    [Theory, Runs(Tier.Thorough, Needs.Pulumi, "prometheus-redis-exporter")]
     [InlineData(EngineStack.Pulumi)]
     [InlineData(EngineStack.OfStack)]
     [InlineData(EngineStack.Components)]
@@ -92,7 +92,7 @@ public sealed class LocalGuardTests
         Assert.Equal("paid", await stack.Project.RedisCli(Node, "cache", "GET", "order"));
     }
 
-    [PulumiTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Pulumi)]
     [InlineData(EngineStack.Pulumi)]
     [ThoroughData(EngineStack.Embedded)]
     public async Task Lost_keys_and_a_removal_need_the_consent_that_the_error_prints(string engine)
@@ -133,7 +133,7 @@ public sealed class LocalGuardTests
         Assert.False(Directory.Exists(stack.Project.DeploymentPath("other", "")));
     }
 
-    [PulumiTheory(Effort.Thorough, "prometheus-redis-exporter")]
+    [Theory, Runs(Tier.Thorough, Needs.Pulumi, "prometheus-redis-exporter")]
     [InlineData(EngineStack.Pulumi)]
     [InlineData(EngineStack.Embedded)]
     public async Task Both_engines_guard_drills_in_production_and_recover_from_a_killed_one(string engine)

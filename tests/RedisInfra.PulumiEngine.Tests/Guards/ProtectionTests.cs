@@ -3,12 +3,12 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Pulumi's protection under the real engine. Azure and Kubernetes are doubles.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class ProtectionTests
 {
     private const string NoDefaultProviders = "\n  pulumi:disable-default-providers: ['*']";
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task A_refused_removal_of_components_deletes_nothing()
     {
         using var cluster = new FakeApiServer();
@@ -17,7 +17,7 @@ public sealed class ProtectionTests
 
         stack.WriteStack(Config());
         await AssertDeletesNothingAsync(stack, "up");
-        if (!Efforts.Thorough)
+        if (!TestRun.Includes(Tier.Thorough))
             return;
 
         stack.WriteStack(Config("azure: true", "kubernetes: true", "protect: false"));
@@ -25,13 +25,13 @@ public sealed class ProtectionTests
         await stack.Destroy();
     }
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public Task A_refused_destroy_of_an_Azure_stack_deletes_nothing() => AssertDestroyIsRefusedAsync("Pulumi.azure.yaml");
 
-    [PulumiFact(Effort.Thorough, NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public Task A_refused_destroy_of_an_AKS_stack_deletes_nothing() => AssertDestroyIsRefusedAsync("templates/redisinfra/aks/Pulumi.prod.yaml");
 
-    [PulumiFact(NeedsBridge = true)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public async Task An_Azure_program_without_default_providers_needs_no_random_provider()
     {
         await using var stack = await InitAsync(Config("azure: true") + NoDefaultProviders, SampleProgram.Assembly);
@@ -39,10 +39,10 @@ public sealed class ProtectionTests
         await stack.Succeeds("preview");
     }
 
-    [PulumiFact(Effort.Thorough, "git", NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
     public Task A_protected_ready_marker_that_was_a_provider_does_not_block_the_upgrade() => AssertUpdatesUnchangedAsync("96f5f0fb", NoDefaultProviders);
 
-    [PulumiFact(Effort.Thorough, "git", NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
     public Task A_protected_ready_marker_that_was_a_random_id_does_not_block_the_upgrade() => AssertUpdatesUnchangedAsync("632c97d8", providers: "");
 
     private static async Task AssertDestroyIsRefusedAsync(string file)

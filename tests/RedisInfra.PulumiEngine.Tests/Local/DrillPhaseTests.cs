@@ -3,12 +3,12 @@ using static RedisInfra.PulumiEngine.Tests.SampleProgram;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The drills are a phase of the update: announced in the preview, and over before a dependent resource starts.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class DrillPhaseTests
 {
     private static readonly string[] s_dependents = ["application", "consumer"];
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task A_component_is_drilled_before_its_dependents_and_not_again_after_a_refused_deletion()
     {
         await using var stack = await Sample(Config());
@@ -27,7 +27,7 @@ public sealed class DrillPhaseTests
         Assert.Equal(servers, stack.Project.ServerIds());
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task The_dependents_of_a_stack_file_wait_until_its_drills_have_passed()
     {
         await using var stack = await Sample(LocalStacks.Standalone);

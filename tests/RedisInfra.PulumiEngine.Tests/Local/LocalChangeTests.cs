@@ -1,12 +1,12 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Changes that succeed in one <c>pulumi up</c> and keep every key.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class LocalChangeTests
 {
     private const string Replication = "{ kind: replication, replicas: 2 }";
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Replicas_and_sentinels_scale_out_and_in()
     {
         static string Sentinel(int replicas, int sentinels) => LocalCache.StackFile($"{{ kind: sentinel, replicas: {replicas}, sentinels: {sentinels} }}");
@@ -22,7 +22,7 @@ public sealed class LocalChangeTests
         await cache.Stack.Up("--expect-no-changes");
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Shards_scale_out_and_in_and_a_killed_node_returns_with_a_refresh()
     {
         static string Cluster(int shards) => LocalCache.StackFile($"{{ kind: cluster, shards: {shards}, replicasPerShard: 1 }}");
@@ -51,7 +51,7 @@ public sealed class LocalChangeTests
         await cache.AssertHasAllKeys();
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Memory_persistence_tls_port_and_replicas_change()
     {
         const string Memory = "memory: { limit: 256Mi, maxmemory: 100Mi }", Snapshots = "persistence: { mode: rdb }", Tls = "tls: { enabled: true }";
@@ -88,7 +88,7 @@ public sealed class LocalChangeTests
         Assert.Equal(["cache-node-0", "cache-node-1"], cache.NodeDirectories());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Replacing_the_commands_keeps_the_server_and_its_data_and_destroy_still_removes_them()
     {
         await using var cache = await LocalCache.Deploy(LocalCache.StackFile(LocalCache.Standalone, "persistence: { mode: none }"));

@@ -4,12 +4,12 @@ using StackExchange.Redis;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The day-two commands work on a stack that <c>pulumi up</c> deployed.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class LocalDayTwoTests
 {
     private const string Replication = "{ kind: replication, replicas: 1 }";
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Every_command_works_and_the_next_update_has_no_changes()
     {
         await using var cache = await LocalCache.Deploy(LocalCache.StackFile(Replication));
@@ -45,7 +45,7 @@ public sealed class LocalDayTwoTests
         Assert.False(File.Exists(project.StateFile));
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task An_update_and_a_running_command_exclude_each_other()
     {
         await using var stack = await PulumiStack.Init(LocalStacks.Standalone);
@@ -57,7 +57,7 @@ public sealed class LocalDayTwoTests
         Assert.Empty(stack.Project.Servers());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Users_passwords_and_certificates_rotate_and_a_grace_period_revokes()
     {
         await using var cache = await LocalCache.Deploy(LocalCache.StackFile(
@@ -78,7 +78,7 @@ public sealed class LocalDayTwoTests
         await cache.AssertHasAllKeys();
     }
 
-    [PulumiFact(Effort.Thorough, "git")]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git")]
     public async Task Targets_proofs_and_the_stack_list_work_and_destroy_names_the_right_engine()
     {
         const string Budgets = "\n  redisinfra:verification: { budgets: { writeGap: 3m } }"; // other tests run beside this one

@@ -1,12 +1,12 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Neither engine touches nodes that the other one deployed.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class LocalOwnershipTests
 {
     private const string Refusal = "[owned-by-other-engine]";
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task The_embedded_engine_refuses_nodes_that_pulumi_deployed()
     {
         await using var cache = await LocalCache.Deploy(LocalStacks.Standalone);
@@ -21,7 +21,7 @@ public sealed class LocalOwnershipTests
         await cache.AssertHasAllKeys();
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task Pulumi_refuses_nodes_of_the_embedded_engine_until_they_are_destroyed()
     {
         await using var stack = await PulumiStack.Init(LocalStacks.Standalone);

@@ -1,12 +1,12 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Crashes, failed changes and interrupted updates, after which a plain <c>pulumi up</c> or <c>pulumi destroy</c> must be enough.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class LocalRecoveryTests
 {
     private const string Pair = "{ kind: replication, replicas: 1 }";
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_reverted_change_leaves_a_node_that_restarts_after_a_crash()
     {
         var original = LocalCache.StackFile(LocalCache.Standalone);
@@ -31,7 +31,7 @@ public sealed class LocalRecoveryTests
         await cache.Stack.Up("--expect-no-changes");
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_reverted_skip_of_a_ca_generation_leaves_trusted_certificates()
     {
         static string Rotation(int number) => LocalCache.StackFile(Pair, $"tls: {{ enabled: true, rotation: {number} }}");
@@ -48,7 +48,7 @@ public sealed class LocalRecoveryTests
         Assert.Equal("5000", await cache.Ask("cache-node-1", "dbsize"));
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task An_interrupted_scale_out_can_be_reverted_and_repeated()
     {
         var (original, larger) = (LocalCache.StackFile(Pair), LocalCache.StackFile("{ kind: replication, replicas: 2 }"));
@@ -66,7 +66,7 @@ public sealed class LocalRecoveryTests
         Assert.Equal("5000", await cache.Ask("cache-node-2", "dbsize"));
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Destroy_stops_a_server_whose_create_was_interrupted()
     {
         await using var stack = await PulumiStack.Init(LocalStacks.Standalone);
@@ -78,7 +78,7 @@ public sealed class LocalRecoveryTests
         Assert.False(Directory.Exists(stack.Project.DeploymentPath("cache", "")));
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Deleted_directories_fail_up_until_the_loss_is_accepted_and_do_not_stop_destroy()
     {
         await using var cache = await LocalCache.Deploy(LocalStacks.Standalone);

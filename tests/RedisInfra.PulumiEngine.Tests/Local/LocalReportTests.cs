@@ -1,10 +1,10 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>What <c>pulumi up</c> verifies, and what it and <c>pulumi preview</c> print.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class LocalReportTests
 {
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task Drills_follow_a_change_and_a_breached_budget_fails_every_retry()
     {
         static string Drilled(string budget) =>
@@ -28,7 +28,7 @@ public sealed class LocalReportTests
         Assert.Equal(outputs.ToJsonString(), (await stack.Outputs()).ToJsonString());
     }
 
-    [PulumiFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_preview_names_changed_settings_and_the_data_at_stake_but_no_secret()
     {
         const string Password = "chosen-password-0123456789";
@@ -53,7 +53,7 @@ public sealed class LocalReportTests
         await cache.AssertHasAllKeys();
     }
 
-    [PulumiFact]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
     public async Task An_update_ends_with_few_lines_and_the_long_outputs_stay_available()
     {
         await using var stack = await PulumiStack.Init(LocalCache.StackFile("{ kind: replication, replicas: 2 }"));

@@ -1,13 +1,13 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Today's program takes over a stack that the Pulumi engine deployed with the latest released program. See docs/reference/compatibility.md.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class LocalUpgradeTests
 {
     private const string Sentinel = "{ kind: sentinel, replicas: 1, sentinels: 3 }";
     private const string Tls = "tls: { enabled: true }";
 
-    [PulumiFact(Effort.Thorough, "git", NeedsBridge = true)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
     public async Task The_upgrade_keeps_the_keys_the_node_directories_the_servers_and_the_outputs()
     {
         await using var cache = new LocalCache(await PulumiStack.Init(LocalCache.StackFile(Sentinel, Tls), program: await Release.ProgramAsync(Release.Latest)));

@@ -89,7 +89,7 @@ public sealed class AlertTests
         ("RedisVolumeFilling", s => s.AddVolume("backups", 80)),
     ];
 
-    [PromtoolFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, "promtool")]
     public void No_alert_fires_for_working_backups_or_the_storage_of_others()
     {
         var plan = Samples.Plan(s_sentinel, s_backedUp);
@@ -125,7 +125,7 @@ public sealed class AlertTests
         Assert.All(AlertRules.All, alert => Assert.Contains($"\n## {alert.Name}\n", runbooks, StringComparison.Ordinal));
     }
 
-    [PromtoolFact]
+    [Fact, Runs("promtool")]
     public void Every_dashboard_query_is_valid_PromQL() => Promtool.AssertAccepts(new()
     {
         ["groups"] = new JsonArray(new JsonObject
@@ -139,7 +139,7 @@ public sealed class AlertTests
         }),
     });
 
-    [PromtoolFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, "promtool")]
     public void Every_alert_fires_on_its_failure()
     {
         AssertAlertsFire(s_sentinel, s_store, s_sentinelFailures);
@@ -149,7 +149,7 @@ public sealed class AlertTests
         AssertAlertsFire(s_sentinel, s_store, s_certificateFailures, certificatesEnd: DateTimeOffset.UnixEpoch.AddDays(30).AddMinutes(20));
     }
 
-    [PromtoolFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, "promtool")]
     public void No_alert_fires_on_a_healthy_deployment_or_during_a_switchover()
     {
         foreach (var topology in new RedisTopology[] { new StandaloneTopology(), new ReplicationTopology { Replicas = 2 }, s_sentinel, new ClusterTopology() })
@@ -174,7 +174,7 @@ public sealed class AlertTests
         }
     }
 
-    [PromtoolFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, "promtool")]
     public void No_alert_fires_on_an_idle_node()
     {
         var settings = s_store with { Persistence = new() { Mode = PersistenceMode.Rdb, SavePoints = "300 100" } };
@@ -188,7 +188,7 @@ public sealed class AlertTests
         Promtool.AssertAccepts(RulesOf(plan, settings), [Test(series, alert: null)]);
     }
 
-    [PromtoolFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, "promtool")]
     public void No_alert_fires_while_a_busy_shard_takes_four_minutes_to_load_and_sync_a_replica()
     {
         const string Primary = "orders-shard-0-0";
@@ -206,14 +206,14 @@ public sealed class AlertTests
         Promtool.AssertAccepts(RulesOf(plan, s_store), [Test(series, alert: null)]);
     }
 
-    [PromtoolFact]
+    [Fact, Runs("promtool")]
     public void The_client_count_alert_scales_with_maxclients()
     {
         var lowMaxClients = s_store with { Directives = s_store.Directives.Add("maxclients", "5000") };
         AssertAlertsFire(s_sentinel, lowMaxClients, [("RedisClientsMany", s => s.Set("redis_connected_clients", First, "20x40 4500"))]);
     }
 
-    [PromtoolFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, "promtool")]
     public void No_alert_fires_for_missing_primary_metrics_or_a_long_save_interval()
     {
         var longSaveInterval = s_store with { Persistence = new() { Mode = PersistenceMode.Rdb, SavePoints = "21600 1" } };

@@ -5,7 +5,7 @@ using RedisInfra.Cli.Tests;
 namespace RedisInfra.Topology.Tests;
 
 /// <summary>Runs job and cache libraries with the user settings that the table in docs/how-to/security.md recommends for them.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class LibraryTests
 {
     private const string PythonPackages = "django=6.0.3 django-redis=6.0.0 celery=5.6.3 rq=2.4.1 huey=2.6.0 redis-py=7.4.0";
@@ -29,7 +29,7 @@ public sealed class LibraryTests
     public void The_default_preset_also_allows_the_commands_of_BullMQ() =>
         Assert.All(RecordedCommands("bullmq"), command => Assert.True(new AclRules(new(), []).Allows(command), command));
 
-    [RedisTheory(Effort.Ci, "node")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, "node")]
     [InlineData("bullmq", "bullmq@6.9.0 ioredis@5.11.1")]
     [ThoroughData("bullmq", "bullmq@5.81.6")]
     [ThoroughData("bull", "bull@4.16.5")]
@@ -45,7 +45,7 @@ public sealed class LibraryTests
         Assert.Empty(await RunAsync(library, "env", $"NODE_PATH={string.Join(':', modules)}", "node", script, library));
     }
 
-    [RedisTheory(Effort.Thorough, "micromamba")]
+    [Theory, Runs(Tier.Thorough, Needs.Redis, "micromamba")]
     [InlineData("django")]
     [InlineData("django-redis")]
     [InlineData("celery")]
@@ -56,14 +56,14 @@ public sealed class LibraryTests
         Assert.Empty(await RunAsync(library, await Python.GetAsync(PythonPackages.Split(' ')), "-B", Application("libraries.py"), library));
     }
 
-    [RedisFact(Effort.Thorough, "apt-get")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "apt-get")]
     public async Task Sidekiq_runs()
     {
         await SucceedsAsync(["sh", Path.Combine(s_root, "build", "prerequisites.sh"), "sidekiq"]);
         Assert.Empty(await RunAsync("sidekiq", "sidekiq", "-r", Application("sidekiq.rb")));
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("idistributedcache")]
     [InlineData("signalr")]
     [InlineData("hangfire")]

@@ -3,7 +3,7 @@ namespace RedisInfra.Topology.Tests;
 /// <summary>Tests what presets, grants and patterns allow on a real server.</summary>
 public sealed class PresetTests
 {
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("own:*", "queue", "INCR own:id, SET own:lock x, HSET own:1 a b, SADD own:stalled 1", "SET other x, HGETALL own:1, SMEMBERS own:stalled")]
     [InlineData("own:*", "bullmq", "HGETALL own:1", "SET other x, SCAN 0, CLIENT LIST")]
     [InlineData("own:*", "rq", "CLIENT LIST, GET own:1", "CLIENT KILL ID 1, KEYS *")]

@@ -255,8 +255,7 @@ public sealed class CheckTests
         MessageAssert.Contains("d-0 ... 127.0.0.1:7000 ... /nodes/cache/d-0/data ... /nodes/store/d-0/data ... [wrong-server]", problem);
     }
 
-    [Theory]
-    [NeedsLinux("its doubles are shell commands")]
+    [Theory, Runs(Needs.Linux)] // its doubles are shell commands
     [InlineData("printf 'run_id:first\\r\\n'", true)]
     [InlineData("echo Cannot connect to the Docker daemon", true)]
     [InlineData("printf 'run_id:second\\r\\n'", false)]

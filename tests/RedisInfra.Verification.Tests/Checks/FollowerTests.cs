@@ -45,7 +45,7 @@ public sealed class FollowerTests
         Assert.Equal(warns, MessageAssert.Has("127.0.0.1:9999 ... [follower-promotable]", finding.Warning ?? ""));
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_follower_neither_satisfies_nor_delays_a_wait_for_replicas()
     {
         await using var primary = await PlainServer.StartAsync();

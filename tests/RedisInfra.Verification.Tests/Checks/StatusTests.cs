@@ -58,8 +58,7 @@ public sealed class StatusTests
             Deployments.Standalone with { OperatorPassword = null },
             Healthy().Answer("d-0 INFO", RecordedReplies.Info("lone-primary", "loading:1")).Answer("d-0 stranger PING", "-LOADING Redis is loading the dataset in memory")));
 
-    [Fact]
-    [NeedsLinux("its doubles are shell commands")]
+    [Fact, Runs(Needs.Linux)] // its doubles are shell commands
     public async Task A_broken_link_is_explained_from_the_log_of_the_primary_by_status_and_by_the_check()
     {
         static RunningNode WithLog(RunningNode node) => node with

@@ -7,19 +7,19 @@ using StackExchange.Redis;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Takes RedisInfra.Client through failovers of real servers, at the default timeouts.</summary>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class FailoverTests
 {
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(1)]
     [InlineData(2)]
     public Task Writers_and_subscribers_leave_a_hung_Sentinel_primary_for_good(int replicas) =>
         FreezePrimaryAsync(new SentinelTopology { Replicas = replicas });
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task Writers_and_subscribers_leave_a_hung_cluster_primary_for_good() => FreezePrimaryAsync(new ClusterTopology());
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Subscribers_of_plain_channels_leave_each_hung_cluster_primary()
     {
         await using var deployment = await RealDeployment.StartAsync(new ClusterTopology(), new RedisSettings(), 22200);
@@ -35,7 +35,7 @@ public sealed class FailoverTests
             await FreezePrimaryAsync(deployment.Running, application, key);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("")]
     [ThoroughData("protocol=resp2,configChannel=,tiebreaker=")]
     public async Task A_replaced_primary_that_nothing_fences_is_not_used_until_it_is_a_replica(string options)

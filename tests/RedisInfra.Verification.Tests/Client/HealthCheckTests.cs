@@ -6,10 +6,10 @@ using StackExchange.Redis;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>What the health check and the CLI's connections report about a real server.</summary>
-[Independent]
+[Runs(InParallel = true)]
 public sealed class HealthCheckTests
 {
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("CONFIG SET maxmemory 1", "CONFIG SET maxmemory 0", "OOM")]
     [InlineData("CONFIG SET min-replicas-to-write 1", "CONFIG SET min-replicas-to-write 0", "NOREPLICAS")]
     [InlineData("ACL SETUSER shop -@write", "ACL SETUSER shop +@write", "NOPERM")]
@@ -26,7 +26,7 @@ public sealed class HealthCheckTests
         Assert.Equal("0", await server.AskAsync("DBSIZE"));
     }
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("-@write", "HealthCheckReadOnly", "false", HealthStatus.Degraded)]
     [InlineData("-@write", "HealthCheckReadOnly", "true", HealthStatus.Healthy)]
     [InlineData("-set", "HealthCheckKeyPrefix", "shop:", HealthStatus.Degraded)]
@@ -41,7 +41,7 @@ public sealed class HealthCheckTests
         await clients.WaitForAsync("r", status);
     }
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("CONFIG SET maxmemory 1", "CONFIG SET maxmemory 0", "OOM")]
     [InlineData("CONFIG SET min-replicas-to-write 1", "CONFIG SET min-replicas-to-write 0", "NOREPLICAS")]
     public async Task Refused_writes_are_named_without_a_key_that_the_user_may_write(string refuse, string accept, string cause)
@@ -55,7 +55,7 @@ public sealed class HealthCheckTests
         await clients.WaitForAsync("r", HealthStatus.Degraded, "HealthCheckKeyPrefix");
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Mutual_TLS_works_with_a_server_that_knows_only_the_root_CA()
     {
         var certificates = CompanyCertificates.Create();
@@ -64,7 +64,7 @@ public sealed class HealthCheckTests
         await clients.WaitForAsync("r", HealthStatus.Healthy);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("password=wrong", "", "WRONGPASS")]
     [InlineData("password=wrong,serviceName=main", "", "WRONGPASS")]
     [InlineData("", "", "NOAUTH")]
@@ -100,7 +100,7 @@ public sealed class HealthCheckTests
         });
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("wrong password", "WRONGPASS")]
     [InlineData("foreign CA", "not trusted")]
     [InlineData("KILL", "connection refused")]

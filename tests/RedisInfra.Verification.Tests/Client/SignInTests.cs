@@ -8,7 +8,7 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Tests the sign-in hook with a fake that supplies its token as Microsoft's Entra helper does, through the options' defaults.</summary>
 public sealed class SignInTests
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_sign_in_may_hang_and_fail_and_renew_its_token()
     {
         await using var server = await PlainServer.StartAsync("user default off\nuser identity on >first ~* &* +@all");

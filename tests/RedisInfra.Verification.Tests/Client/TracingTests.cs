@@ -12,7 +12,7 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Runs the OpenTelemetry recipe of docs/how-to/clients.md.</summary>
 public sealed class TracingTests
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_commands_of_plain_and_keyed_clients_are_traced_without_the_role_probes()
     {
         await using var primary = await PlainServer.StartAsync();

@@ -4,12 +4,12 @@ using StackExchange.Redis;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>How the health check's test write treats a user that may not run it.</summary>
-[Independent]
+[Runs(InParallel = true)]
 public sealed class WriteTestTests
 {
     private readonly JumpingTime _time = new();
 
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("~other:* +@all", null)]
     [InlineData("~other:* +@all -eval", null)]
     [InlineData("~* +@all -set", "shop:")]
@@ -29,7 +29,7 @@ public sealed class WriteTestTests
         Assert.Null(await writes.RunAsync(redis, "shop"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_full_server_does_not_fail_a_user_that_only_reads()
     {
         await using var server = await PlainServer.StartAsync("user shop on >word ~shop:* &* +@all -@write");

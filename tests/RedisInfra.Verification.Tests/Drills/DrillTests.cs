@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests drills that fail or do not apply. Successful drills are tested on real servers.</summary>
-[NeedsLinux("its doubles are shell commands")]
+[Runs(Needs.Linux)] // its doubles are shell commands
 public sealed class DrillTests : IDisposable
 {
     private readonly string _commandLog = Path.GetTempFileName();

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests the repair of nodes that an interrupted drill left disturbed.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class HealerTests : IDisposable
 {
     private readonly string _commandLog = Path.GetTempFileName();

@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests the connection that reaches an isolated node through <c>redis-cli</c>.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class IsolatedNodeConnectionTests
 {
     [Fact]
@@ -23,7 +23,7 @@ public sealed class IsolatedNodeConnectionTests
         await Assert.ThrowsAsync<IOException>(() => connection.AskAsync("PING"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_isolated_connection_authenticates_through_redis_cli()
     {
         var directory = Directory.CreateTempSubdirectory("redisinfra-aside-");

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests the journal that allows a repair if the drill's process is killed.</summary>
-[NeedsLinux("its doubles are shell commands")]
+[Runs(Needs.Linux)] // its doubles are shell commands
 public sealed class JournalTests : IDisposable
 {
     private readonly string _commandLog = Path.GetTempFileName();

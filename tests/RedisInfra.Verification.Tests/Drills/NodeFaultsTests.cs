@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests how faults are journaled and undone.</summary>
-[NeedsLinux("its doubles are shell commands")]
+[Runs(Needs.Linux)] // its doubles are shell commands
 public sealed class NodeFaultsTests : IDisposable
 {
     private readonly string _commandLog = Path.GetTempFileName();

@@ -4,7 +4,7 @@ using System.Globalization;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests what happens to the processes of a command that times out.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ShellProcessTests : IDisposable
 {
     private readonly string _childFile = Path.GetTempFileName();

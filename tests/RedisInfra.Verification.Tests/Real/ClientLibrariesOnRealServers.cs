@@ -11,7 +11,7 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
     /// <summary>More than twice the socket timeout. A subscriber that reconnects while it is idle, and so loses messages, never gets this old.</summary>
     private const int IdleSeconds = 7;
 
-    [RedisTheory(Effort.Ci, "node", "micromamba")]
+    [Theory, Runs(Tier.Ci, Needs.Redis, "node", "micromamba")]
     [InlineData(true)]
     [ThoroughData(false)]
     public async Task Writers_blocking_reads_and_subscribers_continue_after_every_kind_of_failover(bool withSentinels)

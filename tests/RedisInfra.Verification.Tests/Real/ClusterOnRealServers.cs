@@ -8,10 +8,10 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Tests the checks and drills on a real Redis Cluster.</summary>
 public sealed class ClusterOnRealServers(ClusterOnRealServers.Fixture fixture) : IClassFixture<ClusterOnRealServers.Fixture>
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Every_check_passes() => Expect.Passed(await fixture.CheckAsync(), "tls", "sentinels", "users", "exporter");
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Querying_every_cluster_node_opens_one_connection_per_node()
     {
         var deployment = await fixture.RunningAsync();
@@ -22,23 +22,23 @@ public sealed class ClusterOnRealServers(ClusterOnRealServers.Fixture fixture) :
         await Eventually.TrueAsync(async () => (await nodes.TextAsync(deployment.Nodes[0], Login.Operator, "CLIENT", "LIST")).Split(" name=redisinfra ").Length == 2);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_switchover_loses_nothing() => Expect.LossFree(await fixture.DrillAsync(DrillKind.Graceful));
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_frozen_primary_is_replaced_and_resumes_as_a_replica() => Expect.Thawed(await fixture.DrillAsync(DrillKind.Freeze));
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_restarts_empty_loses_nothing_that_a_replica_has() =>
         Expect.Succeeded(await fixture.DrillAsync(DrillKind.Rebirth));
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_crash_is_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_client_leaves_a_replaced_primary_that_hangs_without_waiting_for_a_timeout()
     {
         var deployment = await fixture.RunningAsync();
@@ -54,7 +54,7 @@ public sealed class ClusterOnRealServers(ClusterOnRealServers.Fixture fixture) :
         });
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_health_check_fails_while_any_one_shard_refuses_writes()
     {
         var deployment = await fixture.RunningAsync();

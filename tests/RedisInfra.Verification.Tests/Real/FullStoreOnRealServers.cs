@@ -7,7 +7,7 @@ public sealed class FullStoreOnRealServers
 {
     private readonly Verifier _verifier = new(TimeProvider.System);
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("noeviction", "+eval", "written")]
     [InlineData("noeviction", "-eval", "not tested")]
     [InlineData("volatile-ttl", "+eval", "not tested")]
@@ -31,7 +31,7 @@ public sealed class FullStoreOnRealServers
         MessageAssert.Contains("OOM ... [writes-rejected]", results[0].Warning!);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_drill_writes_to_a_full_store_and_is_timed_from_a_fault_that_comes_late()
     {
         await using var real = await RealDeployment.StartAsync(new StandaloneTopology(), new(), 21880);

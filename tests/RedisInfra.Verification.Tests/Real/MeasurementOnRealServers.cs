@@ -7,7 +7,7 @@ public sealed class MeasurementOnRealServers
 {
     private readonly Verifier _verifier = new(TimeProvider.System);
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(1)]
     [ThoroughData(2)]
     public async Task A_drill_whose_tunnel_stalls_measures_again_and_does_not_blame_the_deployment(int stalls)
@@ -35,7 +35,7 @@ public sealed class MeasurementOnRealServers
         MessageAssert.Contains("[measurement-stalled]", drill.Warnings!.Value[0]);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_default_limit_of_a_restart_includes_the_load()
     {
         await using var real = await RealDeployment.StartAsync(new StandaloneTopology(), new(), 21940);

@@ -5,7 +5,7 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Status reports the error of a server that rejects clients, and the keys check notices a server that lost its files.</summary>
 public sealed class OutagesOnRealServers(OutagesOnRealServers.Fixture fixture) : IClassFixture<OutagesOnRealServers.Fixture>
 {
-    [RedisTheory]
+    [Theory, Runs(Needs.Redis)]
     [InlineData("maxmemory", "1", "OOM ... [writes-rejected]")]
     [InlineData("min-replicas-to-write", "1", "NOREPLICAS ... [writes-rejected]")]
     [InlineData("maxclients", "1", "max number of clients ... [maxclients]")]
@@ -23,7 +23,7 @@ public sealed class OutagesOnRealServers(OutagesOnRealServers.Fixture fixture) :
         await Eventually.TrueAsync(async () => (await fixture.Verifier.StatusAsync(deployment)).Problems.IsEmpty);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_server_that_cannot_save_is_quoted()
     {
         await using var deployment = await RealDeployment.StartAsync(new StandaloneTopology(), new() { Persistence = new() { Mode = PersistenceMode.Rdb } }, 21820);
@@ -35,7 +35,7 @@ public sealed class OutagesOnRealServers(OutagesOnRealServers.Fixture fixture) :
         await UntilStatusHasAsync(deployment.Running, "MISCONF ... [writes-rejected] ... [save-failed]");
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_busy_server_is_quoted()
     {
         await using var deployment = await RealDeployment.StartAsync(new StandaloneTopology(), new(), 21840);
@@ -47,7 +47,7 @@ public sealed class OutagesOnRealServers(OutagesOnRealServers.Fixture fixture) :
         await UntilStatusHasAsync(deployment.Running, "BUSY ... [busy]");
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Lost_files_fail_the_keys_check_although_no_key_was_counted_and_a_crash_does_not()
     {
         await using var real = await RealDeployment.StartAsync(new StandaloneTopology(), new(), 21860);

@@ -5,27 +5,27 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Tests the checks and drills on a real primary with replicas and no automatic failover.</summary>
 public sealed class ReplicationOnRealServers(ReplicationOnRealServers.Fixture fixture) : IClassFixture<ReplicationOnRealServers.Fixture>
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Every_check_passes() => Expect.Passed(await fixture.CheckAsync(), "tls", "sentinels", "cluster", "users", "exporter");
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_switchover_loses_nothing_and_ends_with_a_failback_to_the_planned_primary()
     {
         Expect.LossFree(await fixture.DrillAsync(DrillKind.Graceful));
         await AssertPlannedPrimaryIsPrimaryAsync();
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_crash_promotes_a_replica_and_ends_with_a_failback_to_the_planned_primary()
     {
         Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
         await AssertPlannedPrimaryIsPrimaryAsync();
     }
 
-    [RedisFact(Effort.Thorough)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Without_a_failover_command_a_crash_restarts_the_primary()
     {
         var deployment = await fixture.RunningAsync();
@@ -36,7 +36,7 @@ public sealed class ReplicationOnRealServers(ReplicationOnRealServers.Fixture fi
         await AssertPlannedPrimaryIsPrimaryAsync();
     }
 
-    [RedisTheory(Effort.Thorough)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_failback_leaves_the_primary_alone_if_the_planned_node_became_a_second_primary(bool hasSwitchoverCommand)

@@ -5,13 +5,13 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Tests the checks and drills on a real Sentinel deployment.</summary>
 public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture) : IClassFixture<SentinelOnRealServers.Fixture>
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Every_check_passes() => Expect.Passed(await fixture.CheckAsync(), "tls", "cluster", "users", "exporter");
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_switchover_loses_nothing_and_the_primary_gets_its_role_back()
     {
         var deployment = await fixture.RunningAsync();
@@ -22,17 +22,17 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
         Assert.True((await nodes.ReplicationAsync(before)).IsPrimary);
     }
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_frozen_primary_is_replaced_and_resumes_as_a_replica() => Expect.Thawed(await fixture.DrillAsync(DrillKind.Freeze));
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_restarts_empty_loses_nothing_that_a_replica_has() =>
         Expect.Succeeded(await fixture.DrillAsync(DrillKind.Rebirth));
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_crash_is_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_frozen_sentinel_is_reported_by_name()
     {
         var deployment = await fixture.RunningAsync();

@@ -5,14 +5,14 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Tests the checks, drills and node connections on a real standalone server.</summary>
 public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixture) : IClassFixture<StandaloneOnRealServers.Fixture>
 {
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Every_check_passes() =>
         Expect.Passed(await fixture.CheckAsync(), "tls", "replication", "sentinels", "cluster", "users", "exporter");
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
 
-    [RedisFact(Effort.Ci)]
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_drill_that_loses_existing_keys_fails_although_it_deletes_its_own_keys()
     {
         var deployment = await fixture.RunningAsync();
@@ -27,7 +27,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
         MessageAssert.Contains("0 ... 50 ... [keys-lost]", result.Detail);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_restart_drill_loses_no_existing_key_on_nodes_without_an_AOF_and_without_SETRANGE()
     {
         var settings = new RedisSettings { Persistence = new() { Mode = PersistenceMode.Rdb }, Auth = new() { DisabledCommands = ["setrange"] } };
@@ -43,11 +43,11 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
             Assert.Equal("value", await nodes.TextAsync(node, Login.Application, "GET", "key"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task There_is_nothing_to_drill() =>
         Assert.Equal(VerificationStatus.NotApplicable, (await fixture.DrillAsync(DrillKind.Crash)).Status);
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_operator_user_is_authenticated_again_after_a_reconnect()
     {
         var deployment = await fixture.RunningAsync();
@@ -62,7 +62,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_dead_node_is_reported_as_unreachable_and_queried_again_after_its_restart()
     {
         var deployment = await fixture.RunningAsync();
@@ -79,7 +79,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
         Assert.Equal("PONG", await nodes.TextAsync(node, Login.Application, "PING"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_node_that_cannot_save_can_still_be_queried()
     {
         var deployment = await fixture.RunningAsync();
@@ -99,7 +99,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
         await before.TextAsync(node, Login.Operator, "CONFIG", "SET", "save", "");
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task A_wrong_password_is_reported_without_revealing_it()
     {
         var deployment = await fixture.RunningAsync() with { Password = "not-the-password" };
@@ -136,7 +136,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
         }
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Checks_reach_a_node_through_a_gateway_and_close_all_its_streams()
     {
         var direct = await fixture.RunningAsync();

@@ -21,7 +21,7 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
         DisabledCommands = ["eval"],
     };
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task Every_check_passes_and_no_key_stays_behind()
     {
         Expect.Passed(await fixture.CheckAsync(), "tls", "cluster", "exporter");
@@ -29,7 +29,7 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
         Assert.Equal("0", await nodes.TextAsync((await fixture.RunningAsync()).Nodes[0], Login.Operator, "DBSIZE"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_outputs_check_writes_as_each_user_and_fails_if_the_primary_Service_leads_to_a_replica()
     {
         var deployment = await fixture.RunningAsync();
@@ -45,7 +45,7 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
         MessageAssert.Contains("shop ... READONLY ... [write-failed]", (await CheckWithServiceAtAsync(deployment.Nodes[1])).Detail);
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_users_check_does_not_delete_a_key_that_an_ACL_names_exactly()
     {
         var deployment = await fixture.RunningAsync();
@@ -55,7 +55,7 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
         Assert.Equal("7", await nodes.TextAsync(deployment.Nodes[0], Login.Operator, "GETDEL", "stock"));
     }
 
-    [RedisFact]
+    [Fact, Runs(Needs.Redis)]
     public async Task The_health_check_of_a_restricted_user_writes_only_under_the_prefix_that_it_is_given()
     {
         var connection = $"{(await fixture.RunningAsync()).ConnectionString},user=shop,password=secret-of-shop,configChannel=,tiebreaker=";
@@ -67,7 +67,7 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
         Assert.NotSame(clients["own"], clients["none"]);
     }
 
-    [RedisTheory(Effort.Ci)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("node-0: ... DEL ... [dry-run-allowed]", "shop", "allkeys")]
     [InlineData("node-0: ... EXISTS ... [login-allowed]", "shop", "allkeys")]
     [InlineData("node-0: ... DEL shop: ... [login-denied]", "shop", "-del")]

@@ -5,7 +5,7 @@ using static RedisInfra.Verification.Tests.ServiceSamples;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests the drill that fails a managed service's primary and measures the effect on an application.</summary>
-[NeedsLinux("its doubles are shell commands")]
+[Runs(Needs.Linux)] // its doubles are shell commands
 public sealed class ServiceDrillTests : IDisposable
 {
     /// <summary>Longer than the write gap that the drill attributes to the network.</summary>
@@ -65,7 +65,7 @@ public sealed class ServiceDrillTests : IDisposable
         MessageAssert.Contains("500 ms", result.Detail);
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [InlineData(0, 5460)]
     [InlineData(5461, 10922)]
     [InlineData(10923, 16383)]

@@ -5,7 +5,7 @@ using static RedisInfra.Verification.Tests.ServiceSamples;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests the checks of a managed service, whose nodes are hidden.</summary>
-[NeedsLinux("its doubles are shell commands")]
+[Runs(Needs.Linux)] // its doubles are shell commands
 public sealed class ServiceTests
 {
     private readonly JumpingTime _time = new();

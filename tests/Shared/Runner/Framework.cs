@@ -4,7 +4,7 @@ using Xunit.Sdk;
 
 namespace RedisInfra.Tests.Runner;
 
-/// <summary>xUnit with time limits, isolation and a queue of cases. Directory.Build.targets selects it for every test project.</summary>
+/// <summary>xUnit with tiers, prerequisites, time limits and isolation. Directory.Build.targets selects it for every test project.</summary>
 internal sealed class Framework(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
     protected override ITestFrameworkExecutor CreateExecutor(AssemblyName assemblyName) =>
@@ -18,7 +18,7 @@ internal sealed class Framework(IMessageSink diagnostics) : XunitTestFramework(d
             IEnumerable<IXunitTestCase> testCases, IMessageSink executionMessageSink, ITestFrameworkExecutionOptions executionOptions)
 #pragma warning restore MA0155
         {
-            using var runner = new AssemblyRunner(TestAssembly, [.. Slice.Select(testCases)], DiagnosticMessageSink, executionMessageSink, executionOptions);
+            using var runner = new AssemblyRunner(TestAssembly, testCases, DiagnosticMessageSink, executionMessageSink, executionOptions);
             await runner.RunAsync();
         }
     }

@@ -68,14 +68,14 @@ internal static class IsolatedCase
         })!;
         try
         {
-            var timeout = testCase.TimeLimit() + s_grace;
+            var timeout = CaseSettings.TimeLimit + s_grace;
             await child.WaitForExitAsync(CancellationToken.None).WaitAsync(timeout, TimeProvider.System, CancellationToken.None);
         }
         catch (TimeoutException)
         {
             child.Kill();
             await child.WaitForExitAsync(CancellationToken.None);
-            return [CaseResult.TimedOut(testCase.DisplayName, testCase.TimeLimit())];
+            return [CaseResult.TimedOut(testCase.DisplayName, CaseSettings.TimeLimit)];
         }
 
         if (child.ExitCode == 0 && File.Exists(ResultsFile(directory)))

@@ -16,12 +16,12 @@ internal sealed class ResultCollector(string caseName) : IMessageBus
         try
         {
             var running = Task.Run(() => run(collector), CancellationToken.None);
-            await running.WaitAsync(testCase.TimeLimit(), TimeProvider.System, CancellationToken.None);
+            await running.WaitAsync(CaseSettings.TimeLimit, TimeProvider.System, CancellationToken.None);
             return [.. collector._results];
         }
         catch (TimeoutException)
         {
-            return [.. collector._results, CaseResult.TimedOut(testCase.DisplayName, testCase.TimeLimit())];
+            return [.. collector._results, CaseResult.TimedOut(testCase.DisplayName, CaseSettings.TimeLimit)];
         }
     }
 

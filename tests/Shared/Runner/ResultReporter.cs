@@ -6,7 +6,6 @@ namespace RedisInfra.Tests.Runner;
 /// <summary>Reports results to the test runner, and to the file from which ./test takes its totals and durations.</summary>
 internal static class ResultReporter
 {
-    private static readonly string? s_file = Environment.GetEnvironmentVariable("REDISINFRA_TEST_RESULTS");
     private static readonly Lock s_writing = new();
 
     public static RunSummary Report(IXunitTestCase testCase, IReadOnlyList<CaseResult> results, IMessageBus bus)
@@ -44,9 +43,9 @@ internal static class ResultReporter
 
     private static void Record(params string[] columns)
     {
-        if (s_file is null)
+        if (TestRun.ResultsFile is not { } file)
             return;
         lock (s_writing)
-            File.AppendAllLines(s_file, [string.Join('\t', columns.Select(c => c.ReplaceLineEndings(" ").Replace('\t', ' ')))]);
+            File.AppendAllLines(file, [string.Join('\t', columns.Select(c => c.ReplaceLineEndings(" ").Replace('\t', ' ')))]);
     }
 }

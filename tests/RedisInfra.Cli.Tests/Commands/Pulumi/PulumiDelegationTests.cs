@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary><c>preview</c>, <c>up</c> and <c>destroy</c> call the Pulumi CLI for a stack that only Pulumi can deploy.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class PulumiDelegationTests : IDisposable
 {
     public const string PlansAnUpdate = """

@@ -6,7 +6,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The day-two commands find a stack through the Pulumi CLI or in a targets file.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class PulumiStackLookupTests : IDisposable
 {
     private const string Password = "the-applications-password";

@@ -6,7 +6,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>Drill budgets, the production guard, and recovery from an interrupted drill.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class DrillCommandTests : IDisposable
 {
     private readonly CommandRig _rig = new();

@@ -4,7 +4,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The embedded engine runs the drills of a change until they have passed.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class OwedDrillTests : IDisposable
 {
     private readonly CommandRig _rig = new() { DrillsOfStack = [DrillKind.Graceful] };

@@ -4,7 +4,7 @@ using System.Xml.Linq;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>The report files that <c>up</c> and <c>verify</c> write.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ReportFileTests : IDisposable
 {
     private static readonly string[] s_all = ["--html", "r.html", "--markdown", "r.md", "--junit", "r.xml"];

@@ -4,14 +4,14 @@ using RedisInfra.Verification;
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary>Application workloads run on demand and after a change.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class WorkloadCommandTests : IDisposable
 {
     private readonly CommandRig _rig = new();
 
     public void Dispose() => _rig.Dispose();
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task Verify_runs_the_named_workloads_with_the_stack_files_targets()
     {
         _rig.Write("Pulumi.local.yaml", Stack("{ workloads: { lock: { excess: 3 }, queue: {} } }"));
@@ -33,7 +33,7 @@ public sealed class WorkloadCommandTests : IDisposable
         Assert.True(Assert.Single(_rig.WorkloadRuns).Disturbed);
     }
 
-    [CiFact]
+    [Fact, Runs(Tier.Ci)]
     public async Task Workloads_run_after_a_change_until_they_pass()
     {
         _rig.Write("Pulumi.local.yaml", Stack("{ workloads: { lock: {}, queue: { deployments: [] } } }"));

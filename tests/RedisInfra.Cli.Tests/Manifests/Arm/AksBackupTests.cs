@@ -95,8 +95,7 @@ public sealed class AksBackupTests
         MessageAssert.Contains("aks.backups.enabled: true ... [backups-need-pulumi]", rig.Error);
     }
 
-    [Fact]
-    [NeedsLinux("it uses shell commands or Unix files")]
+    [Fact, Runs(Needs.Linux)]
     public async Task The_registry_is_found_in_the_outputs_and_afterwards_in_the_stack_file()
     {
         using var scratch = new Scratch();

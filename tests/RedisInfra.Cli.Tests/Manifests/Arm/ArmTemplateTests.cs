@@ -5,7 +5,7 @@ using static RedisInfra.Cli.Tests.Manifests.ArmTemplateReader;
 namespace RedisInfra.Cli.Tests.Manifests;
 
 /// <summary>Checks templates against Azure Resource Manager's structural rules. The tests do not deploy them.</summary>
-[NeedsLinux("it uses shell commands or Unix files")]
+[Runs(Needs.Linux)]
 public sealed class ArmTemplateTests : IDisposable
 {
     private readonly RenderRig _rig = new();
@@ -29,7 +29,7 @@ public sealed class ArmTemplateTests : IDisposable
         });
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(ArmStacks.Names), MemberType = typeof(ArmStacks))]
     public async Task The_same_stack_gives_the_same_template_without_leftover_placeholders(string stack)
     {

@@ -5,15 +5,15 @@ namespace RedisInfra.Cli.Tests.Manifests;
 
 /// <summary>Type-checks the ARM templates against Azure's resource types.</summary>
 /// <remarks>Isolated, because Bicep would download the index of its public modules.</remarks>
-[Isolated]
+[Runs(Needs.Isolation)]
 public sealed class BicepTests : IDisposable
 {
-    private static readonly int s_deployments = Efforts.Thorough ? 200 : 40;
+    private static readonly int s_deployments = TestRun.Includes(Tier.Thorough) ? 200 : 40;
 
     private readonly RenderRig _rig = new();
     private readonly Scratch _scratch = new();
 
-    [BicepFact]
+    [Fact, Runs(Tier.Ci, Needs.LinuxX64)]
     public async Task Every_sample_template_passes_the_Bicep_type_check()
     {
         var all = new JsonObject { ["parameters"] = new JsonObject(), ["resources"] = new JsonArray() };
@@ -22,10 +22,10 @@ public sealed class BicepTests : IDisposable
         await AssertValidAsync(all);
     }
 
-    [BicepFact]
+    [Fact, Runs(Tier.Ci, Needs.LinuxX64)]
     public async Task Random_deployments_pass_the_Bicep_type_check() => await AssertValidAsync(await RandomArmTemplate.TemplateAsync(s_deployments));
 
-    [BicepFact]
+    [Fact, Runs(Tier.Ci, Needs.LinuxX64)]
     public async Task Bicep_detects_unknown_mistyped_and_missing_properties()
     {
         var template = await _rig.TemplateAsync(ArmStacks.Of("azure"));
@@ -39,7 +39,7 @@ public sealed class BicepTests : IDisposable
         Assert.Contains(diagnostics, c => c.Contains("BCP035", StringComparison.Ordinal) && c.Contains("publicNetworkAccess", StringComparison.Ordinal));
     }
 
-    [BicepFact]
+    [Fact, Runs(Tier.Ci, Needs.LinuxX64)]
     public async Task Bracketed_user_text_is_not_evaluated()
     {
         var tagged = (await new Bicep(_scratch).ResourcesAsync(await _rig.TemplateAsync(ArmStacks.Brackets))).Where(r => r["tags"] is not null).ToList();

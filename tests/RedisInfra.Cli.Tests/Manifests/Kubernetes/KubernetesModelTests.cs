@@ -13,7 +13,7 @@ public sealed class KubernetesModelTests : IDisposable
 
     public static TheoryData<string> Stacks => ["staging", "prod", "matrix", "random"];
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [MemberData(nameof(Stacks))]
     public async Task Every_manifest_passes_API_validation(string stack)
     {
@@ -46,7 +46,7 @@ public sealed class KubernetesModelTests : IDisposable
         Assert.Contains(ValidationErrors(manifest), c => c.Contains(expected, StringComparison.Ordinal));
     }
 
-    [CiTheory]
+    [Theory, Runs(Tier.Ci)]
     [InlineData("spec.groups.0.rules.0.for", "\"5 minutes\"", "isn't")]
     [InlineData("spec.groups.0.rules.0.expr", "null", "has no expr")]
     [InlineData("spec.groups.0.rules.0.severity", "\"page\"", "can't have")]

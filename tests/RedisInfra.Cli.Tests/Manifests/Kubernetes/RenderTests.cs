@@ -73,8 +73,7 @@ public sealed partial class RenderTests : IDisposable
         Assert.Equal(names[3], names[4]);
     }
 
-    [Fact]
-    [NeedsLinux("it checks Unix file modes")]
+    [Fact, Runs(Needs.Linux)] // it checks Unix file modes
     public async Task Secret_files_are_readable_only_by_their_owner_and_stay_the_same()
     {
         await RenderAsync(Stack("{ kind: standalone }"), "--with-secrets");

@@ -1,4 +1,3 @@
-using RedisInfra.Cli.Tests;
 
 namespace RedisInfra.Tests.Pipelines;
 

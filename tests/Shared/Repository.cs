@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace RedisInfra.Cli.Tests;
+namespace RedisInfra.Tests;
 
 /// <summary>Finds files in the source repository.</summary>
 internal static class Repository

@@ -1,0 +1,54 @@
+# shellcheck shell=sh
+# The scheduler of ./test. It has a fixed number of slots, and each build, linter or test with servers takes one.
+# The free slots are lines in a named pipe, from which the test projects take them too: tests/Shared/Runner/Slots.cs.
+
+# open_slots DIRECTORY COUNT SECONDS: DIRECTORY gets each job's log and result. A job fails after SECONDS.
+open_slots() {
+  results=$1 job_seconds=$3
+  mkfifo "$results/slots"
+  exec 3<>"$results/slots"
+  for _ in $(seq "$2"); do echo >&3; done
+  trap stop_jobs EXIT
+  trap 'exit 143' HUP INT TERM
+}
+
+# job NAME COMMAND...: waits for a free slot, and starts the command in the background.
+job() {
+  read -r _ <&3
+  {
+    trap 'echo >&3' EXIT
+    run_job "$@"
+  } &
+}
+
+run_job() {
+  name=$1 began=$(date +%s) status=0
+  shift
+  timeout --verbose --kill-after 20 "$job_seconds" "$@" >"$results/$name.log" 2>&1 </dev/null 3>&- &
+  echo $! >"$results/$name.pid"
+  wait $! || status=$?
+  rm "$results/$name.pid"
+  seconds=$(($(date +%s) - began))
+  if [ "$status" -eq 0 ]; then
+    result=passed
+    echo "test: $name passed in $seconds s"
+  else
+    result=failed
+    printf 'test: %s FAILED with exit code %s after %s s\n%s\n' "$name" "$status" "$seconds" "$(cat "$results/$name.log")"
+  fi
+  printf '%s\t%s\t%s\n' "$result" "$seconds" "$name" >"$results/$name.job"
+}
+
+# all_jobs_passed: waits for the running jobs.
+all_jobs_passed() {
+  wait
+  ! grep -q '^failed' "$results"/*.job
+}
+
+# timeout passes the signal on to the job's whole process group.
+stop_jobs() {
+  for file in "$results"/*.pid; do
+    [ ! -f "$file" ] || kill "$(cat "$file")" 2>/dev/null || :
+  done
+  wait
+}
