@@ -8,7 +8,7 @@ public sealed class SplitVoteTests
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Two_sentinels_that_voted_for_themselves_elect_a_leader_without_waiting_for_the_failover_timeout()
     {
-        using var lab = await Lab.Sentinel(nodes: 2).WithoutFastFailover().Up();
+        using var lab = await Lab.Sentinel(nodes: 2).Up();
         var voters = lab.Sentinels[..2];
         // Force a split vote: each of the two sentinels decides alone that the primary is down, and cannot hear the other until it has voted.
         foreach (var sentinel in voters)
@@ -35,7 +35,7 @@ public sealed class SplitVoteTests
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task An_election_that_found_no_eligible_replica_does_not_delay_the_next_failover()
     {
-        using var lab = await Lab.Sentinel(nodes: 2).WithoutFastFailover().Up();
+        using var lab = await Lab.Sentinel(nodes: 2).Up();
         var replica = lab.Nodes[1];
         await replica.EndLoops();
         Assert.Equal("OK", replica.Ask("CONFIG", "SET", "replica-priority", "0"));

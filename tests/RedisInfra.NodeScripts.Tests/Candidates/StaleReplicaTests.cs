@@ -43,7 +43,7 @@ public sealed class StaleReplicaTests
     [ThoroughData("manual")]
     public async Task In_a_pod_a_replica_is_reattached_and_is_ready_only_if_it_streams_from_the_primary_or_was_current_when_the_primary_died(string failover)
     {
-        using var lab = Lab.Of(failover).WithoutFastFailover();
+        using var lab = Lab.Of(failover);
         foreach (var node in lab.Nodes)
             node.Environment["TEND"] = "yes";
         await lab.Up();

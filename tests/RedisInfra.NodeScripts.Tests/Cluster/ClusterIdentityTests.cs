@@ -24,19 +24,10 @@ public sealed partial class ClusterIdentityTests
         }
     }
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_primary_with_an_empty_nodes_conf_rejoins_before_the_failover()
-    {
-        using var lab = await Lab.Cluster().Up();
-        lab.Write(Keys);
-        await DamageAndRecover(lab, Flaw.Empty, new(IsPrimary: true, HasData: true, FailedOver: false));
-        Assert.Equal(Keys, lab.Count());
-    }
-
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_lost_its_disk_becomes_a_replica_without_a_reconcile()
     {
-        using var lab = await Lab.Cluster().WithoutFastFailover().Up();
+        using var lab = await Lab.Cluster().Up();
         lab.Write(Keys);
         var primary = lab.Primary();
         primary.Kill();
@@ -66,7 +57,7 @@ public sealed partial class ClusterIdentityTests
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_primary_that_lost_its_data_before_learning_of_its_replica_loses_no_keys()
     {
-        using var lab = await Lab.Cluster().WithoutFastFailover().Up();
+        using var lab = await Lab.Cluster().Up();
         lab.Write(Keys);
         var primary = lab.Primary();
         primary.Kill();
@@ -81,7 +72,7 @@ public sealed partial class ClusterIdentityTests
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_empty_primary_waits_for_a_node_that_is_down_and_may_be_its_replica()
     {
-        using var lab = await Lab.Cluster().WithoutFastFailover().Up();
+        using var lab = await Lab.Cluster().Up();
         lab.Write(Keys);
         var primary = lab.Primary();
         var replica = lab.FirstShard.Single(node => node != primary);

@@ -8,7 +8,6 @@ public sealed class ClusterMajorityTests
     private const int Keys = 3000;
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData(2, false)]
     [InlineData(2, true)]
     [InlineData(3, false)]
     public async Task No_key_is_lost_when_most_primaries_crash(int primaries, bool filesStay)

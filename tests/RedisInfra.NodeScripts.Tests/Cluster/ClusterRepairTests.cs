@@ -61,7 +61,7 @@ public sealed class ClusterRepairTests
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_reconnects_to_a_primary_whose_new_address_it_learned_by_gossip()
     {
-        using var lab = await Lab.Cluster().WithoutFastFailover().Up();
+        using var lab = await Lab.Cluster().Up();
         lab.Write(Keys);
         var (primary, replica, witness) = (lab.Nodes[0], lab.Nodes[1], lab.Nodes[2]);
         // Only the restarted replica gets the short time back, so it suspects the primary but cannot be elected.

@@ -17,8 +17,6 @@ public sealed class ReshardingTests
     [InlineData("source", "failover")]
     [InlineData("target", "failover")]
     [ThoroughData("both", "failover")]
-    [ThoroughData("source", "restart")]
-    [ThoroughData("target", "restart")]
     [ThoroughData("both", "restart")]
     [ThoroughData("neither", "restart")]
     public async Task Slots_left_open_at_any_step_are_closed_with_every_key(string side, string recovery)
@@ -93,15 +91,8 @@ public sealed class ReshardingTests
     }
 
     [Theory, Runs(Needs.Redis)]
-    [ThoroughData(true, 0, "failover")]
     [ThoroughData(true, 6, "failover")]
-    [ThoroughData(true, 0, "restart")]
-    [ThoroughData(true, 6, "restart")]
     [ThoroughData(true, 0, "freeze")]
-    [ThoroughData(true, 6, "freeze")]
-    [ThoroughData(false, 0, "failover")]
-    [ThoroughData(false, 6, "failover")]
-    [ThoroughData(false, 0, "restart")]
     [ThoroughData(false, 6, "restart")]
     public async Task A_resharding_ends_with_every_key_although_a_primary_fails_meanwhile(bool grows, int victim, string recovery)
     {

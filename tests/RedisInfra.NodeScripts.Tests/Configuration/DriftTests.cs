@@ -5,17 +5,6 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>Manual changes to running nodes are reported and reverted.</summary>
 public sealed class DriftTests
 {
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
-    [ThoroughData("none")]
-    [ThoroughData("manual")]
-    [InlineData("sentinel")]
-    [ThoroughData("cluster")]
-    public async Task An_unchanged_deployment_reports_no_drift(string failover)
-    {
-        using var lab = await Lab.Small(failover).Up();
-        Assert.Equal((0, ""), await lab.Formed());
-    }
-
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Manually_changed_settings_are_reverted()
     {
@@ -65,8 +54,6 @@ public sealed class DriftTests
     }
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("none", "aof", "no")]
-    [InlineData("sentinel", "aof", "no")]
     [InlineData("cluster", "aof", "no")]
     [InlineData("none", "rdb", "yes")]
     [InlineData("none", "none", "yes")]

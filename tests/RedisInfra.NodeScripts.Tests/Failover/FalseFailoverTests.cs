@@ -16,7 +16,7 @@ public sealed class FalseFailoverTests
     public async Task A_pause_a_script_maxclients_and_a_firewall_cause_no_failover(string failover)
     {
         Requires.That(Environment.IsPrivilegedProcess, "iptables needs root");
-        using var lab = Lab.Of(failover);
+        using var lab = Lab.Of(failover).WithFastFailover();
         var (primary, replica) = (lab.First, lab.Nodes[1]);
         // The firewall tells this replica's packets by their group.
         replica.Shell = $"setpriv --regid {ReplicaGroup} --clear-groups sh";

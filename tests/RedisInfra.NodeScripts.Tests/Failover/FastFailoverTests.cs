@@ -69,7 +69,8 @@ public sealed class FastFailoverTests
     [InlineData(false)]
     public async Task After_an_unfinished_election_a_replica_stands_only_if_no_sentinel_is_silent(bool isLeaderSilent)
     {
-        using var lab = await Watched(Lab.Sentinel(nodes: 2).WithoutFastFailover());
+        using var lab = await Lab.Sentinel(nodes: 2).Up();
+        await UntilWatched(lab);
         var (leader, replica) = (lab.Sentinels[2], lab.Nodes[1]);
         string[] vote = ["SENTINEL", "IS-MASTER-DOWN-BY-ADDR", .. lab.First.Address.Split(':'), "1", leader.Ask("SENTINEL", "MYID")!];
         lab.Sentinels.ForEach(sentinel => sentinel.Ask(vote));
@@ -120,7 +121,7 @@ public sealed class FastFailoverTests
 
     private static async Task<Lab> Watched(Lab lab)
     {
-        await lab.Up();
+        await lab.WithFastFailover().Up();
         await UntilWatched(lab);
         return lab;
     }

@@ -28,7 +28,7 @@ public sealed class FenceTests
     [ThoroughData("cluster")]
     public async Task A_restarted_primary_accepts_writes_during_the_resync_unless_it_is_cut_off(string failover)
     {
-        using var lab = await Lab.Of(failover).WithoutFastFailover().WithLongNodeTimeout().Up();
+        using var lab = await Lab.Of(failover).WithLongNodeTimeout().Up();
         var primary = lab.Primary();
         var others = lab.AllNodes.Where(node => node != primary).ToList();
         lab.SetDetectionTime(600_000);

@@ -65,7 +65,7 @@ public sealed class LateHandOverTests
     [ThoroughData(false)]
     public async Task An_only_replica_that_was_announced_but_not_promoted_takes_the_role(bool primaryReturns)
     {
-        using var lab = await Lab.Sentinel(nodes: 2).WithoutFastFailover().Up();
+        using var lab = await Lab.Sentinel(nodes: 2).Up();
         var replica = lab.Nodes[1];
         lab.SetDetectionTime(600_000);
         lab.Write(10);

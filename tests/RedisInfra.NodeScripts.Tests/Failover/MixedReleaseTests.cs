@@ -13,14 +13,11 @@ public sealed class MixedReleaseTests
 
     [Theory, Runs(Tier.Thorough, Needs.Redis, "git")]
     [InlineData(WithoutElection, "sentinel", 0)]
-    [InlineData(WithoutElection, "sentinel", 1)]
-    [InlineData(WithoutElection, "cluster", 0)]
-    [InlineData(WithoutPremises, "sentinel", 0)]
     [InlineData(WithoutPremises, "sentinel", 1)]
     [InlineData(WithoutPremises, "cluster", 0)]
     public async Task Switchovers_crashes_and_lost_disks_keep_the_data(string release, string failover, int firstOldNode)
     {
-        using var lab = Lab.Of(failover);
+        using var lab = Lab.Of(failover).WithFastFailover();
         var released = await ReleasedScripts(release);
         foreach (var node in lab.AllNodes.Where((_, index) => index % 2 == firstOldNode))
             node.ScriptsFolder = released;

@@ -13,14 +13,15 @@ public sealed partial class ModelTests
     private const string Election = "failover.pml";
     private const string Succession = "succession.pml";
 
+    /// <summary>This search includes those with two of the three contenders, because any process may pause forever.</summary>
+    private const string AllContenders = "-DALL_THREE";
+
     [GeneratedRegex(@"(?<=`)\w+(?=`)", RegexOptions.None, 10_000)]
     private static partial Regex ShellFunction { get; }
 
     [Theory, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
-    [InlineData("")]
     [InlineData("-DRIVAL")]
-    [InlineData("-DRESTART")]
-    [InlineData("-DALL_THREE")]
+    [InlineData(AllContenders)]
     public async Task Only_one_node_takes_writes(string switches) => AssertNoViolation(await SearchAsync(switches));
 
     [Fact, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
@@ -88,8 +89,11 @@ public sealed partial class ModelTests
         try
         {
             File.Copy(Path.Combine(AppContext.BaseDirectory, model), Path.Combine(directory.FullName, model));
-            // An optimizing compiler would take longer than the search. With -E, a process that gives up is no error.
-            string[] command = ["sh", "-c", $"spin {switches} -a {model} && gcc -w -DSAFETY -DNOFAIR -o pan pan.c && ./pan -E -n -w22"];
+            // Optimizing takes longer than any search but the largest.
+            var optimization = switches is AllContenders ? "-O1" : "-O0";
+            var compile = $"spin {switches} -a {model} && gcc {optimization} -w -DSAFETY -DNOFAIR -o pan pan.c";
+            // With -E, a process that gives up is no error.
+            string[] command = ["sh", "-c", $"{compile} && ./pan -E -n -w22"];
             return ChildProcess.AssertSucceeded(await ChildProcess.RunAsync(command, directory: directory.FullName), command);
         }
         finally

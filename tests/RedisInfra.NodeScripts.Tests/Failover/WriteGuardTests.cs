@@ -114,7 +114,7 @@ public sealed class WriteGuardTests
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_primary_that_comes_back_takes_no_write_before_the_sentinels_have_seen_it()
     {
-        using var lab = await Lab.Sentinel().WithoutFastFailover().Up();
+        using var lab = await Lab.Sentinel().Up();
         lab.Write(100);
         foreach (var sentinel in lab.Sentinels)
             sentinel.Freeze();

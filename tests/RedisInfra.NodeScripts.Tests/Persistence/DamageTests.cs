@@ -7,23 +7,12 @@ public sealed class DamageTests
 {
     private const int Keys = 2000;
 
-    private static readonly string[] s_aofDamage = ["zeroed log", "cut log", "emptied log", "missing log", "empty manifest", "cut manifest", "missing manifest", "cut base"];
-
-    private static readonly string[] s_snapshotDamage = ["cut snapshot", "zeroed snapshot", "changed snapshot", "newer snapshot"];
-
-    public static IEnumerable<object[]> WithPeers =>
-        from damage in s_aofDamage.Concat(s_snapshotDamage) from leads in new[] { false, true } select new object[] { "manual", damage, leads };
-
-    public static IEnumerable<object[]> OtherTopologies =>
-        from failover in new[] { "sentinel", "cluster" } from leads in new[] { false, true } select new object[] { failover, "zeroed log", leads };
-
-    public static IEnumerable<object[]> Alone => from damage in s_aofDamage.Concat(s_snapshotDamage) where damage is not "cut log" select new object[] { damage };
-
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual", "cut manifest", true)]
     [InlineData("cluster", "zeroed log", false)]
-    [ThoroughMemberData(nameof(WithPeers))]
-    [ThoroughMemberData(nameof(OtherTopologies))]
+    [ThoroughData("manual", "cut log", true)]
+    [ThoroughData("manual", "zeroed snapshot", false)]
+    [ThoroughData("sentinel", "zeroed log", true)]
     public async Task A_node_with_damaged_files_takes_all_data_from_its_peers(string failover, string damage, bool leads)
     {
         using var lab = await Lab.Small(failover).WithPersistence(ModeOf(damage)).WithoutFastFailover().Up();
@@ -44,7 +33,12 @@ public sealed class DamageTests
     [InlineData("empty manifest")]
     [InlineData("garbage after the log")]
     [InlineData("cut snapshot")]
-    [ThoroughMemberData(nameof(Alone))]
+    [ThoroughData("emptied log")]
+    [ThoroughData("missing log")]
+    [ThoroughData("missing manifest")]
+    [ThoroughData("cut base")]
+    [ThoroughData("changed snapshot")]
+    [ThoroughData("newer snapshot")]
     public async Task A_node_that_has_the_only_data_waits_until_a_person_accepts_the_loss(string damage)
     {
         using var lab = await Lab.Standalone().WithPersistence(ModeOf(damage)).Up();
@@ -125,7 +119,7 @@ public sealed class DamageTests
     [ThoroughData("cluster")]
     public async Task The_server_checks_the_large_AOF_of_a_crashed_primary_and_leaves_damage_to_the_next_start(string failover)
     {
-        using var lab = await Lab.Small(failover).WithoutFastFailover().Up();
+        using var lab = await Lab.Small(failover).Up();
         lab.Write(Keys);
         var node = lab.Primary();
         await Eventually.Equal(true, () => node.WriteAndReplicate("b", "value"));

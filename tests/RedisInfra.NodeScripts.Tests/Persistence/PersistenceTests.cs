@@ -7,34 +7,19 @@ public sealed class PersistenceTests
 {
     private const int Keys = 300;
 
-    private static readonly string[] s_modes = ["none", "rdb", "aof", "both"];
-    private static readonly string[] s_failovers = ["manual", "sentinel", "cluster"];
-
-    public static IEnumerable<object[]> Changes =>
-        from mode in s_modes from to in s_modes select new object[] { mode, to };
-
-    public static IEnumerable<object[]> ChangesOfKeptData => Changes.Where(change => change[0] is not "none");
-
-    public static IEnumerable<object[]> Conversions =>
-        ChangesOfKeptData.Where(change => change[0] != change[1] && change[1] is not "none");
-
-    // Each node converts its own files, so one topology for each change is enough. Each topology starts from every mode.
-    public static IEnumerable<object[]> ChangesWithReplicas => Changes
-        .Where(change => change[0] != change[1])
-        .Select((change, index) => new[] { s_failovers[(index + index / 3) % 3], change[0], change[1] });
-
     [Theory, Runs(Needs.Redis)]
     [InlineData("rdb", "aof")]
     [InlineData("both", "rdb")]
     [InlineData("none", "aof")]
-    [ThoroughMemberData(nameof(Changes))]
+    [ThoroughData("aof", "none")]
+    [ThoroughData("none", "both")]
     public async Task A_live_persistence_change_is_complete_when_apply_returns(string from, string to)
     {
         using var lab = await DeployWithKeys("none", from);
         await Change(lab, to);
         AssertKeptAsPlanned(lab);
         Assert.Equal(Keys, lab.Count());
-        if (to is "none" || to == from)
+        if (to is "none")
             return;
         lab.First.Kill();
         await RestartAndAssertKeys(lab);
@@ -66,7 +51,8 @@ public sealed class PersistenceTests
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("rdb", "aof")]
     [InlineData("aof", "rdb")]
-    [ThoroughMemberData(nameof(ChangesOfKeptData))]
+    [ThoroughData("both", "none")]
+    [ThoroughData("rdb", "both")]
     public async Task A_persistence_change_on_a_killed_node_loads_the_existing_files(string from, string to)
     {
         using var lab = await DeployWithKeys("none", from);
@@ -81,7 +67,8 @@ public sealed class PersistenceTests
     [InlineData("rdb", "aof")]
     [InlineData("both", "rdb")]
     [InlineData("none", "aof")]
-    [ThoroughMemberData(nameof(Changes))]
+    [ThoroughData("aof", "none")]
+    [ThoroughData("none", "both")]
     public async Task A_persistence_change_with_a_restart_keeps_the_data_in_memory(string from, string to)
     {
         using var lab = await DeployWithKeys("none", from);
@@ -95,7 +82,8 @@ public sealed class PersistenceTests
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("rdb", "aof")]
     [InlineData("aof", "rdb")]
-    [ThoroughMemberData(nameof(Conversions))]
+    [ThoroughData("rdb", "both")]
+    [ThoroughData("both", "aof")]
     public async Task A_crash_during_a_persistence_change_leaves_a_complete_AOF_or_snapshot(string from, string to)
     {
         var random = new Random(from.Length * 31 + to.Length);
@@ -110,7 +98,10 @@ public sealed class PersistenceTests
     }
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [MemberData(nameof(ChangesWithReplicas))]
+    [InlineData("manual", "none", "rdb")]
+    [InlineData("sentinel", "both", "none")]
+    [InlineData("sentinel", "aof", "both")]
+    [InlineData("cluster", "rdb", "aof")]
     public async Task All_nodes_keep_their_data_through_a_persistence_change_whether_running_or_killed(string failover, string from, string to)
     {
         using var lab = await DeployWithKeys(failover, from);

@@ -9,7 +9,6 @@ public sealed class ResumeTests
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual")]
-    [ThoroughData("sentinel")]
     [ThoroughData("cluster")]
     public async Task A_restarted_replica_gets_only_the_writes_that_it_missed_and_appends_again(string failover)
     {

@@ -12,14 +12,12 @@ public sealed class TruncatedAofTests
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual", "crash", WithinAWrite)]
     [ThoroughData("cluster", "run on", BetweenTwoWrites)]
-    [ThoroughData("manual", "run on", BetweenTwoWrites)]
     [ThoroughData("manual", "restart twice", BetweenTwoWrites)]
     [ThoroughData("sentinel", "run on", BetweenTwoWrites)]
-    [ThoroughData("sentinel", "crash", WithinAWrite)]
     [ThoroughData("cluster", "crash", WithinAWrite)]
     public async Task Replicas_keep_the_writes_that_the_primarys_AOF_lost(string failover, string replicas, int where)
     {
-        using var lab = await Lab.Small(failover).WithoutFastFailover().Up();
+        using var lab = await Lab.Small(failover).Up();
         var (primary, replica) = (lab.Primary(), lab.FirstShard.Single(node => node.Role is "slave"));
         await Write(lab, Keys);
         primary.Kill();

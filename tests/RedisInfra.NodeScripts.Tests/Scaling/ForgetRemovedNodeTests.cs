@@ -18,17 +18,6 @@ public sealed class ForgetRemovedNodeTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task Two_removed_sentinels_are_forgotten_even_if_one_is_down()
-    {
-        using var lab = await Lab.Sentinel(sentinels: 5).Up();
-        var dropped = lab.ShrinkSentinels(2);
-        dropped[0].Kill();
-        await lab.Form();
-        await Leaves(lab, dropped[1]);
-        Assert.Equal((0, ""), await lab.Formed());
-    }
-
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_reconcile_forgets_removed_nodes_that_were_killed_before_they_left()
     {

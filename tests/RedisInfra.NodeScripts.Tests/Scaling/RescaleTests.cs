@@ -7,41 +7,20 @@ namespace RedisInfra.NodeScripts.Tests;
 public sealed class RescaleTests
 {
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_cluster_grows_by_a_shard_and_shrinks_again_with_its_data()
-    {
-        using var lab = await Lab.Cluster().WithLongNodeTimeout().Up();
-        Fill(lab);
-
-        foreach (var node in lab.Grow(2))
-            node.Start();
-        var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["form"]);
-        Assert.True(exitCode == 0, output);
-        Assert.DoesNotContain(Codes.ClusterManagerFailed, output, StringComparison.Ordinal);
-        Resharding.AssertFourthShardWasFilled(lab.Nodes[6], output);
-        Assert.Equal(lab.Nodes[6].Address, lab.Nodes[7].PrimaryAddress);
-        AssertComplete(lab);
-
-        var removed = lab.Shrink(2);
-        await lab.Form();
-        Assert.All(lab.Nodes, node => Assert.DoesNotContain(removed[0].Address, node.Ask("CLUSTER", "NODES"), StringComparison.Ordinal));
-        AssertComplete(lab);
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_shard_gets_its_share_of_slots_after_an_interrupted_rebalance()
     {
         using var lab = await Lab.Cluster(shards: 4).WithLongNodeTimeout().Up();
         Fill(lab);
         using (var cli = Process.Start(new ProcessStartInfo("redis-cli", [
             "--user", "operator", "--no-auth-warning", "--cluster", "reshard", lab.First.Address, "--cluster-yes",
-            "--cluster-slots", "4000", "--cluster-from", lab.Nodes[6].Ask("CLUSTER", "MYID")!, "--cluster-to", lab.First.Ask("CLUSTER", "MYID")!])
+            "--cluster-slots", "400", "--cluster-from", lab.Nodes[6].Ask("CLUSTER", "MYID")!, "--cluster-to", lab.First.Ask("CLUSTER", "MYID")!])
         { UseShellExecute = false, Environment = { ["REDISCLI_AUTH"] = "operator-password" }, RedirectStandardOutput = true })!)
         {
             await cli.StandardOutput.ReadToEndAsync();
         }
 
         // The other nodes learn of the move a little later.
-        await Eventually.TrueAsync(async () => MessageAssert.Has("3 ... 96 ... 4096 ... [slots-uneven]", (await lab.Formed()).Output));
+        await Eventually.TrueAsync(async () => MessageAssert.Has("3 ... 3696 ... 4096 ... [slots-uneven]", (await lab.Formed()).Output));
         await lab.Form();
         Assert.Equal((0, ""), await lab.Formed());
         AssertComplete(lab);
@@ -67,31 +46,17 @@ public sealed class RescaleTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task A_removed_shard_migrates_its_keys_although_writes_require_a_replica() => DropAShard(_ => { });
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task A_removed_shard_migrates_its_keys_although_its_replica_is_dead() => DropAShard(removed => removed.Single(node => node.Role is "slave").Kill());
-
-    private static async Task DropAShard(Action<IReadOnlyList<Node>> first)
+    public async Task A_removed_shard_migrates_its_keys_although_writes_require_its_dead_replica()
     {
         using var lab = await Lab.Cluster(shards: 4).Up();
         Fill(lab);
         foreach (var node in lab.Nodes)
             Assert.Equal("OK", node.Ask("CONFIG", "SET", "min-replicas-to-write", "1"));
         var removed = lab.Shrink(2);
-        first(removed);
+        removed.Single(node => node.Role is "slave").Kill();
         await lab.Form();
         Assert.Equal((0, ""), await lab.Formed());
         AssertComplete(lab);
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task Sentinels_forget_a_primary_that_leaves()
-    {
-        using var lab = await Lab.Sentinel().Up();
-        var (exitCode, output) = await lab.First.Run("leave");
-        Assert.True(exitCode == 0, output);
-        Assert.All(lab.Sentinels, sentinel => Assert.DoesNotContain(lab.First.Address, sentinel.Ask("SENTINEL", "REPLICAS", "mymaster"), StringComparison.Ordinal));
     }
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]

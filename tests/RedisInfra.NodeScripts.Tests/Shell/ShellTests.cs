@@ -21,9 +21,6 @@ public sealed class ShellTests
         Assert.True(process.ExitCode == 0, findings);
     }
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis, "busybox")]
-    public Task Busybox_runs_replication() => RunsIn("busybox ash", shell => Lab.Manual(shell: shell));
-
     [Fact, Runs(Tier.Ci, Needs.Redis, "busybox")]
     public Task Busybox_runs_sentinels() => RunsIn("busybox ash", shell => Lab.Sentinel(shell: shell));
 

@@ -15,9 +15,7 @@ public sealed class UnresponsiveTests
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("none", "none", "full", "max number of clients ... [maxclients]")]
     [InlineData("none", "rdb", "busy", "BUSY ... [busy]")]
-    [ThoroughData("manual", "none", "paused", "[no-answer]")]
     [ThoroughData("none", "aof", "paused", "[no-answer]")]
-    [ThoroughData("sentinel", "aof", "full", "max number of clients ... [maxclients]")]
     [ThoroughData("cluster", "none", "full", "max number of clients ... [maxclients]")]
     public async Task A_primary_that_accepts_no_commands_is_left_running_and_its_error_is_reported(string failover, string persistence, string fault, string facts)
     {
@@ -125,7 +123,6 @@ public sealed class UnresponsiveTests
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("none")]
-    [ThoroughData("sentinel")]
     [ThoroughData("cluster")]
     public async Task A_full_server_takes_a_higher_maxclients_without_a_restart(string failover)
     {

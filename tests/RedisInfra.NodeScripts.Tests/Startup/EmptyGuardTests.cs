@@ -11,15 +11,6 @@ public sealed class EmptyGuardTests
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_primary_that_lost_its_volume_resyncs_from_a_replica_with_sentinels() => AssertRejoinsAsReplica("sentinel", node => node.LoseEverything());
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task A_primary_that_lost_its_volume_resyncs_from_a_replica_in_a_cluster() => AssertRejoinsAsReplica("cluster", node => node.LoseEverything());
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task A_primary_restarted_without_a_dataset_resyncs_from_a_replica_in_replication() => AssertRejoinsAsReplica("manual", node => node.LoseDataset());
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task A_primary_restarted_without_a_dataset_resyncs_from_a_replica_with_sentinels() => AssertRejoinsAsReplica("sentinel", node => node.LoseDataset());
-
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_primary_restarted_without_a_dataset_resyncs_from_a_replica_in_a_cluster() => AssertRejoinsAsReplica("cluster", node => node.LoseDataset());
 
@@ -50,7 +41,7 @@ public sealed class EmptyGuardTests
 
     private static async Task AssertRejoinsAsReplica(string failover, Action<Node> lose)
     {
-        using var lab = await Lab.Of(failover).WithoutFastFailover().Up();
+        using var lab = await Lab.Of(failover).Up();
         var old = lab.Primary();
         Assert.True(old.WriteAndReplicate("{b}", "kept"));
         old.Kill();

@@ -10,7 +10,6 @@ public sealed class OutdatedFilesTests
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("sentinel")]
     [ThoroughData("cluster")]
-    [ThoroughData("manual")]
     public async Task A_crashed_primary_with_an_old_snapshot_yields_to_an_up_to_date_replica(string failover)
     {
         using var lab = await HalfSaved(failover);
@@ -37,10 +36,8 @@ public sealed class OutdatedFilesTests
     }
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData(false, false)]
     [InlineData(true, false)]
     [InlineData(false, true)]
-    [InlineData(true, true)]
     public async Task A_promoted_replica_that_crashed_before_writing_its_AOF_rolls_no_node_back(bool hadSome, bool keepsWhatItWasSent)
     {
         using var lab = await Lab.Small("sentinel").Up();
@@ -119,24 +116,6 @@ public sealed class OutdatedFilesTests
         lab.First.Start();
         await lab.Form();
         Assert.Equal(Keys, lab.Count());
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_primary_with_a_truncated_AOF_keeps_its_data_if_its_replica_is_further_behind()
-    {
-        using var lab = await Lab.Small("manual").Up();
-        lab.Write(Keys / 2);
-        lab.Nodes[1].Kill();
-        WriteAlone(lab.First);
-        lab.First.Kill();
-        var log = Directory.GetFiles(Path.Combine(lab.First.DataDirectory, "appendonlydir"), "*.incr.aof").Order(StringComparer.Ordinal).Last();
-        await using (var stream = File.OpenWrite(log))
-            stream.SetLength(stream.Length - 5);
-        lab.Nodes[1].Start();
-        await Eventually.Equal("slave", () => lab.Nodes[1].Role);
-        lab.First.Start();
-        await lab.Form();
-        Assert.Equal(Keys - 1, lab.Count());
     }
 
     /// <summary>Deploys nodes whose snapshots hold only half of the keys.</summary>

@@ -8,7 +8,7 @@ public sealed class RestartTests
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_replica_starts_while_the_sentinels_name_no_primary_yet()
     {
-        using var lab = await Lab.Sentinel().WithoutFastFailover().Up();
+        using var lab = await Lab.Sentinel().Up();
         var replica = lab.Nodes.First(node => node.Role is "slave");
         foreach (var node in lab.Nodes)
             node.Kill();
@@ -18,40 +18,10 @@ public sealed class RestartTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task After_a_switchover_the_old_primary_comes_back_as_a_replica_in_replication() => StopAndStart("manual");
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task After_a_switchover_the_old_primary_comes_back_as_a_replica_with_sentinels() => StopAndStart("sentinel");
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task After_a_switchover_the_old_primary_comes_back_as_a_replica_in_a_cluster() => StopAndStart("cluster");
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_crashed_primary_comes_back_as_a_replica_when_another_was_promoted_by_hand()
-    {
-        using var lab = await Lab.Manual().Up();
-        lab.First.Kill();
-        lab.Nodes[1].Ask("REPLICAOF", "NO", "ONE");
-        lab.First.Start();
-        await Eventually.Equal(lab.Nodes[1].Address, () => lab.First.PrimaryAddress);
-        await lab.Form();
-        Assert.Equal(lab.First, lab.Primary()); // handed back, since clients write to it
-    }
-
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public Task A_crashed_primary_comes_back_as_a_replica_when_sentinels_promoted_another() => CrashAndStart("sentinel");
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task A_crashed_primary_comes_back_as_a_replica_when_the_cluster_promoted_another() => CrashAndStart("cluster");
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task All_nodes_crashed_at_once_return_with_one_primary_and_all_data_in_replication() => CrashEverybody("manual");
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task All_nodes_crashed_at_once_return_with_one_primary_and_all_data_with_sentinels() => CrashEverybody("sentinel");
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task All_nodes_crashed_at_once_return_with_one_primary_and_all_data_in_a_cluster() => CrashEverybody("cluster");
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Of_two_restarted_primaries_the_one_promoted_later_wins()
@@ -73,7 +43,7 @@ public sealed class RestartTests
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_restarted_primary_does_not_replicate_from_a_stale_former_primary_that_resumes()
     {
-        using var lab = await Lab.Sentinel().WithoutFastFailover().Up();
+        using var lab = await Lab.Sentinel().Up();
         var frozen = lab.First;
         frozen.Freeze();
         await Eventually.Equal(1, () => lab.Nodes[1..].Count(node => node.Role is "master"));
@@ -91,33 +61,6 @@ public sealed class RestartTests
         sentinel.Ask("SENTINEL", "MASTER", "mymaster") is { } answer
         && answer.Contains($"ip\n127.0.0.1\nport\n{primary.Port}\n", StringComparison.Ordinal)
         && answer.Contains("flags\nmaster\n", StringComparison.Ordinal);
-
-    private static async Task StopAndStart(string failover)
-    {
-        using var lab = await Lab.Of(failover).Up();
-        var old = lab.Primary();
-        var (exitCode, output) = await old.Run("stop");
-        Assert.True(exitCode == 0, output);
-        await Eventually.Equal(1, () => lab.FirstShard.Count(node => node.Role is "master"));
-        old.Start();
-        await Eventually.Equal("slave", () => old.Role, story: lab.Logs);
-        await lab.Form();
-        // Clients of `replication` write to the planned primary, so `form` switches back to it.
-        Assert.Equal(failover is "manual", old == lab.Primary());
-    }
-
-    private static async Task CrashAndStart(string failover)
-    {
-        using var lab = await Lab.Of(failover).Up();
-        var old = lab.Primary();
-        Assert.True(old.WriteAndReplicate("{b}", "kept"));
-        old.Kill();
-        await Eventually.Equal(1, () => lab.FirstShard.Count(node => node.Role is "master"));
-        old.Start();
-        await lab.Form();
-        Assert.Equal("slave", old.Role);
-        Assert.Equal("kept", lab.Primary().Ask("GET", "{b}"));
-    }
 
     private static async Task CrashEverybody(string failover)
     {

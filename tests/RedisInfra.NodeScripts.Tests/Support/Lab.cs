@@ -9,6 +9,7 @@ internal sealed class Lab : IDisposable
     private readonly string _failover;
     private readonly string _shell;
     private readonly List<Node> _everyNode = [];
+    private bool? _fastFailover;
 
     private Lab(string failover, string shell, bool auth) => (_failover, _shell, Auth) = (failover, shell, auth);
 
@@ -17,7 +18,8 @@ internal sealed class Lab : IDisposable
     /// <summary>The planned persistence mode.</summary>
     public string PersistenceMode { get; private set; } = "aof";
 
-    public bool FastFailover { get; private set; } = true;
+    /// <summary>As in the product, the default is off if the nodes elect their primary and keep an AOF.</summary>
+    public bool FastFailover => _fastFailover ?? !(HasElections && KeepsAof);
 
     public int NodeTimeoutMilliseconds { get; private set; } = 2000;
 
@@ -30,6 +32,10 @@ internal sealed class Lab : IDisposable
     public IEnumerable<Node> AllNodes => [.. Nodes, .. Sentinels];
 
     public string DeploymentHome => Path.Combine(_root, "deployment");
+
+    private bool HasElections => _failover is "sentinel" or "cluster";
+
+    private bool KeepsAof => PersistenceMode is "aof" or "both";
 
     public static Lab Standalone() => Create("none", 1, 0);
 
@@ -65,10 +71,18 @@ internal sealed class Lab : IDisposable
         return this;
     }
 
+    /// <summary>Lets a replica replace a killed primary at once, as <c>failover.fast: true</c> does.</summary>
+    public Lab WithFastFailover()
+    {
+        _fastFailover = true;
+        WriteConfiguration();
+        return this;
+    }
+
     /// <summary>Makes a killed primary keep its role for the detection time, as one on a lost host does.</summary>
     public Lab WithoutFastFailover()
     {
-        FastFailover = false;
+        _fastFailover = false;
         WriteConfiguration();
         return this;
     }
