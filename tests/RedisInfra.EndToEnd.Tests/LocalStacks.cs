@@ -4,9 +4,9 @@ namespace RedisInfra.EndToEnd.Tests;
 internal static class LocalStacks
 {
     /// <summary>A stack with all four topologies and monitoring. Its ports and cluster bus ports are below the ephemeral range.</summary>
-    public const string FourTopologies = """
+    public const string FourTopologies = $$"""
         config:
-          redisinfra:verification: { budgets: { writeGap: 3m } } # other tests run beside this one
+          redisinfra:verification: { {{NoBudget.Setting}} }
           redisinfra:defaults:
             platform: { kind: local }
             memory: { limit: 128Mi, policy: allkeys-lru }

@@ -39,7 +39,9 @@ public sealed partial class ExampleTests
         var stackFile = await File.ReadAllTextAsync(Path.Combine(directory, $"Pulumi.{stack}.yaml"));
         await using var checkout = new TestProject(WithoutPerformanceTargets(stackFile), stack);
 
-        var overrides = settings.Append("verification.budgets.writeGap=3m").SelectMany(s => new[] { "-c", $"redisinfra:{s}" });
+        var overrides = settings
+            .Append($"verification.budgets.writeGap={NoBudget.WriteGap}")
+            .SelectMany(s => new[] { "-c", $"redisinfra:{s}" });
         await checkout.Succeeds(["up", .. overrides]);
         var application = await RunAsync(directory, program, (await checkout.Outputs()).ToJsonString());
         Assert.True(application.ExitCode == 0, application.ToString());

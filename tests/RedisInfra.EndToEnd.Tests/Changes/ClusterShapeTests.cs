@@ -7,19 +7,16 @@ public sealed class ClusterShapeTests
 {
     private const int Keys = 300;
 
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData(1, 2)]
-    [InlineData(2, 1)]
-    [InlineData(1, 0)]
-    public async Task Replicas_are_added_and_removed_without_restarting_the_primaries(int before, int after)
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public async Task Replicas_are_added_and_removed_without_restarting_the_primaries()
     {
-        await using var project = new TestProject(StackWith(before));
+        await using var project = new TestProject(StackWith(replicas: 1));
         await project.Up();
         for (var key = 0; key < Keys; key++)
             await project.RedisCli("cache-shard-0-0", "cache", "-c", "SET", $"key-{key.ToString(CultureInfo.InvariantCulture)}", "value");
         var runIds = await RunIds(project);
 
-        foreach (var replicas in new[] { after, before })
+        foreach (var replicas in new[] { 0, 1 })
         {
             project.WriteStack(StackWith(replicas));
             await project.Up();

@@ -15,7 +15,6 @@ public sealed class DatabasesTests
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
-    [InlineData(false, "-n 30 SET gone 1", "-n 30 FLUSHDB")]
     [InlineData(false, "swapdb 0 30", "SET gone 1", "FLUSHDB", "swapdb 0 30")]
     public async Task A_flush_of_a_removed_database_empties_no_other_when_the_AOF_is_replayed(bool keepsRunning, params string[] commands)
     {

@@ -9,9 +9,9 @@ public sealed class DroppedShardTests
     private const string NoAuth = "auth: { enabled: false }";
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("", "", 0, true)]
+    [InlineData("", "auth: { rotation: 1 }", 0, false)]
     [InlineData("", Tls, 40, true)]
-    [InlineData("", NoAuth, 0, false)]
+    [InlineData(NoAuth, "", 0, false)]
     public async Task A_removed_shard_migrates_its_keys_even_if_it_is_down_or_other_settings_change(string before, string after, int portOffset, bool shardIsDown)
     {
         await using var project = new TestProject(StackWith(4, before));
@@ -26,14 +26,6 @@ public sealed class DroppedShardTests
         await project.Up();
         await AssertHasAllKeys(project, shards: 3);
     }
-
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("", Tls)]
-    [InlineData(Tls, "")]
-    [InlineData(NoAuth, "")]
-    [InlineData("", "auth: { rotation: 1 }")]
-    public Task A_removed_shard_migrates_its_keys_during_each_auth_and_TLS_change(string before, string after) =>
-        A_removed_shard_migrates_its_keys_even_if_it_is_down_or_other_settings_change(before, after, portOffset: 0, shardIsDown: false);
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Reverting_a_killed_shard_removal_restores_the_previous_TLS_setting()

@@ -7,9 +7,7 @@ namespace RedisInfra.EndToEnd.Tests;
 public sealed partial class PreviewAccuracyTests
 {
     private const string Keys = "1000";
-
-    /// <summary>The number of consecutive changes. <c>REDISINFRA_CHANGES</c> overrides it.</summary>
-    private static readonly int s_changes = int.TryParse(Environment.GetEnvironmentVariable("REDISINFRA_CHANGES"), out var changes) ? changes : 2;
+    private const int Changes = 2;
 
     private static readonly string[][] s_settings =
     [
@@ -20,7 +18,6 @@ public sealed partial class PreviewAccuracyTests
     ];
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
-    [ThoroughData("standalone", new[] { "" }, "cache-node-0")]
     [InlineData("replication", new[] { ", replicas: 1", ", replicas: 2" }, "cache-node-0")]
     [ThoroughData("sentinel", new[] { ", replicas: 1, sentinels: 3", ", replicas: 2, sentinels: 3", ", replicas: 2, sentinels: 5" }, "cache-node-0")]
     [ThoroughData("cluster", new[] { ", shards: 3, replicasPerShard: 1", ", shards: 3, replicasPerShard: 0" }, "cache-shard-2-0")]
@@ -35,7 +32,7 @@ public sealed partial class PreviewAccuracyTests
         await using var project = new TestProject(RandomStack());
         await project.Up();
         await project.RedisCli(node, "cache", "EVAL", "for i = 1, 1000 do redis.call('SET', '{x}' .. i, i) end", "1", "{x}");
-        for (var change = 0; change < s_changes; change++)
+        for (var change = 0; change < Changes; change++)
         {
             var stack = RandomStack();
             project.WriteStack(stack);

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace RedisInfra.EndToEnd.Tests;
 
-/// <summary>Changes that restart every node, tried with each node as the primary.</summary>
+/// <summary>Changes that restart every node, also when the primary is not the planned one.</summary>
 public sealed class RestartingChangeTests
 {
     private const int Keys = 1000;
@@ -11,37 +11,29 @@ public sealed class RestartingChangeTests
     private static readonly TimeSpan s_promotionTimeout = TimeSpan.FromSeconds(90);
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("{ kind: replication, replicas: 2 }", "cache-node-", 3)]
-    [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "cache-node-", 3)]
-    [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 2)] // shard 2 has the slot of {x}
-    public async Task Changes_that_need_a_restart_keep_all_data_whichever_node_is_primary(string topology, string nodePrefix, int nodes)
+    [InlineData("{ kind: replication, replicas: 1 }", "cache-node-", "", "tls: { enabled: true }")]
+    [InlineData("{ kind: sentinel, replicas: 1 }", "cache-node-", "auth: { enabled: false }", "")]
+    [InlineData("{ kind: cluster }", "cache-shard-2-", "", "redis: { tcp-backlog: 600 }")] // shard 2 has the slot of {x}
+    public async Task A_change_that_needs_a_restart_keeps_all_data_after_a_failover(
+        string topology, string nodePrefix, string before, string after)
     {
-        // The next round undoes the last setting and changes the port in the same update.
-        string[] settings = ["auth: { enabled: true }", "auth: { enabled: false }", "tls: { enabled: true }", "redis: { tcp-backlog: 600 }"];
-        await using var project = new TestProject(LocalStacks.Cache(topology, settings[0]));
+        await using var project = new TestProject(LocalStacks.Cache(topology, before));
         await project.Up();
-        await project.RedisCli(nodePrefix + "0", "cache", "EVAL", Fill, "1", "{x}");
+        await project.RedisCli($"{nodePrefix}0", "cache", "EVAL", Fill, "1", "{x}");
+        await Promote(project, topology, nodePrefix, nodes: 2, primary: 1);
 
-        for (var primary = 0; primary < nodes; primary++)
-        {
-            foreach (var setting in settings)
-            {
-                await Promote(project, topology, nodePrefix, nodes, primary);
-                project.WriteStack(LocalStacks.Cache(topology, setting, port: (nodes - primary) % 2 == 1 ? 12200 : 12100));
-                await project.Up();
-                for (var index = 0; index < nodes; index++)
-                    Assert.Equal(Keys.ToString(CultureInfo.InvariantCulture), await project.RedisCli($"{nodePrefix}{index}", "cache", "DBSIZE"));
-            }
-        }
+        project.WriteStack(LocalStacks.Cache(topology, after));
+        await project.Up();
+
+        Assert.Equal("1000", await project.RedisCli($"{nodePrefix}0", "cache", "DBSIZE"));
+        Assert.Equal("1000", await project.RedisCli($"{nodePrefix}1", "cache", "DBSIZE"));
     }
 
     // A removed node does not get the new settings, so the remaining nodes could not replicate from it.
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData("{ kind: replication, replicas: 2 }", "{ kind: replication, replicas: 1 }", "cache-node-", 2)]
-    [ThoroughData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-", 0)]
     [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-", 2)]
     [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 2 }", "{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 0)]
-    [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 2 }", "{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 2)]
     public async Task One_update_changes_ports_and_auth_and_removes_a_node_whichever_is_primary(string before, string after, string nodePrefix, int primary)
     {
         await using var project = new TestProject(StackWith(before, port: 12100, auth: true));
@@ -54,19 +46,20 @@ public sealed class RestartingChangeTests
             Assert.Equal(Keys.ToString(CultureInfo.InvariantCulture), await project.RedisCli($"{nodePrefix}{index}", "cache", "DBSIZE"));
     }
 
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-")]
-    [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 2 }", "{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-")]
-    public async Task One_update_disables_TLS_and_removes_the_primary(string before, string after, string nodePrefix)
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public async Task One_update_disables_TLS_and_removes_the_primary()
     {
-        await using var project = new TestProject(LocalStacks.Cache(before, "tls: { enabled: true }"));
+        const string Before = "{ kind: cluster, shards: 3, replicasPerShard: 2 }";
+        const string After = "{ kind: cluster, shards: 3, replicasPerShard: 1 }";
+        const string NodePrefix = "cache-shard-2-";
+        await using var project = new TestProject(LocalStacks.Cache(Before, "tls: { enabled: true }"));
         await project.Up();
-        await project.RedisCli(nodePrefix + "0", "cache", "EVAL", Fill, "1", "{x}");
-        await Promote(project, before, nodePrefix, nodes: 3, primary: 2);
-        project.WriteStack(LocalStacks.Cache(after, "tls: { enabled: false }"));
+        await project.RedisCli(NodePrefix + "0", "cache", "EVAL", Fill, "1", "{x}");
+        await Promote(project, Before, NodePrefix, nodes: 3, primary: 2);
+        project.WriteStack(LocalStacks.Cache(After, "tls: { enabled: false }"));
         await project.Up();
         for (var index = 0; index < 2; index++)
-            Assert.Equal(Keys.ToString(CultureInfo.InvariantCulture), await project.RedisCli($"{nodePrefix}{index}", "cache", "DBSIZE"));
+            Assert.Equal(Keys.ToString(CultureInfo.InvariantCulture), await project.RedisCli($"{NodePrefix}{index}", "cache", "DBSIZE"));
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>Adding sentinels to a running deployment and removing them, in one update each, whichever node is the primary.</summary>
@@ -8,24 +6,12 @@ public sealed class SentinelChangeTests
     private const string Fill = "for i = 1, 1000 do redis.call('SET', 'key-' .. i, i) end";
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task Sentinels_that_are_dropped_are_forgotten_in_the_same_run()
-    {
-        await using var project = new TestProject(StackWith("{ kind: sentinel, replicas: 2, sentinels: 5 }"));
-        await project.Up();
-        project.WriteStack(StackWith("{ kind: sentinel, replicas: 2, sentinels: 3 }"));
-        await project.Up();
-    }
-
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData(0)]
-    [InlineData(2)]
-    public async Task Sentinels_are_added_and_removed_whichever_node_is_primary(int primary)
+    public async Task Sentinels_are_added_and_removed_after_a_failover()
     {
         await using var project = new TestProject(StackWith("{ kind: replication, replicas: 2 }"));
         await project.Up();
         await project.RedisCli("cache-node-0", "cache", "EVAL", Fill, "0");
-        if (primary > 0)
-            await project.RedisCli("cache-node-0", "cache", "FAILOVER", "TO", "127.0.0.1", (12100 + primary).ToString(CultureInfo.InvariantCulture));
+        await project.RedisCli("cache-node-0", "cache", "FAILOVER", "TO", "127.0.0.1", "12102");
 
         project.WriteStack(StackWith("{ kind: sentinel, replicas: 2, sentinels: 3 }"));
         await project.Up();

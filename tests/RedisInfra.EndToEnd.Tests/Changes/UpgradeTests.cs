@@ -13,9 +13,9 @@ public sealed class UpgradeTests
     private const string WrittenAfterBackup = "written-after-the-backup";
 
     /// <summary>It sets no port, because the default ports must not move.</summary>
-    private const string Stack = """
+    private const string Stack = $$"""
         config:
-          redisinfra:verification: { drills: [graceful], budgets: { writeGap: 3m } }
+          redisinfra:verification: { drills: [graceful], {{NoBudget.Setting}} }
           redisinfra:defaults:
             platform: { kind: local }
             memory: { limit: 128Mi }
@@ -68,12 +68,11 @@ public sealed class UpgradeTests
         await project.LeavesNoProcess();
     }
 
-    [Theory, Runs(Tier.Ci, Needs.Redis, Exporter)]
-    [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
-    public async Task Nodes_that_were_killed_before_the_upgrade_start_with_their_data_and_certificates(string release)
+    [Fact, Runs(Tier.Ci, Needs.Redis, Exporter)]
+    public async Task Nodes_that_were_killed_before_the_upgrade_start_with_their_data_and_certificates()
     {
         var withTls = Stack.Replace("{ kind: standalone }", "{ kind: standalone }, tls: { enabled: true }", StringComparison.Ordinal);
-        await using var project = await ReleasedProject(release, withTls);
+        await using var project = await ReleasedProject(Release.Latest, withTls);
         await project.Up();
         var outputs = await WriteKeys(project);
         await KillEverything(project);

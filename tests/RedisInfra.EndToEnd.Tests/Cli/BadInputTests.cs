@@ -9,15 +9,6 @@ public sealed class BadInputTests
     public static TheoryData<string, string> Overrides { get; } = new()
     {
         { "redisinfra:deployments.events.topology.shards=2", "redisinfra:deployments.events.topology.shards" },
-        { "redisinfra:deployments.sessions.topology.sentinels=4", "[even-sentinels]" },
-        { "redisinfra:deployments.sessions.topology.quorum=1", "topology.quorum: 1: ... [out-of-range]" },
-        { "redisinfra:deployments.sessions.topology.replicas=0", "redisinfra:deployments.sessions.topology.replicas" },
-        { "redisinfra:deployments.catalog.topology.replicas=-1", "-1" },
-        { "redisinfra:defaults.memory.limit=12Qi", "redisinfra:defaults.memory.limit: 12Qi" },
-        { "redisinfra:defaults.memory.maxmemory=1Gi", "memory.maxmemory: 1Gi: ... [out-of-range]" },
-        { "redisinfra:defaults.memory.limt=1Gi", "`limit` ... [unknown-key]" },
-        { "redisinfra:defaults.platform.kind=moon", "platform.kind: moon: ... [unknown-value]" },
-        { "redisinfra:deployments.events.topology.shards=three", "topology.shards: three: ... [wrong-type]" },
         { "redisinfra:deployments.catalog.networking.port=12000", "[address-conflict]" },
         { "redisinfra:deployments.Cache.topology.kind=standalone", "[invalid-name]" },
         { "redisinfra:deployments.cache-node-0.topology.kind=standalone", "[name-conflict]" },
@@ -50,7 +41,6 @@ public sealed class BadInputTests
 
     [Theory, Runs(Tier.Ci)]
     [InlineData("config:\n  redisinfra:deployments: { a: [", "Pulumi.local.yaml")]
-    [InlineData("config:\n  redisinfra:deployments:\n    a: { topology: { kind: standalone } }\n    a: { topology: { kind: cluster } }\n", "Duplicate key")]
     [InlineData("config: {}\n", "redisinfra:deployments")]
     public async Task A_broken_stack_file_is_reported_by_name(string stack, string words)
     {

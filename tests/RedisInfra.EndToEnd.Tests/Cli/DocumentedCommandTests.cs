@@ -5,10 +5,10 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Extracts the CLI commands from the README and the docs, and runs them on a matching stack.</summary>
 public sealed partial class DocumentedCommandTests
 {
-    private const string Stack = """
+    private const string Stack = $$"""
         config:
           redisinfra:defaults: { platform: { kind: local }, failover: { downAfter: 2s }, backup: { to: { directory: backups } }, tls: { enabled: true } }
-          redisinfra:verification: { budgets: { writeGap: 3m } } # other tests run beside this one
+          redisinfra:verification: { {{NoBudget.Setting}} }
           redisinfra:deployments:
             redis: { topology: { kind: standalone }, networking: { port: 12320 } }
             sessions:

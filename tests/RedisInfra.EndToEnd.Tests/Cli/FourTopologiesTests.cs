@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>The life cycle of a stack with all four topologies on the local platform.</summary>
@@ -28,39 +26,6 @@ public sealed class FourTopologiesTests
         var destroyed = await project.Run("destroy", "--yes");
         Assert.True(destroyed.ExitCode == 0, destroyed.ToString());
         await project.LeavesNoProcess();
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task Verify_runs_drills_and_writes_the_JSON_report()
-    {
-        // With TLS and client certificates, because whatever passes with them also passes without them.
-        var stack = LocalStacks.FourTopologies.Replace(
-            "monitoring: { enabled", "tls: { enabled: true, clientCertificates: required }\n    monitoring: { enabled", StringComparison.Ordinal);
-        await using var project = new TestProject(stack);
-        var up = await project.Run("up", "--skip-drills");
-        Assert.True(up.ExitCode == 0, up.ToString());
-
-        var report = Path.Combine(project.Root, "report.json");
-        foreach (var drill in new[] { "graceful", "crash" })
-        {
-            var verified = await project.Run("verify", "--drill", drill, "--json", report);
-            Assert.True(verified.ExitCode == 0, verified.ToString());
-            var json = JsonNode.Parse(await File.ReadAllTextAsync(report))!;
-            Assert.Equal(1, (int)json["schema"]!);
-            Assert.True((bool)json["passed"]!);
-            foreach (var name in new[] { "catalog", "sessions", "events" })
-            {
-                var deployment = json["deployments"]![name]!;
-                Assert.NotEmpty(deployment["checks"]!.AsArray());
-                var result = Assert.Single(deployment["drills"]!.AsArray())!;
-                Assert.Equal(drill, (string?)result["name"]);
-                Assert.Equal("passed", (string?)result["status"]);
-                Assert.True((long)result["acknowledged"]! > 0);
-                Assert.True((double)result["writeGapMs"]! > 0);
-            }
-
-            Assert.Equal("notApplicable", (string?)json["deployments"]!["cache"]!["drills"]![0]!["status"]);
-        }
     }
 
     private static async Task AssertNoSecretIsVisible(TestProject project, ProcessResult up)

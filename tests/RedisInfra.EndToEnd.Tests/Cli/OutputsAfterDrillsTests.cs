@@ -34,7 +34,7 @@ public sealed class OutputsAfterDrillsTests
 
     private static string Stack(string cache, string other) => $$"""
         config:
-          redisinfra:verification: { drills: [graceful], budgets: { writeGap: 3m } } # other tests run beside this one
+          redisinfra:verification: { drills: [graceful], {{NoBudget.Setting}} }
           redisinfra:defaults: { platform: { kind: local } }
           redisinfra:deployments:
             cache:

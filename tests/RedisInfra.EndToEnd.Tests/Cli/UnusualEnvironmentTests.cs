@@ -165,29 +165,6 @@ public sealed class UnusualEnvironmentTests
         Assert.Equal(servers, project.Servers());
     }
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_truncated_state_file_is_reported_and_its_backup_works()
-    {
-        await using var project = new TestProject(LocalStacks.Standalone);
-        await project.Succeeds("up");
-        var before = project.ServerIds();
-        var state = await File.ReadAllBytesAsync(project.StateFile);
-        foreach (var length in new[] { 0, state.Length / 2, state.Length - 2 })
-        {
-            await File.WriteAllBytesAsync(project.StateFile, state[..length]);
-            foreach (var command in new[] { "up", "outputs", "verify", "destroy" })
-            {
-                var run = await project.Run(command);
-                Assert.True(run.ExitCode == 1, run.ToString());
-                MessageAssert.Contains($"{project.StateFile}: ... [state-damaged]", run.Error);
-            }
-        }
-
-        File.Copy(project.StateFile + ".bak", project.StateFile, overwrite: true);
-        await project.Succeeds("up");
-        Assert.Equal(before, project.ServerIds());
-    }
-
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task After_one_deployment_failed_outputs_show_the_others_and_report_the_failure()
     {

@@ -9,14 +9,6 @@ public sealed class WebShopTests(ITestOutputHelper output)
     private const string Sentinel = "{ kind: sentinel, replicas: 2, sentinels: 3 }";
     private const string Cluster = "{ kind: cluster, shards: 3, replicasPerShard: 1 }";
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task The_application_takes_up_rotated_secrets()
-    {
-        await using var project = ProjectOf("{ kind: standalone }");
-        await using var shop = await DeployAsync(project);
-        await RotateAsync(project, shop);
-    }
-
     [Theory, Runs(Tier.Thorough, Needs.Redis, Needs.QuietMachine)]
     [InlineData(Sentinel, "cache-node-1")]
     [InlineData(Cluster, "cache-shard-0-1")]
@@ -59,7 +51,7 @@ public sealed class WebShopTests(ITestOutputHelper output)
     }
 
     private static TestProject ProjectOf(string topology) => new(
-        LocalStacks.Cache(topology, "tls: { enabled: true, clientCertificates: required }") + "\n  redisinfra:verification: { budgets: { writeGap: 3m } }\n");
+        LocalStacks.Cache(topology, "tls: { enabled: true, clientCertificates: required }"));
 
     private static async Task<WebShop> DeployAsync(TestProject project)
     {

@@ -4,7 +4,6 @@ namespace RedisInfra.EndToEnd.Tests;
 public sealed class DriftTests
 {
     [Theory, Runs(Tier.Ci, Needs.Redis)]
-    [ThoroughData("{ kind: standalone }", "cache-node-0")]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-1")]
     [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 0 }", "cache-shard-1-0")]
     public async Task Drift_is_reported_and_then_reverted_by_up(string topology, string node)

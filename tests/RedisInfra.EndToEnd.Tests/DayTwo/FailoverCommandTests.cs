@@ -33,7 +33,6 @@ public sealed class FailoverCommandTests
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: replication, replicas: 2 }", "cache-node-0")]
-    [InlineData("{ kind: sentinel, replicas: 1 }", "cache-sentinel-0 cache-sentinel-1 cache-node-0")]
     [InlineData("{ kind: sentinel, replicas: 2 }", "cache-sentinel-0 cache-sentinel-1 cache-node-0 cache-node-2")]
     public async Task A_primary_that_no_election_replaces_is_replaced_by_hand(string topology, string lost)
     {

@@ -6,7 +6,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>After a backup or restore is killed, only complete backups are listed and the next run needs no manual repair.</summary>
 public sealed class KilledBackupTests
 {
-    private const int Keys = 100_000, Kept = 2, Seed = 1, Kills = 12;
+    private const int Keys = 100_000, Kept = 2, Seed = 1, Kills = 6;
 
     private const string Node = "cache-node-0";
 

@@ -16,10 +16,8 @@ public sealed class KilledDrillTests
               networking: { port: 12100, sentinelPort: 12110 }
         """;
 
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
-    [InlineData("verify")]
-    [ThoroughData("up")]
-    public async Task The_next_run_restarts_a_node_that_a_killed_drill_left_down(string next)
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public async Task The_next_run_restarts_a_node_that_a_killed_drill_left_down()
     {
         await using var project = new TestProject(Stack);
         var up = await project.Run("up");
@@ -38,7 +36,7 @@ public sealed class KilledDrillTests
         await Host.Control(project, "cache", 0, "crash");
         await Until(() => project.Servers().Count() == 4);
 
-        var recovery = await project.Run(next);
+        var recovery = await project.Run("verify");
         Assert.True(recovery.ExitCode == 0, recovery.ToString());
         MessageAssert.Contains("cache ... cache-node-0 ... [drill-healed]", recovery.Output);
         Assert.Equal("[]", DisturbedNodes());

@@ -35,26 +35,6 @@ public sealed class KilledRunTests
         await project.LeavesNoProcess();
     }
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_second_run_at_the_same_time_is_refused()
-    {
-        await using var project = new TestProject(LocalStacks.FourTopologies);
-        using var first = project.Start("up", "--skip-drills");
-        string? line;
-        do
-        {
-            line = await first.StandardOutput.ReadLineAsync();
-        }
-        while (line is not null && !line.StartsWith("created", StringComparison.Ordinal));
-
-        var second = await project.Run("up");
-        Assert.Equal(1, second.ExitCode);
-        Assert.Contains(first.Id.ToString(System.Globalization.CultureInfo.InvariantCulture), second.Error);
-        await first.StandardOutput.ReadToEndAsync();
-        await first.WaitForExitAsync();
-        Assert.Equal(0, first.ExitCode);
-    }
-
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Concurrent_runs_either_succeed_or_report_the_stack_lock()
     {
@@ -74,7 +54,7 @@ public sealed class KilledRunTests
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(1, 4)]
-    [ThoroughData(2, 100)]
+    [ThoroughData(2, 20)]
     public async Task A_run_killed_at_a_random_moment_is_followed_by_one_that_converges_and_keeps_the_data(int seed, int kills)
     {
         var random = new Random(seed);

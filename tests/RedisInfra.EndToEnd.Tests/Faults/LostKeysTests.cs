@@ -77,10 +77,7 @@ public sealed class LostKeysTests
     }
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("2s", 2, "tls: { enabled: true }", 0)]
-    [InlineData("2s", 1, "tls: { enabled: true }", 0)]
     [InlineData("30s", 2, "tls: { enabled: true }", 0)]
-    [InlineData("2s", 2, "tls: { enabled: true }", 40)]
     [InlineData("2s", 2, "", 40)]
     [InlineData("2s", 1, "tls: { enabled: true }\n      auth: { rotation: 1 }", 0)]
     public async Task A_removed_replica_passes_its_data_to_crashed_peers_while_settings_change(

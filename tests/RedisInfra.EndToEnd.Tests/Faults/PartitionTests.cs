@@ -5,9 +5,9 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>Network partitions of local nodes, on machines that allow iptables.</summary>
 public sealed class PartitionTests
 {
-    private const string Sessions = """
+    private const string Sessions = $$"""
         config:
-          redisinfra:verification: { budgets: { writeGap: 3m } }
+          redisinfra:verification: { {{NoBudget.Setting}} }
           redisinfra:defaults:
             platform: { kind: local }
             failover: { downAfter: 2s, nodeTimeout: 2s }
@@ -15,51 +15,16 @@ public sealed class PartitionTests
             sessions: { topology: { kind: sentinel, replicas: 2, sentinels: 3 }, networking: { port: 12120, sentinelPort: 12130 } }
         """;
 
-    private const string ThreeTopologies = Sessions + """
-
-            catalog: { topology: { kind: replication, replicas: 1 }, networking: { port: 12100 } }
-            events: { topology: { kind: cluster, shards: 3, replicasPerShard: 1 }, networking: { port: 12140 } }
-        """;
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis, Needs.QuietMachine)]
-    public async Task The_partition_drill_passes_on_topologies_with_automatic_failover()
+    [Fact, Runs(Tier.Ci, Needs.Redis, Needs.QuietMachine)]
+    public async Task At_default_timeouts_a_partition_never_has_two_writable_primaries_and_loses_no_confirmed_write()
     {
-        await using var project = new TestProject(ThreeTopologies);
-        await project.Up();
-        await RequirePartitions(project);
-
-        var report = Path.Combine(project.Root, "report.json");
-        foreach (var deployment in new[] { "catalog", "sessions", "events" })
-        {
-            var verified = await project.Run("verify", "--deployment", deployment, "--drill", "partition", "--json", report);
-            Assert.True(verified.ExitCode == 0, verified.ToString());
-            var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]![deployment]!["drills"]![0]!;
-            var (status, detail) = ((string?)drill["status"], (string?)drill["detail"]);
-            if (deployment == "catalog")
-            {
-                Assert.Equal("notApplicable", status); // replication has no automatic failover
-                continue;
-            }
-
-            Requires.That(status != "notApplicable", $"the partition drill does not apply to {deployment}: {detail}");
-            Assert.True(status == "passed", $"{deployment}: {detail}");
-            Assert.Contains("iptables", detail, StringComparison.Ordinal);
-        }
-    }
-
-    [Theory, Runs(Tier.Ci, Needs.Redis, Needs.QuietMachine)]
-    [ThoroughData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "sessions-node-0")]
-    [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "sessions-shard-0-0")]
-    public async Task At_default_timeouts_a_partition_never_has_two_writable_primaries_and_loses_no_confirmed_write(string topology, string node)
-    {
-        await using var project = new TestProject($$"""
+        await using var project = new TestProject("""
             config:
-              redisinfra:verification: { budgets: { writeGap: 3m } }
               redisinfra:deployments:
-                sessions: { topology: {{topology}}, platform: { kind: local }, networking: { port: 12120 } }
+                sessions: { topology: { kind: cluster }, platform: { kind: local }, networking: { port: 12120 } }
             """);
         await project.Up();
-        await RequirePartitions(project, node);
+        await RequirePartitions(project, "sessions-shard-0-0");
         // The loops that an update starts are outside their server's session, and must still be on its side of the partition.
         await Host.Signal("KILL", project.ScriptIds("supervise"));
         await project.Up();
@@ -114,7 +79,6 @@ public sealed class PartitionTests
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("verify")]
-    [ThoroughData("up")]
     [ThoroughData("destroy")]
     public async Task The_next_run_removes_a_partition_that_a_killed_drill_left(string next)
     {

@@ -26,7 +26,6 @@ public sealed class SafetyTests
     {
         await using var project = new TestProject($$"""
             config:
-              redisinfra:verification: { budgets: { writeGap: 1m } }
               redisinfra:defaults: { platform: { kind: local }, tls: { enabled: true }, memory: { limit: 1Gi } }
               redisinfra:deployments:
                 data: { topology: {{topology}}, auth: { users: { shop: { keys: ["shop:*"], commands: [readwrite] } } } }

@@ -6,7 +6,6 @@ public sealed class SlowHostTests
     [Fact, Runs(Tier.Thorough, Needs.Redis, Needs.Root, Needs.QuietMachine)]
     public async Task Deployments_on_a_fifth_of_a_core_bootstrap_and_switch_over_without_a_false_failure()
     {
-        using var turn = await SlowHostLock.TakeAsync();
         using var cgroup = Cgroup.TryCreate(0.2);
         Requires.That(cgroup is not null, "no cgroup with a limit on the CPU can be created");
         await using var project = new TestProject("""

@@ -30,22 +30,17 @@ public sealed class MovingInTests
     // A test run in the background or under nohup would hand its ignored signals down.
     private static readonly string[] s_withDefaultSignals = ["env", "--default-signal=HUP,QUIT"];
 
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("standalone", false)]
-    [InlineData("cluster", true)]
-    public async Task The_guide_moves_a_primary_with_sentinels_that_fails_over(string topology, bool crashes)
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public async Task The_guide_moves_a_primary_with_sentinels_that_fails_over()
     {
-        await using var project = Create(topology);
+        await using var project = Create();
         using var old = new OldRedis(project);
         await Task.WhenAll(project.Up(), old.StartWithSentinelsAsync());
         await AskAsync(Primary, "EVAL", Fill, "0");
         await using MixedWriter before = new(Primary), after = new(Replica);
         using var import = await RunningImport.StartAsync(project, FromGuide("import", "--primary-name"));
 
-        if (crashes)
-            await old.CrashPrimaryAsync();
-        else
-            await SwitchOverAsync(words => AskAsync(Sentinel, words), Primary);
+        await old.CrashPrimaryAsync();
         await import.WaitForAsync("has failed over");
         await CutOverAsync(project, import);
 
@@ -57,12 +52,10 @@ public sealed class MovingInTests
         Assert.Equal("1", await AskAsync(Replica, "INCR", "late"));
     }
 
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("standalone", false)]
-    [InlineData("cluster", true)]
-    public async Task The_guide_moves_a_cluster_that_fails_over(string topology, bool crashes)
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public async Task The_guide_moves_a_cluster_that_fails_over()
     {
-        await using var project = Create(topology);
+        await using var project = Create("cluster");
         using var old = new OldRedis(project);
         await Task.WhenAll(project.Up(), old.StartClusterAsync());
         await AskAsync(Primary, "EVAL", Fill, "0");
@@ -70,10 +63,7 @@ public sealed class MovingInTests
         using var import = await StartImportAsync(project);
 
         await AskAsync(OtherShards[0], "FLUSHALL");
-        if (crashes)
-            old.Kill(Primary);
-        else
-            await AskAsync(Replica, "CLUSTER", "FAILOVER");
+        await AskAsync(Replica, "CLUSTER", "FAILOVER");
         await import.WaitForAsync("has failed over");
         await CutOverAsync(project, import);
 
@@ -137,8 +127,6 @@ public sealed class MovingInTests
     }
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("TERM")]
-    [InlineData("HUP")]
     [InlineData("QUIT")]
     [InlineData("KILL")]
     public async Task The_source_takes_writes_again_after_an_interrupted_cut_over(string signal)

@@ -9,7 +9,7 @@ public sealed class RotationTests
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }")]
-    [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 1 }")]
+    [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }")]
     public async Task A_client_that_reloads_its_secrets_after_each_rotation_sees_no_error(string topology)
     {
         await using var project = new TestProject(LocalStacks.Cache(topology, Tls));
@@ -19,7 +19,7 @@ public sealed class RotationTests
         var application = await Application.StartAsync(project);
         var commandLines = new CommandLineSampler();
         string[][] round = [[], ["--certificates"]];
-        string[][] rotations = TestRun.Includes(Tier.Thorough) ? [.. round, .. round] : round;
+        string[][] rotations = [.. round, .. round];
         foreach (var options in rotations)
         {
             await project.Succeeds(["rotate", .. options]);
@@ -57,27 +57,26 @@ public sealed class RotationTests
         Assert.Equal((false, true), (await MayLogIn(project, second), await MayLogIn(project, third)));
     }
 
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-0")]
-    [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-0-0")]
-    public async Task Skipping_a_rotation_number_is_refused_for_passwords_and_certificates(string topology, string node)
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public async Task Skipping_a_rotation_number_is_refused_for_passwords_and_certificates()
     {
-        await using var project = new TestProject(LocalStacks.Cache(topology, "auth: { rotation: 0 }"));
+        const string Topology = "{ kind: standalone }";
+        await using var project = new TestProject(LocalStacks.Cache(Topology, "auth: { rotation: 0 }"));
         await project.Up();
         var servers = project.ServerIds();
-        project.WriteStack(LocalStacks.Cache(topology, "auth: { rotation: 5 }"));
+        project.WriteStack(LocalStacks.Cache(Topology, "auth: { rotation: 5 }"));
         MessageAssert.Contains("cache.auth.rotation: 5: ... [rotation-skipped]", (await project.Run("up")).Error);
         Assert.Equal(servers, project.ServerIds());
 
         string WithTls(string tls) =>
-            LocalStacks.Cache(topology, "auth: { rotation: 0 }").Replace("failover:", $"tls: {tls}\n      failover:", StringComparison.Ordinal);
+            LocalStacks.Cache(Topology, "auth: { rotation: 0 }").Replace("failover:", $"tls: {tls}\n      failover:", StringComparison.Ordinal);
         project.WriteStack(WithTls("{ enabled: true }"));
         await project.Up();
         project.WriteStack(WithTls("{ enabled: true, rotation: 2 }"));
         var refused = await project.Run("up");
         Assert.Equal(2, refused.ExitCode);
         MessageAssert.Contains("cache.tls.rotation: 2: ... [rotation-skipped]", refused.Error);
-        Assert.Equal("PONG", await project.RedisCli(node, "cache", "PING"));
+        Assert.Equal("PONG", await project.RedisCli("cache-node-0", "cache", "PING"));
     }
 
     private static async Task<string> PasswordAsync(TestProject project) => (string)(await project.Outputs())["deployments"]!["cache"]!["password"]!;

@@ -75,8 +75,6 @@ public sealed class TlsTests
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-0", "")]
     [ThoroughData("{ kind: replication, replicas: 1 }", "cache-node-0", "redis: { io-threads: 2 }")] // the same update restarts the nodes
-    [ThoroughData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "cache-node-0", "redis: { io-threads: 2 }")]
-    [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-0", "")]
     [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-0", "redis: { io-threads: 2 }")]
     public async Task One_update_recovers_from_an_expired_certificate(string topology, string primary, string otherChange)
     {

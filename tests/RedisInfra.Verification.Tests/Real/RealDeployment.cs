@@ -21,9 +21,7 @@ public sealed class RealDeployment : IAsyncDisposable
         Shape = _plan.Shape,
         IsFastFailoverOff = _plan.Nodes[0].Facts.Contains("FAST_FAILOVER='no'", StringComparison.Ordinal),
         SentinelMaster = _plan.SentinelMaster,
-
-        // Other tests run beside these. Only the timing-sensitive tests and the benchmarks use the default budgets.
-        Budgets = new() { All = new() { WriteGap = TimeSpan.FromMinutes(3) } },
+        Budgets = new() { All = new() { WriteGap = Duration.TryParse(NoBudget.WriteGap, out var gap) ? gap : null } },
         Password = _auth.Enabled ? PasswordOf(AclUsers.Application) : null,
         OperatorPassword = _auth.Enabled ? PasswordOf(AclUsers.Operator) : null,
         Users = _auth.Users.IsEmpty ? null : _auth.Users.ToImmutableSortedDictionary(
