@@ -6,14 +6,10 @@ internal sealed class CacheStack(string topology) : DockerStack
     public const string Standalone = "{ kind: standalone }";
     public const string Replication = "{ kind: replication, replicas: 1 }";
     public const string Sentinel = "{ kind: sentinel, replicas: 1, sentinels: 3 }";
-    public const string Cluster = "{ kind: cluster, shards: 3, replicasPerShard: 1 }";
 
-    // In a cluster, the hash tag puts all keys on shard 2.
-    private const string Fill = "EVAL \"for i = 1, 1000 do redis.call('SET', '{x}' .. i, i) end\" 1 {x}";
+    private const string Fill = "EVAL \"for i = 1, 1000 do redis.call('SET', i, i) end\" 0";
 
     private string? _written;
-
-    public string Topology { get; set; } = topology;
 
     /// <summary>Further settings of the deployment, as entries of a YAML flow mapping.</summary>
     public string Settings { get; set; } = "";
@@ -26,12 +22,7 @@ internal sealed class CacheStack(string topology) : DockerStack
     public string? Ipv6Subnet { get; set; }
 
     /// <summary>The nodes that hold the keys.</summary>
-    public string[] DataNodes => Topology switch
-    {
-        Standalone => ["cache-node-0"],
-        _ when Topology.Contains("cluster", StringComparison.Ordinal) => ["cache-shard-2-0", "cache-shard-2-1"],
-        _ => ["cache-node-0", "cache-node-1"],
-    };
+    public string[] DataNodes => topology == Standalone ? ["cache-node-0"] : ["cache-node-0", "cache-node-1"];
 
     public static Task<CacheStack> DeployAsync(string topology, string settings = "", string? image = null) =>
         SetUpAsync(new CacheStack(topology) { Settings = settings, Image = image ?? TestImage.Name }, async cache =>
@@ -83,9 +74,8 @@ internal sealed class CacheStack(string topology) : DockerStack
               redisinfra:defaults:
                 platform: { kind: docker, image: "{{Image}}", subnet: "{{Subnet ?? Reservation.Subnet(0)}}"{{ipv6}} }
                 memory: { limit: 128Mi }
-                failover: { downAfter: 2s, nodeTimeout: 2s }
               redisinfra:deployments:
-                cache: { topology: {{Topology}}, {{Settings}} }
+                cache: { topology: {{topology}}, {{Settings}} }
             """;
         if (stack != _written)
         {

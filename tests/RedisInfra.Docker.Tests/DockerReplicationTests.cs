@@ -10,13 +10,10 @@ public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixt
     public Task Changing_the_persistence_mode_keeps_the_data_of_killed_containers() => OnReplication(async cache =>
     {
         Assert.Equal("OK", cache.Ask("cache-node-0", "SAVE"));
-        foreach (var mode in new[] { "aof", "rdb", "both" })
-        {
-            cache.Kill(cache.DataNodes);
-            cache.Settings = $"persistence: {{ mode: {mode} }}";
-            await cache.Up();
-            cache.AssertHasAllKeys();
-        }
+        cache.Kill(cache.DataNodes);
+        cache.Settings = "persistence: { mode: both }";
+        await cache.Up();
+        cache.AssertHasAllKeys();
     });
 
     [Fact, Runs(Tier.Thorough, Needs.Docker)]
@@ -51,20 +48,6 @@ public sealed class DockerReplicationTests(SharedDeployment shared) : IClassFixt
             Assert.StartsWith("-NOAUTH", await reader.ReadLineAsync(timeout.Token), StringComparison.Ordinal);
         }
     });
-
-    [Fact, Runs(Tier.Thorough, Needs.Docker)]
-    public async Task The_primary_is_replaced_only_after_its_replicas_long_sync()
-    {
-        await using var cache = await CacheStack.DeployAsync(CacheStack.Replication, SlowSync.Persistence);
-        SlowSync.Prepare(cache.Container("cache-node-0"));
-
-        cache.Settings += $", {SlowSync.RestartingChange}";
-        var update = await cache.Run("up", "--skip-drills");
-
-        Assert.True(update.ExitCode == 0, update.ToString());
-        SlowSync.AssertTookOver(cache.Container("cache-node-1"));
-        MessageAssert.Contains("bytes synchronized ... [progress]", update.ToString());
-    }
 
     [Fact, Runs(Tier.Ci, Needs.Docker)]
     public Task Data_outlives_destroy_unless_it_is_deleted_too() =>

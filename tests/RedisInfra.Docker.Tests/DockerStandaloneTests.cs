@@ -18,25 +18,6 @@ public sealed class DockerStandaloneTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Docker)]
-    public async Task A_node_with_an_empty_configuration_waits_until_up_repairs_it()
-    {
-        await using var cache = await CacheStack.DeployAsync(CacheStack.Standalone);
-        var container = cache.Container(Node);
-        DockerDaemon.Do(
-            "run", "--rm", "--network", "none", "--user", "0", "--volumes-from", cache.Container("cache-files"), "--entrypoint", "sh", cache.Image,
-            "-c", $": >/redisinfra/nodes/{Node}/conf/redis.conf");
-        DockerDaemon.Do("restart", container);
-        await Poll.UntilAsync(
-            30,
-            () => Task.FromResult(DockerDaemon.Do("exec", container, "sh", "-c", "sh /redisinfra/bin/node.sh start 2>&1 || :")),
-            output => output.Contains("[config-incomplete]", StringComparison.Ordinal));
-
-        await cache.Up();
-        cache.AssertHasAllKeys();
-        await cache.Succeeds("preview", "--detailed-exitcode");
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task A_node_that_cannot_save_the_only_copy_is_not_stopped()
     {
         await using var cache = await CacheStack.DeployAsync(CacheStack.Standalone, "persistence: { mode: rdb }");

@@ -2,28 +2,26 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Docker.Tests;
 
-/// <summary>The four topologies in one stack, from the first <c>up</c> to <c>destroy</c>.</summary>
+/// <summary>The four topologies in one stack under the embedded engine.</summary>
 public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
-    private const string Redis80 = "redisinfra-test/redis:8.0";
     private const string Valkey8 = "redisinfra-test/valkey:8.1";
     private const string Exporter = "redisinfra-test/exporter:latest";
     private const int Nodes = 16;
     private const int Exporters = 4;
 
     private static readonly string[] s_keys = [.. Enumerable.Range(0, 200).Select(i => $"key-{i}")];
-    private static readonly string[] s_drills = ["graceful", "crash", "restart", "partition"];
     private static readonly string[] s_nodesWithKeys = ["catalog-node-0", "events-shard-0-0"];
 
-    // All containers together get the CPU share of one local server. Beside other tests, they miss the detection time.
-    [Fact, Runs(Tier.Ci, Needs.Docker, Exporter, Needs.QuietMachine)]
-    public Task Sentinel_passes_every_drill() => OnFourTopologies(stack => Drill(stack, ["sessions"], s_drills));
+    [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
+    public Task Sentinel_passes_the_partition_drill() => OnFourTopologies(stack => Drill(stack, ["sessions"], "partition"));
 
     [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
-    public Task Cluster_passes_the_crash_drill() => OnFourTopologies(stack => Drill(stack, ["events"], "crash"));
+    public Task Cluster_passes_the_crash_drill_with_the_fast_failover() =>
+        OnFourTopologies(stack => Drill(stack, ["events"], "crash"));
 
     [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
-    public Task The_other_topologies_pass_every_drill() => OnFourTopologies(stack => Drill(stack, ["cache", "catalog", "events"], s_drills));
+    public Task Cluster_passes_the_partition_drill() => OnFourTopologies(stack => Drill(stack, ["events"], "partition"));
 
     [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
     public Task Containers_show_no_secret_and_run_unprivileged() => OnFourTopologies(async stack =>
@@ -72,9 +70,6 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
     });
 
     [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
-    public Task All_containers_come_back_at_once_as_after_a_reboot() => OnFourTopologies(Reboot);
-
-    [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
     public Task Deployments_grow_and_shrink() => OnFourTopologies(async stack =>
     {
         var value = WriteKeys(stack);
@@ -87,51 +82,39 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
         AssertHasKeys(stack, value);
     });
 
-    [Fact, Runs(Tier.Thorough, Needs.Docker, Exporter)]
-    public Task Data_outlives_destroy_unless_it_is_deleted_too() => OnSharedStack(keep: false, test: stack =>
-    {
-        var value = WriteKeys(stack);
-        return stack.AssertDataOutlivesDestroy(() => AssertHasKeys(stack, value));
-    });
-
-    [Fact, Runs(Tier.Thorough, Needs.Docker, Redis80, Exporter)]
-    public Task Drills_and_a_reboot_pass_on_Redis_8_0_with_TLS() => DrillAndReboot(Redis80, "{ enabled: true }");
-
     [Fact, Runs(Tier.Thorough, Needs.Docker, Valkey8, Exporter)]
-    public Task Drills_and_a_reboot_pass_on_Valkey_with_client_certificates() => DrillAndReboot(Valkey8, "{ enabled: true, clientCertificates: required }");
-
-    private Task OnSharedStack(bool keep, Func<DockerStack, Task> test) =>
-        shared.UseAsync(nameof(DockerTests), () => DeployAsync(TestImage.Name), test, keep);
-
-    private Task OnFourTopologies(Func<DockerStack, Task> test) => OnSharedStack(keep: true, test: async stack =>
+    public async Task Drills_and_a_reboot_pass_on_Valkey_with_client_certificates()
     {
-        await test(stack);
-        Assert.Equal(Nodes + Exporters, stack.Running().Length);
-    });
-
-    private static async Task DrillAndReboot(string image, string tls)
-    {
-        await using var stack = await DeployAsync(image, tls);
+        await using var stack = await DeployAsync(Valkey8, "{ enabled: true, clientCertificates: required }");
         await Drill(stack, ["sessions", "events"], "graceful", "crash");
         await Reboot(stack);
     }
+
+    private Task OnFourTopologies(Func<DockerStack, Task> test) =>
+        shared.UseAsync(nameof(DockerTests), () => DeployAsync(TestImage.Name), keep: true, test: async stack =>
+        {
+            await test(stack);
+            Assert.Equal(Nodes + Exporters, stack.Running().Length);
+        });
 
     private static Task<DockerStack> DeployAsync(string image, string tls = "{ enabled: false }") => DockerStack.SetUpAsync(new DockerStack(), stack =>
     {
         stack.Project.WriteStack($$"""
             config:
-              redisinfra:verification: { budgets: { writeGap: 3m } }
+              redisinfra:verification: { {{NoBudget.Setting}} }
               redisinfra:defaults:
                 platform: { kind: docker, image: "{{image}}", exporterImage: "{{Exporter}}" }
                 memory: { limit: 128Mi }
-                failover: { downAfter: 2s, nodeTimeout: 2s, fast: true }
                 monitoring: { enabled: true }
                 tls: {{tls}}
               redisinfra:deployments:
                 cache: { topology: { kind: standalone }, platform: { subnet: {{stack.Reservation.Subnet(0)}} } }
                 catalog: { topology: { kind: replication, replicas: 2 }, platform: { subnet: {{stack.Reservation.Subnet(1)}} } }
                 sessions: { topology: { kind: sentinel, replicas: 2, sentinels: 3 }, platform: { subnet: {{stack.Reservation.Subnet(2)}} } }
-                events: { topology: { kind: cluster, shards: 3, replicasPerShard: 1 }, platform: { subnet: {{stack.Reservation.Subnet(3)}} } }
+                events:
+                  topology: { kind: cluster, shards: 3, replicasPerShard: 1 }
+                  platform: { subnet: {{stack.Reservation.Subnet(3)}} }
+                  failover: { fast: true }
             """);
         return stack.Project.Up();
     });

@@ -5,8 +5,10 @@ public sealed class DockerUpgradeTests
 {
     private const string Node = "cache-node-0";
 
+    public static TheoryData<string> Releases => [Release.First, Release.Latest];
+
     [Theory, Runs(Tier.Thorough, Needs.Docker)]
-    [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
+    [MemberData(nameof(Releases))]
     public async Task A_deployment_keeps_its_keys_passwords_and_addresses(string release)
     {
         await using var stack = new DockerStack();

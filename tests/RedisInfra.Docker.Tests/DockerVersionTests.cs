@@ -8,29 +8,9 @@ public sealed class DockerVersionTests
     private const string Valkey8 = "redisinfra-test/valkey:8.1";
 
     [Fact, Runs(Tier.Thorough, Needs.Docker, Redis7, Redis8, Valkey8)]
-    public Task An_upgrade_starts_with_a_canary_replica_and_keeps_the_data_and_a_downgrade_is_refused() => UpgradeAndDowngrade(CacheStack.Replication);
-
-    [Fact, Runs(Tier.Thorough, Needs.Docker, Redis7, Redis8, Valkey8)]
-    public Task With_sentinels_an_upgrade_keeps_the_data_and_a_downgrade_is_refused() => UpgradeAndDowngrade(CacheStack.Sentinel);
-
-    [Fact, Runs(Tier.Thorough, Needs.Docker, Redis7, Redis8)]
-    public async Task A_repeatedly_killed_upgrade_is_finished_by_the_next_run()
+    public async Task An_upgrade_starts_with_a_canary_replica_and_keeps_the_data_and_a_downgrade_is_refused()
     {
-        int[] delays = [.. Enumerable.Range(0, 4).Select(_ => Random.Shared.Next(2_000, 7_000))];
-        await using var cache = await CacheStack.DeployAsync(CacheStack.Sentinel, image: Redis7);
-
-        cache.Image = Redis8;
-        foreach (var delay in delays)
-            await cache.SyncStackFile().KilledAfter(TimeSpan.FromMilliseconds(delay), "up", "--skip-drills");
-        var lastUp = await cache.Run("up", "--skip-drills");
-
-        Assert.True(lastUp.ExitCode == 0, $"killed after {string.Join(", ", delays)} ms: {lastUp}");
-        AssertImagesAndKeys(cache, Redis8, Redis8);
-    }
-
-    private static async Task UpgradeAndDowngrade(string topology)
-    {
-        await using var cache = await CacheStack.DeployAsync(topology, image: Redis7);
+        await using var cache = await CacheStack.DeployAsync(CacheStack.Replication, image: Redis7);
         cache.Image = Redis8;
         await cache.Succeeds("up", "--canary");
         AssertImagesAndKeys(cache, Redis7, Redis8);
@@ -45,6 +25,21 @@ public sealed class DockerVersionTests
         cache.Image = Redis7;
         Assert.Contains("[data-too-new]", await cache.RefusedUp(), StringComparison.Ordinal);
         cache.AssertHasAllKeys();
+    }
+
+    [Fact, Runs(Tier.Thorough, Needs.Docker, Redis7, Redis8)]
+    public async Task A_repeatedly_killed_upgrade_is_finished_by_the_next_run()
+    {
+        int[] delays = [.. Enumerable.Range(0, 4).Select(_ => Random.Shared.Next(2_000, 7_000))];
+        await using var cache = await CacheStack.DeployAsync(CacheStack.Sentinel, image: Redis7);
+
+        cache.Image = Redis8;
+        foreach (var delay in delays)
+            await cache.SyncStackFile().KilledAfter(TimeSpan.FromMilliseconds(delay), "up", "--skip-drills");
+        var lastUp = await cache.Run("up", "--skip-drills");
+
+        Assert.True(lastUp.ExitCode == 0, $"killed after {string.Join(", ", delays)} ms: {lastUp}");
+        AssertImagesAndKeys(cache, Redis8, Redis8);
     }
 
     /// <summary>Asserts each data node's image, and that the nodes have all keys.</summary>

@@ -10,7 +10,6 @@ public sealed class SlowContainersTests
     [Fact, Runs(Tier.Thorough, Needs.Docker, Needs.QuietMachine)]
     public async Task Containers_on_a_twentieth_of_a_core_bootstrap_and_switch_over_without_a_false_failure()
     {
-        using var turn = await SlowHostLock.TakeAsync();
         await using var stack = new DockerStack();
         stack.Project.WriteStack($$"""
             config:

@@ -6,7 +6,7 @@ namespace RedisInfra.PulumiEngine.Tests;
 [Runs(Needs.Isolation)]
 public sealed class ShippedStackTests
 {
-    // Its drills have the default budgets.
+    // Its drills hold the shipped replication and cluster to the default budgets.
     [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.QuietMachine)]
     public async Task The_local_stack_is_previewed_deployed_refreshed_and_destroyed()
     {
@@ -55,9 +55,6 @@ public sealed class ShippedStackTests
 
         Assert.Contains("[aks-requirements]", preview["diagnostics"]!.ToJsonString(), StringComparison.Ordinal);
     }
-
-    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
-    public Task The_azure_stack_is_previewed() => AssertPreviewHasTypes("azure", "azure-native:redisenterprise:Database");
 
     private static Task<PulumiStack> Shipped(string name) => PulumiStack.Init(Repository.Read($"Pulumi.{name}.yaml"), name);
 

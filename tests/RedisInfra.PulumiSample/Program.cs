@@ -16,6 +16,5 @@ return await InlineHost.RunAsync(() => (Environment.GetEnvironmentVariable("SAMP
     "azure" => ComponentOnAzure.Define(),
     "protected" => ProtectedComponents.Define(),
     "of-stack" => StackFileEntries.OfStack(),
-    "components" => StackFileEntries.Components(),
     var other => throw new RunException($"unknown scenario {other}"),
 });

@@ -5,15 +5,47 @@ using RedisInfra.Tests.Runner;
 
 namespace RedisInfra.PulumiEngine.Tests;
 
-/// <summary>What a cache named <c>shop</c> needs beside the provider's double: a server with TLS, a hosts file, and an <c>az</c> whose reboot pauses the server.</summary>
+/// <summary>What a service named <c>shop</c> needs beside the provider's double: a server with TLS, a hosts file, and an <c>az</c> whose reboot pauses the server.</summary>
 internal sealed class AzureRig(string directory, Process server) : IAsyncDisposable
 {
     private const string Host = "shop.invalid";
 
+    /// <summary>The file that clients must trust in place of Azure's public CA.</summary>
+    public string CertificateFile => Path.Combine(directory, "tls.crt");
+
     public int Reboots => File.ReadAllLines(Path.Combine(directory, "reboots")).Length;
 
+    /// <summary>Starts a server that plays an Azure Cache for Redis.</summary>
+    public static Task<AzureRig> StartAsync(PulumiStack stack) => StartServerAsync(stack, "6380");
+
+    /// <summary>Starts a server that plays a Managed Redis cluster. It owns all slots and accepts both access keys.</summary>
+    public static async Task<AzureRig> StartManagedClusterAsync(PulumiStack stack)
+    {
+        string[] cluster = ["--cluster-enabled", "yes", "--tls-cluster", "yes", "--cluster-announce-ip", "127.0.0.1"];
+        var rig = await StartServerAsync(stack, "10000", [.. cluster, "--tls-ca-cert-file", "tls.crt"]);
+        await rig.SendAsync("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+        await rig.SendAsync("ACL", "SETUSER", "default", ">secondary-key");
+        return rig;
+    }
+
+    /// <summary>Invalidates the primary access key, as <c>az redisenterprise database regenerate-key</c> does.</summary>
+    public Task RegeneratePrimaryKeyAsync() => SendAsync("ACL", "SETUSER", "default", "<primary-key");
+
+    /// <summary>Returns whether the provider's double has created a resource of this type.</summary>
+    public bool Has(string type) => File.Exists(Path.Combine(directory, type));
+
+    public Task PublishNameAsync() => File.AppendAllTextAsync(Path.Combine(directory, "hosts"), $"\n127.0.0.1 {Host}\n");
+
+    public async ValueTask DisposeAsync()
+    {
+        server.Kill();
+        await server.WaitForExitAsync();
+        server.Dispose();
+        await ChildProcess.RunAsync(["umount", "/etc/hosts"]);
+    }
+
     /// <summary>Starts the server, and gives the stack's commands the variables that lead to it. Its name does not resolve yet.</summary>
-    public static async Task<AzureRig> StartAsync(PulumiStack stack)
+    private static async Task<AzureRig> StartServerAsync(PulumiStack stack, string port, params string[] options)
     {
         Requires.That(Environment.IsPrivilegedProcess && IsolatedCase.HasNamespaces, "replacing /etc/hosts needs root and a mount namespace");
         var directory = Directory.CreateDirectory(Path.Combine(stack.Project.Root, "azure")).FullName;
@@ -42,24 +74,19 @@ internal sealed class AzureRig(string directory, Process server) : IAsyncDisposa
         stack.Environment["PATH"] = $"{directory}:{Environment.GetEnvironmentVariable("PATH")}";
         var server = ChildProcess.Start(
             [
-                "redis-server", "--port", "0", "--bind", "127.0.0.1", "--tls-port", "6380", "--tls-cert-file", "tls.crt", "--tls-key-file", "tls.key",
+                "redis-server", "--port", "0", "--bind", "127.0.0.1", "--tls-port", port, "--tls-cert-file", "tls.crt", "--tls-key-file", "tls.key",
                 "--tls-auth-clients", "no", "--requirepass", "primary-key", "--unixsocket", "redis.sock", "--logfile", "log", "--save", "",
+                .. options,
             ],
             directory: directory);
         await Eventually.TrueAsync(() => File.Exists(PathOf("redis.sock")));
         return new(directory, server);
     }
 
-    /// <summary>Returns whether the provider's double has created a resource of this type.</summary>
-    public bool Has(string type) => File.Exists(Path.Combine(directory, type));
-
-    public Task PublishNameAsync() => File.AppendAllTextAsync(Path.Combine(directory, "hosts"), $"\n127.0.0.1 {Host}\n");
-
-    public async ValueTask DisposeAsync()
+    private async Task SendAsync(params string[] command)
     {
-        server.Kill();
-        await server.WaitForExitAsync();
-        server.Dispose();
-        await ChildProcess.RunAsync(["umount", "/etc/hosts"]);
+        var socket = Path.Combine(directory, "redis.sock");
+        var reply = await ChildProcess.RunAsync(["redis-cli", "-s", socket, "-a", "primary-key", .. command]);
+        Assert.Equal("OK", reply.Output.Trim());
     }
 }

@@ -53,41 +53,9 @@ public sealed class PrivateEndpointTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
-    public Task A_stack_that_could_not_be_verified_gets_its_drills_in_the_next_update() => AssertDrillsFollowAsync(StackFile, program: null);
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
-    public Task A_component_that_could_not_be_verified_gets_its_drills_in_the_next_update() =>
-        AssertDrillsFollowAsync($"{Component}\n  redisinfra:application: false", Sample);
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
-    public Task An_upgrade_does_not_repeat_the_drills_of_a_stack() => AssertUpgradeRebootsNothingAsync(isComponent: false);
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
-    public Task An_upgrade_does_not_repeat_the_drills_of_a_component() => AssertUpgradeRebootsNothingAsync(isComponent: true);
-
-    private static async Task AssertUpgradeRebootsNothingAsync(bool isComponent)
+    public async Task A_component_that_could_not_be_verified_gets_its_drills_in_the_next_update()
     {
-        await using var stack = await PulumiStack.Init(isComponent ? $"{Component}\n  redisinfra:application: false" : StackFile);
-        await using var azure = await AzureRig.StartAsync(stack);
-        await azure.PublishNameAsync();
-        var project = Path.Combine(stack.Project.Root, "Pulumi.yaml");
-        var released = isComponent
-            ? await SampleProgram.WithLibrariesOfAsync("632c97d8", stack.Project.Root)
-            : await Release.ProgramAsync("632c97d8");
-        await File.WriteAllTextAsync(project, PulumiStack.ProjectFile(released));
-        await stack.Up("--skip-preview");
-        Assert.Equal(1, azure.Reboots);
-
-        await File.WriteAllTextAsync(project, PulumiStack.ProjectFile(isComponent ? Sample : null));
-        await stack.Up();
-        await stack.Up("--expect-no-changes");
-
-        Assert.Equal(1, azure.Reboots);
-    }
-
-    private static async Task AssertDrillsFollowAsync(string file, string? program)
-    {
-        await using var stack = await PulumiStack.Init(file, program: program);
+        await using var stack = await PulumiStack.Init($"{Component}\n  redisinfra:application: false", program: Sample);
         await using var azure = await AzureRig.StartAsync(stack);
         stack.Environment["REDISINFRA_ENDPOINT_SECONDS"] = "1";
 
@@ -104,6 +72,25 @@ public sealed class PrivateEndpointTests
         Assert.DoesNotContain("[not-verified]", (await stack.Up()).Output, StringComparison.Ordinal);
         Assert.Equal(1, azure.Reboots);
         await stack.Up("--expect-no-changes");
+        Assert.Equal(1, azure.Reboots);
+    }
+
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
+    public async Task An_upgrade_does_not_repeat_the_drills_of_a_stack()
+    {
+        await using var stack = await PulumiStack.Init(StackFile);
+        await using var azure = await AzureRig.StartAsync(stack);
+        await azure.PublishNameAsync();
+        var project = Path.Combine(stack.Project.Root, "Pulumi.yaml");
+        var released = await Release.ProgramAsync("632c97d8");
+        await File.WriteAllTextAsync(project, PulumiStack.ProjectFile(released));
+        await stack.Up("--skip-preview");
+        Assert.Equal(1, azure.Reboots);
+
+        await File.WriteAllTextAsync(project, PulumiStack.ProjectFile());
+        await stack.Up();
+        await stack.Up("--expect-no-changes");
+
         Assert.Equal(1, azure.Reboots);
     }
 }

@@ -30,26 +30,13 @@ public sealed class DesktopTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi, "dockerd")]
-    public async Task The_embedded_engine_scales_repairs_moves_and_destroys()
-    {
-        await using var daemon = await StartDaemonAsync();
-        await using var project = new TestProject(StackFile(replicas: 1), "dev") { DestroysOnDispose = false };
-        project.CommandPrefix = ["env", $"DOCKER_CONFIG={daemon.Config}"];
-
-        await AssertChangesKeepKeysAsync(daemon, project.WriteStack, project.Up, project.Outputs);
-
-        await project.Succeeds("destroy", "--yes", "--delete-data");
-        Assert.Empty(daemon.Docker("ps", "--all", "--quiet"));
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "dockerd")]
     public async Task Pulumi_follows_the_context_and_scales_repairs_moves_and_destroys()
     {
         await using var daemon = await StartDaemonAsync();
         await using var stack = await PulumiStack.Init(StackFile(replicas: 1), "dev");
         stack.Environment["DOCKER_CONFIG"] = daemon.Config;
 
-        await AssertChangesKeepKeysAsync(daemon, stack.WriteStack, () => stack.Up(), stack.Outputs);
+        await AssertChangesKeepKeysAsync(daemon, stack);
 
         await stack.Succeeds("up", "--yes", "--skip-preview", "--expect-no-changes");
         await stack.WithPulumiOnPath().Succeeds("status");
@@ -57,24 +44,24 @@ public sealed class DesktopTests
         Assert.Empty(daemon.Docker("ps", "--all", "--quiet"));
     }
 
-    private static async Task AssertChangesKeepKeysAsync(DesktopDaemon daemon, Action<string> write, Func<Task> up, Func<Task<JsonNode>> outputs)
+    private static async Task AssertChangesKeepKeysAsync(DesktopDaemon daemon, PulumiStack stack)
     {
-        await up();
-        await WriteKeysAsync(await outputs());
+        await stack.Up();
+        await WriteKeysAsync(await stack.Outputs());
 
         // The nodes are replaced one at a time, because their configuration has the number of replicas. Their network must stay.
         var before = daemon.StartOf("dev-cache-loopback");
-        write(StackFile(replicas: 2));
-        await up();
+        stack.WriteStack(StackFile(replicas: 2));
+        await stack.Up();
         Assert.Equal(before, daemon.StartOf("dev-cache-loopback"));
 
         daemon.Docker("restart", "dev-cache-loopback");
-        await up();
-        await AssertHasKeysAsync(await outputs());
+        await stack.Up();
+        await AssertHasKeysAsync(await stack.Outputs());
 
-        write(StackFile(replicas: 2, port: 6500));
-        await up();
-        var moved = await outputs();
+        stack.WriteStack(StackFile(replicas: 2, port: 6500));
+        await stack.Up();
+        var moved = await stack.Outputs();
         Assert.Contains("127.0.0.1:6500", moved["deployments"]!["cache"]!["endpoints"]!.ToJsonString(), StringComparison.Ordinal);
         await AssertHasKeysAsync(moved);
     }

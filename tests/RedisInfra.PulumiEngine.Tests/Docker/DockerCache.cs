@@ -16,7 +16,6 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
             cache:
               topology: {{topology}}
               platform: { kind: docker, image: "{{TestImage.Name}}", subnet: 10.128.0.0/11 }
-              failover: { downAfter: 2s, nodeTimeout: 2s }
               {{setting}}
         """;
 
@@ -30,7 +29,7 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
     /// <summary>Deploys the stack file and writes the keys as an application would.</summary>
     public async Task Deploy()
     {
-        await stack.Up();
+        await stack.Up("--skip-preview");
         await CacheKeys.Write(stack);
     }
 

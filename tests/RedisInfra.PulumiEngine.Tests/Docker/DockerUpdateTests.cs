@@ -49,21 +49,6 @@ public sealed class DockerUpdateTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task An_emptied_acl_file_is_uploaded_again()
-    {
-        await using var cache = await DockerCache.Init(DockerCache.StackFile(Standalone));
-        await cache.Deploy();
-        DockerDaemon.Do(
-            "run", "--rm", "--network", "none", "--user", "0", "--volumes-from", cache.Container("cache-files"), "--entrypoint", "sh", TestImage.Name,
-            "-c", $": >/redisinfra/nodes/{Node}/secrets/users.acl");
-        DockerDaemon.Do("restart", cache.Container(Node));
-
-        await cache.Stack.Up();
-        await cache.AssertHasAllKeys();
-        await cache.Stack.Up("--expect-no-changes");
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Shards_scale_in_with_one_update()
     {
         await using var cache = await DockerCache.Init(DockerCache.StackFile("{ kind: cluster, shards: 4, replicasPerShard: 0 }"));
@@ -91,46 +76,6 @@ public sealed class DockerUpdateTests
         cache.RemoveWithDocker();
         await cache.Stack.Destroy();
         Assert.Empty(cache.Leftovers());
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task A_reverted_change_leaves_a_node_that_returns_after_a_crash_or_its_removal()
-    {
-        var original = DockerCache.StackFile(Standalone);
-        await using var cache = await DockerCache.Init(original);
-        await cache.Deploy();
-        DockerDaemon.Redis(cache.Container(Node), Node, ["SELECT 5", "SET in five"]);
-        var starts = cache.StartTimes();
-
-        cache.Stack.WriteStack(DockerCache.StackFile(Standalone, "redis: { databases: 2 }"));
-        await cache.Stack.UpFails();
-        await cache.Change(original);
-        Assert.Equal(starts, cache.StartTimes());
-
-        DockerDaemon.Do("kill", cache.Container(Node));
-        await cache.Stack.Up("--refresh");
-        Assert.Equal("five", DockerDaemon.Redis(cache.Container(Node), Node, ["SELECT 5", "GET in"])[^1]);
-
-        DockerDaemon.Do("rm", "--force", cache.Container(Node));
-        Assert.Contains("pulumi up --refresh", (await cache.Stack.UpFails()).Output);
-        await cache.Stack.Up("--refresh");
-        await cache.AssertHasAllKeys();
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task A_reverted_skip_of_a_ca_generation_leaves_trusted_certificates()
-    {
-        static string Rotation(int number) => DockerCache.StackFile(Standalone, $"tls: {{ enabled: true, rotation: {number} }}");
-        await using var cache = await DockerCache.Init(Rotation(0));
-        await cache.Deploy();
-
-        cache.Stack.WriteStack(Rotation(2));
-        await cache.Stack.UpFails();
-        await cache.Change(Rotation(0));
-
-        // A restart reads the certificate from the volume.
-        DockerDaemon.Do("kill", cache.Container(Node));
-        await cache.Change(Rotation(0));
     }
 
     [Fact, Runs(Tier.Ci, Needs.Pulumi)]

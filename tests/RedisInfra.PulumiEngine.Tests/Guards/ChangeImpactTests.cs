@@ -1,17 +1,15 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
-/// <summary>Both engines describe a change in the same way. The guard tests compare further changes on their own deployments.</summary>
+/// <summary>How a preview describes a change. The guard tests expect the same words from Pulumi.</summary>
 [Runs(Needs.Isolation)]
 public sealed class ChangeImpactTests
 {
-    [Theory, Runs(Tier.Thorough, Needs.Pulumi)]
-    [InlineData(EngineStack.Pulumi)]
-    [InlineData(EngineStack.Embedded)]
-    public async Task Both_engines_predict_the_same_for_sentinels(string engine)
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
+    public async Task The_embedded_engine_predicts_each_change_of_a_sentinel_deployment()
     {
         const string Data = "cache-node-2, cache-node-1, cache-node-0";
         const string All = $"{Data}, cache-sentinel-0, cache-sentinel-1, cache-sentinel-2";
-        await using var stack = await EngineStack.Init(engine, Stack());
+        await using var stack = await EngineStack.Init(EngineStack.Embedded, Stack());
         await stack.Deploy(Stack());
 
         await stack.AssertImpacts(

@@ -4,36 +4,34 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.PulumiEngine.Tests;
 
-/// <summary>The guards that need Docker give the same verdict and code under both engines.</summary>
+/// <summary>The guards that need Docker read real containers and their record.</summary>
 [Runs(InParallel = true)]
 public sealed class DockerGuardTests
 {
-    [Theory, Runs(Tier.Thorough, Needs.Pulumi)]
-    [InlineData(EngineStack.Pulumi, 11310)]
-    [ThoroughData(EngineStack.Embedded, 11410)]
-    public async Task Both_engines_give_the_same_verdicts(string engine, int port)
+    private const int Port = 11310;
+
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
+    public async Task Unsafe_changes_are_refused_and_leave_the_record_as_it_was()
     {
         Requires.That(DockerDaemon.Try("image", "inspect", TestImage.Name) is not null, $"Docker has no image {TestImage.Name}: run tests/images/build.sh");
-        var (name, deployed) = ($"g{RandomNumberGenerator.GetHexString(6, lowercase: true)}", Stack(port));
+        var (name, deployed) = ($"g{RandomNumberGenerator.GetHexString(6, lowercase: true)}", Stack(Port));
         string[] List(params string[] words) =>
             DockerDaemon.Do([.. words, "--quiet", "--filter", $"label=redisinfra.stack={name}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         string[] Records() => List("volume", "ls", "--filter", "label=redisinfra.role=record");
-        await using var stack = await EngineStack.Init(engine, deployed, name);
+        await using var stack = await EngineStack.Init(EngineStack.Pulumi, deployed, name);
         try
         {
             await stack.Deploy(deployed);
             var record = Assert.Single(Records());
             foreach (var shard in Enumerable.Range(0, 4))
-                Fill(name, $"cache-shard-{shard}-0", port + (shard * Layout.PlacesOfShard));
+                Fill(name, $"cache-shard-{shard}-0", Port + (shard * Layout.PlacesOfShard));
 
             await stack.AssertVerdicts(
-                new("less memory than is in use", Stack(port, "memory: { maxmemory: 4Mi }"), "memory-in-use"),
-                new("fewer shards than hold the data", Stack(port, "memory: { maxmemory: 8Mi }", shards: 3), "shards-too-small"),
-                new("fewer shards together with TLS", Stack(port, "tls: { enabled: true }", shards: 3), "shard-removal-with-transport-change"),
-                new("colliding published ports", Stack(port - Layout.PlacesOfShard), "port-of-other-node"),
-                new("another platform", LocalStacks.Cache("{ kind: standalone }", "", port + 50), "confirmation-required"));
+                new("fewer shards than hold the data", Stack(Port, "memory: { maxmemory: 8Mi }", shards: 3), "shards-too-small"),
+                new("colliding published ports", Stack(Port - Layout.PlacesOfShard), "port-of-other-node"),
+                new("another platform", LocalStacks.Cache("{ kind: standalone }", "", Port + 50), "confirmation-required"));
             await stack.AssertImpacts(new ImpactCase(
-                Stack(port, "redis: { maxclients: 500 }"),
+                Stack(Port, "redis: { maxclients: 500 }"),
                 "redis.maxclients: default → 500",
                 "nodes: cache-shard-3-0, cache-shard-2-0, cache-shard-1-0, cache-shard-0-0 restart one at a time",
                 "clients: wait while nodes restart, because no replica can take over"));

@@ -11,9 +11,6 @@ internal sealed class EngineStack(TestProject project, PulumiStack? pulumi) : IA
     /// <summary>Under Pulumi, a program that calls <c>OfStack</c> without <c>StackProgram</c>.</summary>
     public const string OfStack = "of-stack";
 
-    /// <summary>Under Pulumi, a program that constructs a <c>Redis</c> for each deployment.</summary>
-    public const string Components = "components";
-
     private static readonly TimeSpan s_regexTimeout = TimeSpan.FromSeconds(10);
 
     public TestProject Project => project;

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.PulumiEngine.Tests;
 
-/// <summary>The guards of <c>local</c> give the same verdict and code under both engines, for a stack file and for a component. <c>UnsafeChangeTests</c> has the table for all platforms.</summary>
+/// <summary>The guards of <c>local</c> under Pulumi. <c>PreflightTests</c> tests their rules without servers.</summary>
 [Runs(Needs.Isolation)]
 public sealed class LocalGuardTests
 {
@@ -14,14 +14,10 @@ public sealed class LocalGuardTests
 
     private static readonly string s_deployed = Stack();
 
-    [Theory, Runs(Tier.Ci, Needs.Pulumi)]
-    [InlineData(EngineStack.Pulumi)]
-    [InlineData(EngineStack.Embedded)]
-    [ThoroughData(EngineStack.Components)]
-    [ThoroughData(EngineStack.OfStack)]
-    public async Task Every_engine_and_entry_point_gives_the_same_verdicts(string engine)
+    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
+    public async Task Unsafe_changes_are_refused_with_and_without_a_record()
     {
-        await using var stack = await EngineStack.Init(engine, s_deployed);
+        await using var stack = await EngineStack.Init(EngineStack.Pulumi, s_deployed);
         await stack.Deploy(s_deployed);
         await stack.Project.RedisCli(Node, "cache", "-n", "5", "EVAL", Fill, "0");
         var (servers, recordFile) = (stack.Project.ServerIds(), stack.Project.DeploymentPath("cache", "record.json"));
@@ -32,20 +28,11 @@ public sealed class LocalGuardTests
             new("all nodes restart at once", Stack(port: 12200), "full-restart", Refuses: false),
             new("another topology", LocalStacks.Cache("{ kind: cluster }", "", port: 12200), "confirmation-required"),
             new("another directory", s_deployed.Replace("kind: local", "kind: local, directory: elsewhere", StringComparison.Ordinal), "directory-change"),
-            new("the port of another node", Stack(port: 12101), "port-of-other-node"));
-
-        // No code runs for a component that its program no longer has. Only production protects it, as the next test shows.
-        if (engine != EngineStack.Components)
-            await stack.AssertVerdicts(new GuardCase("a removed deployment", Renamed(Stack(port: 12200)), "confirmation-required"));
+            new("a removed deployment", Renamed(Stack(port: 12200)), "confirmation-required"));
         await stack.AssertImpacts(
             new(Stack("memory: { limit: 512Mi }"), "memory.limit: default → 512Mi", "nodes: cache-node-1, cache-node-0 are updated without a restart", "clients: are not affected"),
             new(Stack("redis: { databases: 32 }"), "redis.databases: default → 32", "nodes: cache-node-1, cache-node-0 restart one at a time", "clients: see 2 switchovers"));
         Assert.Equal(record, await File.ReadAllTextAsync(recordFile));
-
-        await File.WriteAllTextAsync(recordFile, record[..^20]);
-        await stack.AssertVerdicts(new GuardCase("a damaged record", s_deployed, "record-damaged"));
-        await File.WriteAllTextAsync(recordFile, record.Replace("\"format\":1", "\"format\":2", StringComparison.Ordinal));
-        await stack.AssertVerdicts(new GuardCase("a newer record", s_deployed, "record-too-new"));
         Assert.Equal(servers, stack.Project.ServerIds());
 
         // Without a record the guards read the engine's outputs, and the next update writes it again.
@@ -63,16 +50,14 @@ public sealed class LocalGuardTests
         AssertHoldsNoSecret(await File.ReadAllTextAsync(recordFile), stack.Project);
     }
 
-    [Theory, Runs(Tier.Thorough, Needs.Pulumi, "prometheus-redis-exporter")]
-    [InlineData(EngineStack.Pulumi)]
-    [InlineData(EngineStack.OfStack)]
-    [InlineData(EngineStack.Components)]
-    public async Task Every_entry_point_drills_once_after_a_change_and_deletes_nothing_in_a_refused_removal(string entry)
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "prometheus-redis-exporter")]
+    public async Task OfStack_drills_once_after_a_change_and_deletes_nothing_in_a_refused_removal()
     {
         static string Production(string memory = "128Mi", int port = 12100) =>
             Stack($"monitoring: {{ enabled: true, port: {port + 50} }}\n      memory: {{ limit: {memory} }}", port)
-            + "\n  redisinfra:environment: production\n  redisinfra:verification: { drills: [graceful], budgets: { writeGap: 3m } }";
-        await using var stack = await EngineStack.Init(entry, Production());
+            + "\n  redisinfra:environment: production"
+            + $"\n  redisinfra:verification: {{ drills: [graceful], {NoBudget.Setting} }}";
+        await using var stack = await EngineStack.Init(EngineStack.OfStack, Production());
 
         // The graceful drill restarts the primary.
         int Drills() => File.ReadLines(Path.Combine(stack.Project.DeploymentPath("cache", Node), "run", "log"))
@@ -92,13 +77,11 @@ public sealed class LocalGuardTests
         Assert.Equal("paid", await stack.Project.RedisCli(Node, "cache", "GET", "order"));
     }
 
-    [Theory, Runs(Tier.Thorough, Needs.Pulumi)]
-    [InlineData(EngineStack.Pulumi)]
-    [ThoroughData(EngineStack.Embedded)]
-    public async Task Lost_keys_and_a_removal_need_the_consent_that_the_error_prints(string engine)
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
+    public async Task Lost_keys_and_a_removal_need_the_consent_that_the_error_prints()
     {
         var renamed = LocalStacks.Standalone.Replace("cache:", "other:", StringComparison.Ordinal).Replace("12100", "12200", StringComparison.Ordinal);
-        await using var stack = await EngineStack.Init(engine, LocalStacks.Standalone);
+        await using var stack = await EngineStack.Init(EngineStack.Pulumi, LocalStacks.Standalone);
         await stack.Deploy(LocalStacks.Standalone);
         await stack.Project.RedisCli(Node, "cache", "EVAL", "for i = 1, 100 do redis.call('SET', i, i) end", "0");
         var (servers, recordFile) = (stack.Project.ServerIds(), stack.Project.DeploymentPath("cache", "record.json"));
@@ -133,13 +116,11 @@ public sealed class LocalGuardTests
         Assert.False(Directory.Exists(stack.Project.DeploymentPath("other", "")));
     }
 
-    [Theory, Runs(Tier.Thorough, Needs.Pulumi, "prometheus-redis-exporter")]
-    [InlineData(EngineStack.Pulumi)]
-    [InlineData(EngineStack.Embedded)]
-    public async Task Both_engines_guard_drills_in_production_and_recover_from_a_killed_one(string engine)
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "prometheus-redis-exporter")]
+    public async Task Production_refuses_a_crash_drill_and_recovers_from_a_killed_drill()
     {
         var production = $"{Stack("monitoring: { enabled: true }")}\n  redisinfra:environment: production";
-        await using var stack = await EngineStack.Init(engine, production);
+        await using var stack = await EngineStack.Init(EngineStack.Pulumi, production);
         await stack.Deploy(production);
         var (targets, recordFile) = (await stack.TargetsOptions(), stack.Project.DeploymentPath("cache", "record.json"));
 

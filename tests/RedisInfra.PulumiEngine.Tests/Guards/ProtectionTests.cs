@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Pulumi's protection under the real engine. Azure and Kubernetes are doubles.</summary>
@@ -16,9 +14,7 @@ public sealed class ProtectionTests
         await stack.Up("--skip-preview");
 
         stack.WriteStack(Config());
-        await AssertDeletesNothingAsync(stack, "up");
-        if (!TestRun.Includes(Tier.Thorough))
-            return;
+        await stack.AssertDeletesNothingAsync("up");
 
         stack.WriteStack(Config("azure: true", "kubernetes: true", "protect: false"));
         await stack.Up("--skip-preview");
@@ -26,10 +22,14 @@ public sealed class ProtectionTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
-    public Task A_refused_destroy_of_an_Azure_stack_deletes_nothing() => AssertDestroyIsRefusedAsync("Pulumi.azure.yaml");
+    public async Task A_refused_destroy_of_an_AKS_stack_deletes_nothing()
+    {
+        using var cluster = new FakeApiServer();
+        await using var stack = await InitAsync(Repository.Read("templates/redisinfra/aks/Pulumi.prod.yaml"), program: null);
+        await stack.Up("--skip-preview");
 
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
-    public Task A_refused_destroy_of_an_AKS_stack_deletes_nothing() => AssertDestroyIsRefusedAsync("templates/redisinfra/aks/Pulumi.prod.yaml");
+        await stack.AssertDeletesNothingAsync("destroy");
+    }
 
     [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public async Task An_Azure_program_without_default_providers_needs_no_random_provider()
@@ -45,27 +45,18 @@ public sealed class ProtectionTests
     [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
     public Task A_protected_ready_marker_that_was_a_random_id_does_not_block_the_upgrade() => AssertUpdatesUnchangedAsync("632c97d8", providers: "");
 
-    private static async Task AssertDestroyIsRefusedAsync(string file)
-    {
-        using var cluster = new FakeApiServer();
-        await using var stack = await InitAsync(Repository.Read(file), program: null);
-        await stack.Up("--skip-preview");
-
-        await AssertDeletesNothingAsync(stack, "destroy");
-    }
-
     private static async Task AssertUpdatesUnchangedAsync(string release, string providers)
     {
         await using var stack = await InitAsync(Config("azure: true", "protectAll: true") + providers, SampleProgram.Assembly);
         var project = Path.Combine(stack.Project.Root, "Pulumi.yaml");
         await File.WriteAllTextAsync(project, PulumiStack.ProjectFile(await SampleProgram.WithLibrariesOfAsync(release, stack.Project.Root)));
         await stack.Up("--skip-preview");
-        var before = await ListAsync(stack);
+        var before = await stack.ResourceIdsAsync();
 
         await File.WriteAllTextAsync(project, PulumiStack.ProjectFile(SampleProgram.Assembly));
         await stack.Up();
 
-        Assert.Empty(before.Except(await ListAsync(stack)));
+        Assert.Empty(before.Except(await stack.ResourceIdsAsync()));
         await stack.Up("--skip-preview", "--expect-no-changes");
     }
 
@@ -80,22 +71,5 @@ public sealed class ProtectionTests
         stack.Environment["KUBECONFIG"] = Path.Combine(subscription, "kubeconfig");
         await File.WriteAllTextAsync(stack.Environment["KUBECONFIG"], FakeApiServer.Kubeconfig);
         return stack;
-    }
-
-    private static async Task AssertDeletesNothingAsync(PulumiStack stack, string command)
-    {
-        var before = await ListAsync(stack);
-        var refused = await stack.Fails(command, "--yes", "--skip-preview", "--continue-on-error");
-
-        Assert.Equal("", string.Join('\n', before.Except(await ListAsync(stack))));
-        MessageAssert.Contains("-deletion-guard", refused.Output);
-    }
-
-    // The engine keeps a default provider only if a resource uses it, and some are used only by functions.
-    private static async Task<List<string>> ListAsync(PulumiStack stack)
-    {
-        static bool IsDefaultProvider(JsonNode resource) => ((string)resource["urn"]!).Contains("::default", StringComparison.Ordinal);
-
-        return [.. from resource in await stack.Resources() where (bool?)resource["custom"] == true && !IsDefaultProvider(resource) select $"{resource["urn"]} {resource["id"]}"];
     }
 }

@@ -39,7 +39,7 @@ public sealed class DrillPhaseTests
         MessageAssert.Contains("[verification-failed]", (await stack.Fails("up", "--yes", "--skip-preview")).Output);
         Assert.All(s_dependents, name => Assert.False(File.Exists(Path.Combine(stack.Project.Root, name))));
 
-        WriteStack("60s");
+        WriteStack(NoBudget.WriteGap);
         await stack.Up("--skip-preview");
         AssertDependentsSawTheFinalServer(stack);
     }

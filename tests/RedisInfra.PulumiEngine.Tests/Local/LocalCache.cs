@@ -20,7 +20,7 @@ internal sealed class LocalCache(PulumiStack stack) : IAsyncDisposable
     public static async Task<LocalCache> Deploy(string file)
     {
         var cache = new LocalCache(await PulumiStack.Init(file));
-        await cache.Stack.Up();
+        await cache.Stack.Up("--skip-preview");
         await CacheKeys.Write(cache.Stack);
         return cache;
     }

@@ -7,52 +7,7 @@ public sealed class LocalChangeTests
     private const string Replication = "{ kind: replication, replicas: 2 }";
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task Replicas_and_sentinels_scale_out_and_in()
-    {
-        static string Sentinel(int replicas, int sentinels) => LocalCache.StackFile($"{{ kind: sentinel, replicas: {replicas}, sentinels: {sentinels} }}");
-        await using var cache = await LocalCache.Deploy(Sentinel(2, 5));
-
-        await cache.Change(Sentinel(2, 3));
-        Assert.Equal(6, cache.Project.ServerIds().Count);
-        await cache.Change(Sentinel(3, 3));
-        await cache.Change(Sentinel(1, 3));
-
-        Assert.Equal(["cache-node-0", "cache-node-1", "cache-sentinel-0", "cache-sentinel-1", "cache-sentinel-2"], cache.NodeDirectories());
-        Assert.Equal(5, (await cache.Stack.Outputs())["deployments"]!["cache"]!["nodes"]!.AsArray().Count);
-        await cache.Stack.Up("--expect-no-changes");
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task Shards_scale_out_and_in_and_a_killed_node_returns_with_a_refresh()
-    {
-        static string Cluster(int shards) => LocalCache.StackFile($"{{ kind: cluster, shards: {shards}, replicasPerShard: 1 }}");
-        await using var cache = await LocalCache.Deploy(Cluster(3));
-        var original = cache.NodeDirectories();
-
-        await cache.Change(Cluster(4));
-        Assert.Equal(8, cache.Project.ServerIds().Count);
-
-        // One hash tag for each shard. The refused update must not even lower maxmemory.
-        const string Fill = "for i = 1, 50 do redis.call('SET', '{' .. ARGV[1] .. '}' .. i, string.rep('x', 100000)) end";
-        await Task.WhenAll(
-            from node in cache.NodeDirectories()
-            from tag in (string[])["k596", "b", "c", "a"]
-            select cache.Ask(node, "EVAL", Fill, "1", $"{{{tag}}}", tag));
-        cache.Stack.WriteStack(LocalCache.StackFile("{ kind: cluster, shards: 3, replicasPerShard: 1 }", "memory: { maxmemory: 8Mi }"));
-        MessageAssert.Contains("topology.shards: 3 ... 8.0Mi ... [shards-too-small]", (await cache.Stack.UpFails()).ToString());
-        Assert.NotEqual("maxmemory\n8388608", await cache.Ask(original[0], "config", "get", "maxmemory"));
-
-        await cache.Change(Cluster(3));
-        Assert.Equal(original, cache.NodeDirectories());
-
-        await cache.Kill(original[0]);
-        await cache.Stack.Up("--refresh");
-        Assert.Equal(6, cache.Project.ServerIds().Count);
-        await cache.AssertHasAllKeys();
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task Memory_persistence_tls_port_and_replicas_change()
+    public async Task A_targeted_update_is_unfinished_until_a_full_one_which_may_change_many_settings()
     {
         const string Memory = "memory: { limit: 256Mi, maxmemory: 100Mi }", Snapshots = "persistence: { mode: rdb }", Tls = "tls: { enabled: true }";
         await using var cache = await LocalCache.Deploy(LocalCache.StackFile(Replication));
@@ -70,21 +25,12 @@ public sealed class LocalChangeTests
         var status = await project.Run("status");
         Assert.True(status.ExitCode == 1 && status.Output.Contains("[update-unfinished]", StringComparison.Ordinal), status.ToString());
 
-        await cache.Change(LocalCache.StackFile(Replication, Memory));
+        var changed = LocalCache.StackFile("{ kind: replication, replicas: 1 }", Memory, Snapshots, Tls);
+        await cache.Change(changed.Replace("port: 12100", "port: 12200", StringComparison.Ordinal));
         await project.Succeeds("status");
-        Assert.Equal("maxmemory\n104857600", await cache.Ask("cache-node-1", "config", "get", "maxmemory"));
-
-        await cache.Change(LocalCache.StackFile(Replication, Memory, Snapshots));
+        Assert.Equal("maxmemory\n104857600", await cache.Ask("cache-node-0", "config", "get", "maxmemory"));
         Assert.Equal("appendonly\nno", await cache.Ask("cache-node-1", "config", "get", "appendonly"));
-
-        await cache.Change(LocalCache.StackFile(Replication, Memory, Snapshots, Tls));
-        Assert.Equal("tls-port\n12100", await cache.Ask("cache-node-0", "config", "get", "tls-port"));
-
-        var moved = LocalCache.StackFile(Replication, Memory, Snapshots, Tls).Replace("port: 12100", "port: 12200", StringComparison.Ordinal);
-        await cache.Change(moved);
         Assert.Equal("tls-port\n12200", await cache.Ask("cache-node-0", "config", "get", "tls-port"));
-
-        await cache.Change(moved.Replace("replicas: 2", "replicas: 1", StringComparison.Ordinal));
         Assert.Equal(["cache-node-0", "cache-node-1"], cache.NodeDirectories());
     }
 

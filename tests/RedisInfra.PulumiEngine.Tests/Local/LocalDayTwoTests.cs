@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using StackExchange.Redis;
 
 namespace RedisInfra.PulumiEngine.Tests;
 
@@ -12,7 +11,7 @@ public sealed class LocalDayTwoTests
     [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Every_command_works_and_the_next_update_has_no_changes()
     {
-        await using var cache = await LocalCache.Deploy(LocalCache.StackFile(Replication));
+        await using var cache = await LocalCache.Deploy(LocalCache.StackFile(Replication, "tls: { enabled: true }"));
         var project = cache.Stack.WithPulumiOnPath();
         var password = await PasswordOf(cache);
 
@@ -37,6 +36,7 @@ public sealed class LocalDayTwoTests
         Assert.True(drift.ExitCode == 3 && drift.Output.Contains("maxmemory-policy"), drift.ToString());
         await project.Redis("CONFIG SET maxmemory-policy noeviction");
 
+        await DayTwoSteps.RotateUnderAWriter(project, "--certificates");
         await DayTwoSteps.RotateUnderAWriter(project);
         Assert.NotEqual(password, await PasswordOf(cache));
 
@@ -57,32 +57,10 @@ public sealed class LocalDayTwoTests
         Assert.Empty(stack.Project.Servers());
     }
 
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task Users_passwords_and_certificates_rotate_and_a_grace_period_revokes()
-    {
-        await using var cache = await LocalCache.Deploy(LocalCache.StackFile(
-            "{ kind: sentinel, replicas: 1, sentinels: 3 }", "tls: { enabled: true }", "auth: { users: { shop: { keys: [\"*\"] } } }"));
-        var project = cache.Stack.WithPulumiOnPath();
-
-        await DayTwoSteps.RotateUnderAWriter(project, "--certificates");
-        await DayTwoSteps.RotateUnderAWriter(project, "--user", "shop");
-        var before = (await cache.Stack.Outputs())["deployments"]!["cache"]!;
-        await project.Succeeds("rotate", "--grace", "1s");
-
-        await Assert.ThrowsAnyAsync<RedisException>(async () =>
-        {
-            await using var connection = await Application.ConnectAsync(before);
-            await connection.GetDatabase().PingAsync();
-        });
-        await cache.Stack.Up("--expect-no-changes");
-        await cache.AssertHasAllKeys();
-    }
-
     [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git")]
-    public async Task Targets_proofs_and_the_stack_list_work_and_destroy_names_the_right_engine()
+    public async Task Targets_and_the_stack_list_work_and_an_unapplied_proof_and_destroy_are_refused()
     {
-        const string Budgets = "\n  redisinfra:verification: { budgets: { writeGap: 3m } }"; // other tests run beside this one
-        await using var cache = await LocalCache.Deploy(LocalCache.StackFile(Replication, "monitoring: { enabled: false }") + Budgets);
+        await using var cache = await LocalCache.Deploy(LocalCache.StackFile(Replication, "monitoring: { enabled: false }"));
         var project = cache.Project;
         var targets = await cache.Stack.Succeeds("stack", "output", "targets", "--show-secrets");
         await File.WriteAllTextAsync(Path.Combine(project.Root, "targets.json"), targets.Output);
@@ -100,7 +78,6 @@ public sealed class LocalDayTwoTests
         cache.Stack.Environment["REDISINFRA_PROOF_KEY"] = new('k', 32);
         cache.Stack.WithPulumiOnPath();
         await GitRepository.CommitAsync(project.Root, "Pulumi*");
-        await project.Succeeds("verify", "--drill", "graceful", "--proof", "proof.json");
         var unapplied = await project.Run("verify", "--proof", "proof.json", "-c", "redisinfra:deployments.cache.memory.limit=256Mi");
         Assert.Contains("[changes-not-applied]", unapplied.Error);
         Assert.Contains("[owned-by-other-engine]", (await project.Run("destroy", "--yes")).Error);

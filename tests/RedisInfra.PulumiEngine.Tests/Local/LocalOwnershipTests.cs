@@ -7,25 +7,10 @@ public sealed class LocalOwnershipTests
     private const string Refusal = "[owned-by-other-engine]";
 
     [Fact, Runs(Tier.Ci, Needs.Pulumi)]
-    public async Task The_embedded_engine_refuses_nodes_that_pulumi_deployed()
-    {
-        await using var cache = await LocalCache.Deploy(LocalStacks.Standalone);
-        cache.Project.WriteStack(LocalStacks.Standalone); // without Pulumi's salt, which would ask for the passphrase
-
-        var up = await cache.Project.Run("up");
-
-        Assert.Equal(2, up.ExitCode);
-        Assert.Contains(Refusal, up.Error, StringComparison.Ordinal);
-        Assert.Contains("pulumi up --stack local", up.Error, StringComparison.Ordinal);
-        Assert.False(File.Exists(cache.Project.StateFile));
-        await cache.AssertHasAllKeys();
-    }
-
-    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
-    public async Task Pulumi_refuses_nodes_of_the_embedded_engine_until_they_are_destroyed()
+    public async Task Each_engine_refuses_the_nodes_of_the_other_until_they_are_destroyed()
     {
         await using var stack = await PulumiStack.Init(LocalStacks.Standalone);
-        stack.Project.WriteStack(LocalStacks.Standalone);
+        stack.Project.WriteStack(LocalStacks.Standalone); // without Pulumi's salt, which would ask for the passphrase
         await stack.Project.Up();
         var servers = stack.Project.ServerIds();
 
@@ -36,6 +21,14 @@ public sealed class LocalOwnershipTests
         stack.Project.WriteStack(LocalStacks.Standalone);
         await stack.Project.Succeeds("verify");
         await stack.Project.Succeeds("destroy", "--yes");
-        await stack.Up();
+        await stack.Up("--skip-preview");
+        await CacheKeys.Write(stack);
+
+        stack.Project.WriteStack(LocalStacks.Standalone);
+        var refused = await stack.Project.Run("up");
+        Assert.Equal(2, refused.ExitCode);
+        Assert.Contains(Refusal, refused.Error, StringComparison.Ordinal);
+        Assert.Contains("pulumi up --stack local", refused.Error, StringComparison.Ordinal);
+        await CacheKeys.AssertAllPresent(stack);
     }
 }

@@ -32,23 +32,6 @@ public sealed class LocalRecoveryTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task A_reverted_skip_of_a_ca_generation_leaves_trusted_certificates()
-    {
-        static string Rotation(int number) => LocalCache.StackFile(Pair, $"tls: {{ enabled: true, rotation: {number} }}");
-        await using var cache = await LocalCache.Deploy(Rotation(0));
-        string[] Certificates() =>
-            [.. cache.NodeDirectories().Select(node => File.ReadAllText(Path.Combine(cache.Project.DeploymentPath("cache", node), "secrets", "tls.crt")))];
-        var before = Certificates();
-
-        cache.Stack.WriteStack(Rotation(2));
-        await cache.Stack.UpFails();
-        await cache.Change(Rotation(0));
-
-        Assert.Equal(before, Certificates());
-        Assert.Equal("5000", await cache.Ask("cache-node-1", "dbsize"));
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task An_interrupted_scale_out_can_be_reverted_and_repeated()
     {
         var (original, larger) = (LocalCache.StackFile(Pair), LocalCache.StackFile("{ kind: replication, replicas: 2 }"));

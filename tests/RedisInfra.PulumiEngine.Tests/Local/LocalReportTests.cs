@@ -14,7 +14,7 @@ public sealed class LocalReportTests
         Assert.Contains("[verification-failed]", (await stack.UpFails()).Output, StringComparison.Ordinal);
         Assert.Contains("cache: restart: ", (await stack.UpFails()).Output, StringComparison.Ordinal);
 
-        stack.WriteStack(Drilled("60s"));
+        stack.WriteStack(Drilled(NoBudget.WriteGap));
         await stack.Up();
         var outputs = await stack.Outputs();
         Assert.Collection(

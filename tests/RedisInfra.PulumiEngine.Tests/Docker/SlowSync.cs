@@ -1,4 +1,6 @@
-namespace RedisInfra.Docker.Tests;
+using RedisInfra.Docker.Tests;
+
+namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>A full sync that outlasts every fixed wait of a stopping container, in a deployment named <c>cache</c>.</summary>
 internal static class SlowSync

@@ -1,0 +1,63 @@
+using StackExchange.Redis;
+
+namespace RedisInfra.PulumiEngine.Tests;
+
+/// <summary>
+/// A user's first days with the shipped <c>azure</c> stack, under the real engine. The provider is a double, and a real
+/// server with TLS plays the service.
+/// </summary>
+[Runs(Needs.Isolation)]
+public sealed class AzureJourneyTests
+{
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
+    public async Task A_managed_service_is_deployed_gets_another_access_key_and_is_not_deleted_by_mistake()
+    {
+        await using var stack = await PulumiStack.Init(Repository.Read("Pulumi.azure.yaml"), "azure");
+        await using var azure = await AzureRig.StartManagedClusterAsync(stack);
+        await azure.PublishNameAsync();
+
+        // The user names the service, as the stack file asks, and reads the preview.
+        await SetAsync(stack, "platform.name", "shop");
+        var preview = await stack.Succeeds("preview");
+        MessageAssert.Contains("events-database", preview.Output);
+        Assert.False(azure.Has("RedisEnterprise"));
+
+        // One update creates and verifies the service. The application needs only the connection string.
+        var created = await stack.Up("--skip-preview");
+        MessageAssert.Contains("checks passed", created.Output);
+        Assert.DoesNotContain("[not-verified]", created.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("primary-key", created.ToString(), StringComparison.Ordinal);
+        Assert.Equal("OK", await SendAsApplicationAsync(stack, azure, "SET", "order", "paid"));
+
+        // The user moves the application to the other access key, and then revokes the first.
+        await SetAsync(stack, "platform.access.activeKey", "secondary");
+        await stack.Up();
+        await azure.RegeneratePrimaryKeyAsync();
+        Assert.Equal("paid", await SendAsApplicationAsync(stack, azure, "GET", "order"));
+
+        // Another name would replace the service with an empty one.
+        await SetAsync(stack, "platform.name", "store");
+        var renamed = await stack.UpFails();
+        MessageAssert.Contains("events.platform.name ... [service-replacement]", renamed.Output);
+        await SetAsync(stack, "platform.name", "shop");
+
+        // A destroy of the wrong stack deletes nothing, not even the private endpoint or the lock.
+        await stack.AssertDeletesNothingAsync("destroy");
+        await stack.Up("--skip-preview");
+        Assert.Equal("paid", await SendAsApplicationAsync(stack, azure, "GET", "order"));
+    }
+
+    private static Task<ProcessResult> SetAsync(PulumiStack stack, string setting, string value) =>
+        stack.Succeeds("config", "set", "--plaintext", "--path", $"redisinfra:deployments.events.{setting}", value);
+
+    private static async Task<string?> SendAsApplicationAsync(
+        PulumiStack stack, AzureRig azure, string command, params object[] arguments)
+    {
+        var outputs = await stack.Outputs();
+        var connectionString = (string)outputs["deployments"]!["events"]!["connectionString"]!;
+        var options = ConfigurationOptions.Parse(ConnectionStrings.WithLongTimeouts(connectionString));
+        options.TrustIssuer(azure.CertificateFile);
+        await using var connection = await ConnectionMultiplexer.ConnectAsync(options);
+        return (string?)await connection.GetDatabase().ExecuteAsync(command, arguments);
+    }
+}
