@@ -12,6 +12,7 @@ public sealed partial class ModelTests
 
     private const string Election = "failover.pml";
     private const string Succession = "succession.pml";
+    private const string TwoCandidates = "-DRIVAL";
 
     /// <summary>This search includes those with two of the three contenders, because any process may pause forever.</summary>
     private const string AllContenders = "-DALL_THREE";
@@ -20,7 +21,7 @@ public sealed partial class ModelTests
     private static partial Regex ShellFunction { get; }
 
     [Theory, Runs(Tier.Ci, Needs.Linux, "spin", "gcc")]
-    [InlineData("-DRIVAL")]
+    [InlineData(TwoCandidates)]
     [InlineData(AllContenders)]
     public async Task Only_one_node_takes_writes(string switches) => AssertNoViolation(await SearchAsync(switches));
 
@@ -89,8 +90,8 @@ public sealed partial class ModelTests
         try
         {
             File.Copy(Path.Combine(AppContext.BaseDirectory, model), Path.Combine(directory.FullName, model));
-            // Optimizing takes longer than any search but the largest.
-            var optimization = switches is AllContenders ? "-O1" : "-O0";
+            // Optimizing takes longer than any search but the two largest.
+            var optimization = switches is AllContenders or TwoCandidates ? "-O1" : "-O0";
             var compile = $"spin {switches} -a {model} && gcc {optimization} -w -DSAFETY -DNOFAIR -o pan pan.c";
             // With -E, a process that gives up is no error.
             string[] command = ["sh", "-c", $"{compile} && ./pan -E -n -w22"];
