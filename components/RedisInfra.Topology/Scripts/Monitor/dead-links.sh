@@ -1,11 +1,19 @@
 # shellcheck shell=sh disable=SC2046,SC2086
-# A replica that returns from a lost host is listed twice, until its old connection times out. The primary buffers
-# writes for that connection, and FAILOVER would wait for it.
+# Closes dead replication links. A replica that returns from a lost host is listed twice, until its old connection times
+# out. The primary buffers writes for that connection, and FAILOVER would wait for it.
 
 # watch_replica_links: acts on one sample. Starts no process while all replicas acknowledge.
 watch_replica_links() {
   [ "$INFO_LAGGING" = yes ] && [ "$INFO_ACKNOWLEDGED" -gt 0 ] || return 0
   (load_facts node && close_dead_link "$LOOPBACK:$PORT")
+}
+
+# watch_own_link: reconnects this replica if its link is silent, and its primary answers but refuses writes for lack of
+# replicas. After a partition, TCP can wait as long again before it retransmits on the old connection.
+watch_own_link() {
+  [ "$INFO_SILENT" = yes ] || return 0
+  has_field "$(info "$INFO_HOST:$INFO_PORT")" min_slaves_good_slaves:0 || return 0
+  tell_server CLIENT KILL TYPE master
 }
 
 # close_dead_link PRIMARY: closes the first dead connection of a replica that has connected again. Only their order

@@ -50,6 +50,7 @@ on_sample() {
   [ "$INFO_CONNECTIONS" -lt "$INFO_MAXCLIENTS" ] || raise_maxclients
   watch_primary "$INFO_ROLE" "$INFO_LINK" "$INFO_HOST:$INFO_PORT" "$INFO_REPLID"
   watch_replica_links
+  watch_own_link
   watch_disk
   watch_saves
   if [ "$INFO_MIGRATION_FORK" = 1 ]; then end_stuck_fork </dev/null & fi
