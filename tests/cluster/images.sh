@@ -26,14 +26,14 @@ load_image() {
   rm -f "$archive"
 }
 
-# default_image PROPERTY: prints the default of that image property, read from KubernetesPlatform.cs.
+# default_image PROPERTY [FILE]: prints the default of that image property, read from its source file.
 default_image() {
-  sed -n "s/.* string $1 { get; init; } = \"\(.*\)\";/\1/p" "$here/../../components/RedisInfra.Components/Platforms/Kubernetes/KubernetesPlatform.cs"
+  sed -n "s/.* string $1 { get; init; } = \"\(.*\)\";/\1/p" "$here/../../components/RedisInfra.Components/Platforms/Kubernetes/${2:-KubernetesPlatform.cs}"
 }
 
 # The test images also get the names of the product's default images, so that stack files work unchanged.
 load_default_images() {
-  for image in redis:8 exporter:latest; do
+  for image in redis:8 exporter:latest haproxy:3.0; do
     docker image inspect "redisinfra-test/$image" >/dev/null 2>&1 || sh "$here/../images/build.sh" "$image"
   done
   if ! docker image inspect "$PAUSE_IMAGE" >/dev/null 2>&1; then
@@ -43,4 +43,5 @@ load_default_images() {
   load_image "$PAUSE_IMAGE"
   load_image redisinfra-test/redis:8 "$(default_image Image)"
   load_image redisinfra-test/exporter:latest "$(default_image ExporterImage)"
+  load_image redisinfra-test/haproxy:3.0 "$(default_image Image PrimaryService/PrimaryServiceSettings.cs)"
 }

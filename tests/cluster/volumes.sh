@@ -1,6 +1,6 @@
 #!/bin/sh
 # Stands in for a CSI driver: creates, expands and deletes the volumes of every StorageClass whose provisioner is redisinfra.test/local.
-# A volume is a tmpfs of the claimed size, which pods use as a local PersistentVolume of one node.
+# A volume is an ext4 file system of the claimed size in a sparse file, which pods use as a local PersistentVolume of one node.
 set -u
 # shellcheck source=tests/cluster/common.sh
 . "$(dirname "$0")/common.sh"
@@ -29,12 +29,15 @@ watch() {
 
 bytes() { echo "$1" | tr k K | numfmt --from auto; }
 
-# provision NAMESPACE CLAIM UID SIZE CLASS NODE: mounts a tmpfs for the claim, and creates its PersistentVolume.
+# provision NAMESPACE CLAIM UID SIZE CLASS NODE: mounts a file system for the claim, and creates its PersistentVolume.
 provision() {
   directory=$state/volumes/pvc-$3
-  if [ ! -d "$directory" ]; then
-    mkdir "$directory"
-    mount -t tmpfs -o "size=$(bytes "$4"),mode=755" "pvc-$3" "$directory"
+  if ! mountpoint --quiet "$directory"; then
+    mkdir -p "$directory" "$state/disks"
+    truncate --size "$(bytes "$4")" "$state/disks/pvc-$3"
+    # A sparse file reads as zeros, so nothing needs to be initialized.
+    mkfs.ext4 -q -F -b 4096 -m 0 -E lazy_itable_init=1,lazy_journal_init=1 "$state/disks/pvc-$3" </dev/null
+    mount -o loop,noinit_itable "$state/disks/pvc-$3" "$directory" || return
   fi
   create api/v1/persistentvolumes <<YAML
 apiVersion: v1
@@ -53,9 +56,12 @@ spec:
 YAML
 }
 
-# expand NAMESPACE CLAIM UID SIZE: resizes the tmpfs, and updates the capacity of the volume and the claim.
+# expand NAMESPACE CLAIM UID SIZE: resizes the file system, and updates the capacity of the volume and the claim.
 expand() {
-  mount -o "remount,size=$(bytes "$4")" "$state/volumes/pvc-$3" &&
+  device=$(findmnt --noheadings --output SOURCE "$state/volumes/pvc-$3") &&
+    truncate --size "$(bytes "$4")" "$state/disks/pvc-$3" &&
+    losetup --set-capacity "$device" &&
+    resize2fs "$device" &&
     patch "api/v1/persistentvolumes/pvc-$3" "{\"spec\": {\"capacity\": {\"storage\": \"$4\"}}}" &&
     patch "api/v1/namespaces/$1/persistentvolumeclaims/$2/status" "{\"status\": {\"capacity\": {\"storage\": \"$4\"}}}"
 }
@@ -83,7 +89,7 @@ delete_released_volumes() {
     select(.metadata.annotations["pv.kubernetes.io/provisioned-by"] == $provisioner and .metadata.deletionTimestamp == null)
     | select(.status.phase == "Released" and .spec.persistentVolumeReclaimPolicy == "Delete") | [.metadata.name]' |
     while read -r volume; do
-      umount --lazy "$state/volumes/$volume" && rmdir "$state/volumes/$volume"
+      umount --lazy "$state/volumes/$volume" && rmdir "$state/volumes/$volume" && rm "$state/disks/$volume"
       api DELETE "api/v1/persistentvolumes/$volume" --output /dev/null
     done
 }
