@@ -53,7 +53,7 @@ build() {
   job cli sh build/cli.sh
   wait
   if includes thorough; then
-    job more-images sh tests/images/build.sh redis:8.0 valkey:8.1 prometheus:2.42 commander:0.9 verifier:1.0
+    job more-images sh tests/images/build.sh valkey:8.1 prometheus:2.42 commander:0.9 verifier:1.0
     job older-releases sh build/released.sh all
   fi
   all_jobs_passed

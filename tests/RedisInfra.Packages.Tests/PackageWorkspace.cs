@@ -1,3 +1,5 @@
+using System.Xml.Linq;
+
 namespace RedisInfra.Packages.Tests;
 
 /// <summary>A directory outside the repository, with a feed of the packages from build/pack.sh.</summary>
@@ -34,6 +36,16 @@ public sealed class PackageWorkspace : IAsyncLifetime
 
     public string PathOf(string name) => Path.Combine(_root, name);
 
+    /// <summary>Creates a project from the template, in a directory of that name.</summary>
+    public async Task CreateProjectAsync(string name, params string[] options)
+    {
+        string[] hive = ["--debug:custom-hive", PathOf("templates")];
+        if (!Directory.Exists(PathOf("templates")))
+            await Succeeds("", "dotnet", ["new", "install", PackageOf("RedisInfra.Templates"), .. hive]);
+        await Succeeds("", "dotnet", ["new", "redisinfra", "--output", name, .. options, .. hive]);
+        await MapSourcesOfMachineAsync(PathOf($"{name}/nuget.config"));
+    }
+
     /// <summary>Runs a program that must succeed, and returns its output.</summary>
     public async Task<string> Succeeds(string directory, string program, params string[] arguments)
     {
@@ -61,5 +73,16 @@ public sealed class PackageWorkspace : IAsyncLifetime
     {
         await Task.Yield();
         Directory.Delete(_root, recursive: true);
+    }
+
+    // The step that the manual gives for a mirror. This machine's sources can have any names.
+    private async Task MapSourcesOfMachineAsync(string file)
+    {
+        var listed = (await Succeeds("", "dotnet", "nuget", "list", "source")).Split('\n');
+        var names = listed.Where(line => line.EndsWith("[Enabled]", StringComparison.Ordinal)).Select(line => line.Split('.', 2)[1].Split('[')[0].Trim());
+        var config = XElement.Load(file);
+        var others = config.Descendants("packageSource").Last();
+        others.ReplaceWith(names.Select(name => new XElement(others.Name, new XAttribute("key", name), others.Elements())).ToList());
+        await File.WriteAllTextAsync(file, config.ToString());
     }
 }

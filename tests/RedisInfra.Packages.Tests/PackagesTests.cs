@@ -14,11 +14,8 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
     [Fact, Runs(Needs.Redis)]
     public async Task A_project_from_the_template_is_tested_deployed_and_drilled()
     {
-        string[] hive = ["--debug:custom-hive", workspace.PathOf("templates")];
-        await workspace.Succeeds("", "dotnet", ["new", "install", workspace.PackageOf("RedisInfra.Templates"), .. hive]);
-        await workspace.Succeeds("", "dotnet", ["new", "redisinfra", "--feed", "empty", "--output", "plain", .. hive]);
-        await workspace.Succeeds("", "dotnet", ["new", "redisinfra", "--aks", "--output", "shop", .. hive]);
-        await MapSourcesOfMachineAsync("plain", "shop");
+        await workspace.CreateProjectAsync("plain", "--feed", "empty");
+        await workspace.CreateProjectAsync("shop", "--aks");
         Assert.Contains("context: prod", await File.ReadAllTextAsync(workspace.PathOf("plain/Pulumi.prod.yaml")), StringComparison.Ordinal);
         Assert.Contains("backups: { enabled: true }", await File.ReadAllTextAsync(workspace.PathOf("shop/Pulumi.prod.yaml")), StringComparison.Ordinal);
         Assert.Contains("Passed: ", await workspace.Succeeds("shop", "dotnet", "test", "Infra.Tests"), StringComparison.Ordinal);
@@ -30,8 +27,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         var command = workspace.PathOf("shop/redisinfra");
         Assert.Equal(2, (await workspace.Run("", command, "--version")).ExitCode);
         await workspace.Succeeds("shop", command, "config", "set", "--stack", "local", "deployments.sessions.networking", "{ port: 12460, sentinelPort: 12470 }");
-        // Other tests run beside this one, so the default budgets would measure the machine.
-        await workspace.Succeeds("shop", command, "config", "set", "--stack", "local", "verification.budgets.writeGap", "3m");
+        await workspace.Succeeds("shop", command, "config", "set", "--stack", "local", "verification.budgets.writeGap", NoBudget.WriteGap);
         try
         {
             await workspace.Succeeds("shop", command, "up", "--stack", "local");
@@ -175,20 +171,6 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
     }
 
     private static string Element(XElement manifest, string name) => manifest.Descendants(manifest.Name.Namespace + name).Single().Value;
-
-    // The step that the manual gives for a mirror. This machine's sources can have any names.
-    private async Task MapSourcesOfMachineAsync(params string[] projects)
-    {
-        var listed = (await workspace.Succeeds("", "dotnet", "nuget", "list", "source")).Split('\n');
-        var names = listed.Where(line => line.EndsWith("[Enabled]", StringComparison.Ordinal)).Select(line => line.Split('.', 2)[1].Split('[')[0].Trim());
-        foreach (var file in projects.Select(project => workspace.PathOf($"{project}/nuget.config")))
-        {
-            var config = XElement.Load(file);
-            var others = config.Descendants("packageSource").Last();
-            others.ReplaceWith(names.Select(name => new XElement(others.Name, new XAttribute("key", name), others.Elements())).ToList());
-            await File.WriteAllTextAsync(file, config.ToString());
-        }
-    }
 
     private Task WriteProjectAsync(string name, string moreReferences = "")
     {

@@ -207,7 +207,7 @@ proctype restart_primary() {
 #endif
 }
 
-/* A violation needs only two contenders, which keeps the search short. The thorough run has all three. */
+/* A violation needs only two contenders, which keeps the search short. ALL_THREE adds the third. */
 init {
   atomic {
 #if defined(RIVAL)

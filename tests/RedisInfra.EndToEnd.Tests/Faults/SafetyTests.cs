@@ -26,6 +26,7 @@ public sealed class SafetyTests
     {
         await using var project = new TestProject($$"""
             config:
+              redisinfra:verification: { {{NoBudget.Setting}} }
               redisinfra:defaults: { platform: { kind: local }, tls: { enabled: true }, memory: { limit: 1Gi } }
               redisinfra:deployments:
                 data: { topology: {{topology}}, auth: { users: { shop: { keys: ["shop:*"], commands: [readwrite] } } } }

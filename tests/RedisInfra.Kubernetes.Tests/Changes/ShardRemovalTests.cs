@@ -46,8 +46,7 @@ public sealed class ShardRemovalTests
     }
 
     private static string Stack(int shards) =>
-        Stacks.Of($"{{ kind: cluster, shards: {shards}, replicasPerShard: 0 }}", "memory: { limit: 128Mi, maxmemory: 16Mi }")
-            .Replace("nodeTimeout: 2s", "nodeTimeout: 15s", StringComparison.Ordinal);
+        Stacks.Of($"{{ kind: cluster, shards: {shards}, replicasPerShard: 0 }}", "memory: { limit: 128Mi, maxmemory: 16Mi }, failover: { nodeTimeout: 15s }");
 
     /// <summary>Presses Ctrl-C once the form Job has begun to move slots. The Job keeps running.</summary>
     private static async Task InterruptMoveAsync(PulumiDeployment data, string stack)

@@ -1,8 +1,8 @@
 namespace RedisInfra.Kubernetes.Tests;
 
 /// <summary>
-/// One table of unsafe changes gets the same verdicts from all four entries into the update sequence. "What the guards cannot know" in docs/how-to/pulumi.md
-/// explains the exceptions. The embedded engine deploys only <c>local</c> and Docker, so it runs the table on <c>local</c>.
+/// One table of unsafe changes gets the same verdicts on Kubernetes and on <c>local</c>. The journeys and
+/// <see cref="BareComponentVerificationTests"/> show that the same guards run under Pulumi.
 /// </summary>
 public sealed class UnsafeChangeTests
 {
@@ -17,25 +17,16 @@ public sealed class UnsafeChangeTests
         new(new() { More = "persistence: { mode: none }" }, "persistence-off", Refuses: false),
         new(new() { More = "auth: { rotation: 2 }" }, "rotation-skipped"),
         new(new() { Topology = "{ kind: cluster }", Port = 12200 }, "confirmation-required"),
-        new(new() { Name = "other" }, "deployment-renamed") { Except = Entry.Component },
+        new(new() { Name = "other" }, "deployment-renamed"),
         new(new() { Size = "512Mi" }, "storage-shrink") { Except = Entry.Embedded },
         new(new() { Topology = "{ kind: standalone }" }, "scale-to-one") { Except = Entry.Embedded },
     ];
 
     private enum Entry
     {
-        StackFile,
-        Component,
         Render,
         Embedded,
     }
-
-    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
-    public Task A_stack_file_under_Pulumi() => UnderPulumiAsync(Entry.StackFile, program: null, "");
-
-    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
-    public Task A_component_in_a_users_program() =>
-        UnderPulumiAsync(Entry.Component, PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"), "\n  redisinfra:scenario: settings");
 
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_rendering_with_a_reachable_cluster()
@@ -60,18 +51,6 @@ public sealed class UnsafeChangeTests
         });
     }
 
-    private static async Task UnderPulumiAsync(Entry entry, string? program, string more)
-    {
-        await using var data = await PulumiDeployment.CreateAsync(program: program);
-        await data.UpAsync(new Settings().OnKubernetes + more);
-        await data.Namespace.RedisCliAsync(Node, s_fill);
-        await AssertVerdictsAsync(entry, settings =>
-        {
-            data.WriteStack(settings.OnKubernetes + more);
-            return data.Pulumi.Run("preview");
-        });
-    }
-
     private static async Task AssertVerdictsAsync(Entry entry, Func<Settings, Task<ProcessResult>> attempt)
     {
         var mismatches = new List<string>();
@@ -88,7 +67,7 @@ public sealed class UnsafeChangeTests
 
     private sealed record Change(Settings To, string Code, bool Refuses = true)
     {
-        /// <summary>The entry that cannot know of this change, or whose platform does not have it.</summary>
+        /// <summary>The entry whose platform does not have this change.</summary>
         public Entry? Except { get; init; }
     }
 

@@ -7,7 +7,7 @@ public sealed class RenderedClusterTests
     public async Task The_commands_follow_redirects_and_a_restart_loses_no_write()
     {
         var settings = $"{Stacks.Small}, tls: {{ enabled: true, clientCertificates: required }}";
-        var stack = Stacks.Of(Stacks.Cluster, settings, verification: "{ budgets: { writeGap: 2m } }");
+        var stack = Stacks.Of(Stacks.Cluster, settings, verification: Stacks.Untimed);
         await using var data = await TestDeployment.UpAsync(stack);
         await using var clone = await FreshClone.CreateAsync(data.Namespace, stack);
         await data.Namespace.WithDiagnosticsAsync(async () =>

@@ -11,7 +11,7 @@ public sealed class RenderedSentinelTests
         Stacks.Sentinel,
         $"{Stacks.Small}, {Stacks.Tls}, auth: {{ anonymousDiscovery: true }}, backup: {{ to: {{ directory: backups }} }}",
         "zoneSpread: required",
-        "{ budgets: { zone: { writeGap: 2m } } }");
+        Stacks.Untimed);
 
     [Fact, Runs(Tier.Ci, Needs.Cluster)]
     public async Task An_operator_with_a_fresh_clone_and_the_documented_roles_runs_every_command()

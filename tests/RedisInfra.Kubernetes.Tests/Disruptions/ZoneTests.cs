@@ -51,7 +51,7 @@ public sealed class ZoneTests(ITestOutputHelper output)
 
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public Task The_scheduler_uses_all_zones_and_the_verification_Job_drills_one() => Deployments.OnNewAsync(
-        Stacks.Of(Stacks.Cluster, platform: $"{Stacks.VerifierImage}, drillPods: true", verification: "{ drills: [zone], budgets: { writeGap: 2m } }"),
+        Stacks.Of(Stacks.Cluster, platform: $"{Stacks.VerifierImage}, drillPods: true", verification: $"{{ drills: [zone], {NoBudget.Setting} }}"),
         async data => ReportLine.Of(await data.UntilJobsSucceedAsync(), "zone").AssertMeasured());
 
     private static Task<string> UntilSpreadAsync(TestDeployment data, FreshClone clone) => data.Namespace.UntilAsync(

@@ -16,6 +16,9 @@ internal static class Stacks
     /// <summary>A platform setting without any effect, because the YAML of <see cref="Of"/> needs one.</summary>
     public const string NoPlatformSettings = "alias: null";
 
+    /// <summary>The verification settings of a test that is not about time.</summary>
+    public const string Untimed = $"{{ {NoBudget.Setting} }}";
+
     public static int PrimariesOf(string topology) => topology == Cluster ? 3 : 1;
 
     /// <summary>Returns a stack file. <see cref="TestDeployment"/> replaces the <c>$NAMESPACE</c> in it.</summary>
@@ -23,7 +26,6 @@ internal static class Stacks
         config:
           redisinfra:defaults:
             platform: { kind: kubernetes, image: {{TestImage.Name}}, namespace: $NAMESPACE, storage: { size: 1Gi }, {{platform}} }
-            failover: { downAfter: 3s, nodeTimeout: 2s }
           redisinfra:verification: {{verification}}
           redisinfra:deployments:
             data: { topology: {{topology}}, {{settings}} }

@@ -5,10 +5,6 @@ namespace RedisInfra.Kubernetes.Tests.Pipelines;
 /// <summary>A repository with the shipped stack files, set up as docs/how-to/pipelines.md describes, with directories as the state backends.</summary>
 internal sealed class PipelineProject : IDisposable
 {
-    // The 27 pods of staging and prod share one machine, so the gaps measure that machine. ProductionStackTests checks
-    // the default budgets. The limits on lost writes still apply here.
-    private const string Budgets = "budgets: { writeGap: 1m }";
-
     private static readonly string[] s_stacks = ["dev", "staging", "prod"];
 
     private readonly string _directory = Directory.CreateTempSubdirectory("redisinfra-pipeline-").FullName;
@@ -63,8 +59,9 @@ internal sealed class PipelineProject : IDisposable
         Edit("prod", "size: 32Gi", "size: 1Gi");
         Edit("prod", "request: 500m", "request: 50m");
         Edit("prod", "limit: 4Gi", "limit: 128Mi");
-        Edit("prod", "drills: [graceful]", $"drills: [graceful]\n    {Budgets}");
-        await File.AppendAllTextAsync(FileOf("staging"), $"  redisinfra:verification: {{ {Budgets} }}\n");
+        // The 27 pods of staging and prod share one machine. The journeys keep the default budgets.
+        Edit("prod", "drills: [graceful]", $"drills: [graceful]\n    {NoBudget.Setting}");
+        await File.AppendAllTextAsync(FileOf("staging"), $"  redisinfra:verification: {{ {NoBudget.Setting} }}\n");
         await Runner.CommitAsync();
 
         // The salts stay uncommitted, so the pipeline gets the stack files as they are shipped.

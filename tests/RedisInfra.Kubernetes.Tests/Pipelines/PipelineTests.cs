@@ -64,8 +64,8 @@ public sealed class PipelineTests
 
         await SucceedsAsync(project, PipelineTrigger.PullRequest, "review", "preview_dev", "preview_staging", "preview_prod");
         MessageAssert.Contains("Preview of prod ... memory.maxmemory ... 64Mi", project.Comments.ReplaceLineEndings(" "));
-        RemoveFromDocker("review");
-        RemoveFromDocker("dev");
+        DockerStacks.Remove("review");
+        DockerStacks.Remove("dev");
 
         await SucceedsAsync(project, PipelineTrigger.Push, "dev", "staging", "prod");
     }
@@ -86,19 +86,7 @@ public sealed class PipelineTests
         }
         finally
         {
-            Array.ForEach(dockerStacks, RemoveFromDocker);
-        }
-    }
-
-    /// <summary>Removes a stack's containers, volumes and networks, which would disappear with a hosted runner.</summary>
-    private static void RemoveFromDocker(string stack)
-    {
-        foreach (var (kind, list) in new[] { ("container", "--all"), ("volume", "--quiet"), ("network", "--quiet") })
-        {
-            var ids = DockerDaemon.Do(kind, "ls", list, "--quiet", "--filter", $"label=redisinfra.stack={stack}")
-                .Split('\n', StringSplitOptions.RemoveEmptyEntries);
-            if (ids.Length > 0)
-                DockerDaemon.Do([kind, "rm", "--force", .. ids]);
+            Array.ForEach(dockerStacks, DockerStacks.Remove);
         }
     }
 

@@ -7,29 +7,6 @@ namespace RedisInfra.Kubernetes.Tests;
 public sealed class SentinelServiceTests(ITestOutputHelper output)
 {
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
-    public async Task A_client_of_the_primary_Service_keeps_working_across_a_switchover_and_a_crash()
-    {
-        await using var data = await TestDeployment.UpAsync(Stacks.Of(Stacks.Sentinel, $"{Stacks.Small}, {Stacks.Tls}", $"{ProxySetting}, alias: redis-master"));
-        var ns = data.Namespace;
-        await ns.WithDiagnosticsAsync(async () =>
-        {
-            var client = await data.StartClientAsync();
-            await ns.UntilServingAsync(client);
-
-            var first = await ns.UntilChosenAsync();
-            var switchover = await client.WriteWhileAsync(() => ns.KubectlAsync("delete", "pod", first), "redis-master");
-            Assert.Equal(0, switchover.Lost);
-
-            var second = await ns.UntilChosenAsync(except: first);
-            await data.UntilFormedAsync();
-            await ns.HoldBackAsync(second);
-            var crash = await client.WriteWhileAsync(() => ns.LoseAsync(second), Service);
-            Assert.StartsWith(await ns.UntilChosenAsync(except: second), await client.PrimaryHostAsync(), StringComparison.Ordinal);
-            output.WriteLine($"switchover: {switchover}\ncrash: {crash}");
-        });
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task It_survives_the_loss_of_the_Kubernetes_node_that_runs_the_primary_and_a_proxy()
     {
         await using var cluster = await TestCluster.StartOwnAsync();

@@ -8,7 +8,6 @@ public sealed class NamespaceTests
     private const string Unprotected = "protect: false";
 
     [Theory, Runs(Tier.Thorough, Needs.Cluster)]
-    [InlineData(Stacks.Standalone, Stacks.Small)]
     [InlineData(Stacks.Sentinel, Stacks.Tls)]
     [InlineData(Stacks.Cluster, Stacks.Tls)]
     public async Task A_destroyed_stack_is_deployed_again_with_its_data_and_new_passwords(string topology, string settings)

@@ -19,7 +19,7 @@ public sealed class RecoveryTests
             "--address", host, "--port", $"{StoragePort}", "--configure-bucket", "backups"));
         await storage.UntilListeningAsync(host, StoragePort);
         var backup = $"backup: {{ schedule: '* * * * *', to: {{ s3: backups/redis, endpoint: 'http://{host}:{StoragePort}', credentials: storage }} }}";
-        data.WriteStack(Stacks.Of(Stacks.Sentinel, $"{Stacks.Small}, {Stacks.Tls}, {backup}", verification: "{ drills: [graceful], budgets: { writeGap: 120s } }"));
+        data.WriteStack(Stacks.Of(Stacks.Sentinel, $"{Stacks.Small}, {Stacks.Tls}, {backup}", verification: $"{{ drills: [graceful], {NoBudget.Setting} }}"));
         var stack = await PushImageAsync(data);
 
         await ns.WithDiagnosticsAsync(async () =>

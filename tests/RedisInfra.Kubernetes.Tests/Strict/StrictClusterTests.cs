@@ -48,8 +48,7 @@ public sealed class StrictClusterTests
         Stacks.Sentinel,
         $"{Settings}, backup: {{ to: {{ pvc: backups }}, schedule: '0 3 29 2 *' }}",
         $"{Platform}, {Stacks.VerifierImage}, drillHandover: true, backupServiceAccount: team-backups",
-        // Other tests run beside this one, so the default budget would measure the machine.
-        "{ budgets: { writeGap: 120s } }");
+        Stacks.Untimed);
 
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_deployment_is_verified_drilled_backed_up_and_rotated_in_a_strict_namespace()

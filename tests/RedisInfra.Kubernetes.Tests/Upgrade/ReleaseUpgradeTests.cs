@@ -3,15 +3,13 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>Today's CLI updates a deployment that a released CLI rendered. See docs/reference/compatibility.md.</summary>
 public sealed class ReleaseUpgradeTests
 {
-    [Theory, Runs(Tier.Ci, Needs.Cluster)]
-    [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
-    public Task Sentinels_keep_their_passwords_volumes_and_acknowledged_writes(string release) => UpgradeAsync(release, Stacks.Sentinel);
-
+    // The journeys upgrade from the latest release.
     [Theory, Runs(Tier.Thorough, Needs.Cluster)]
-    [MemberData(nameof(Release.ToUpgrade), MemberType = typeof(Release))]
-    public Task A_cluster_keeps_its_passwords_volumes_and_acknowledged_writes(string release) => UpgradeAsync(release, Stacks.Cluster);
-
-    private static async Task UpgradeAsync(string release, string topology)
+    [InlineData("74297c21", Stacks.Cluster)]
+    [InlineData("1c88d896", Stacks.Sentinel)]
+    [InlineData("96f5f0fb", Stacks.Cluster)]
+    [InlineData("632c97d8", Stacks.Sentinel)]
+    public async Task A_deployment_keeps_its_passwords_volumes_and_acknowledged_writes(string release, string topology)
     {
         Requires.That(Release.IsInHistory, "this clone does not have the released commit: run `git fetch --unshallow`");
         var stack = Stacks.Of(topology, Stacks.Tls);

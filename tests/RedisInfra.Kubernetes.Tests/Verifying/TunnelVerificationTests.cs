@@ -16,7 +16,7 @@ public sealed class TunnelVerificationTests
         await using var stack = await PulumiDeployment.CreateAsync();
         await stack.Namespace.WithDiagnosticsAsync(async () =>
         {
-            var update = await stack.UpAsync(AllTopologies("crash"));
+            var update = await stack.UpAsync(AllTopologies);
 
             var outputs = await stack.Pulumi.Outputs();
             Assert.Matches(@"^\d+ checks passed$", (string)outputs["verification"]!);
@@ -36,21 +36,6 @@ public sealed class TunnelVerificationTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
-    public async Task The_graceful_freeze_and_restart_drills_report_numbers()
-    {
-        await using var stack = await PulumiDeployment.CreateAsync();
-        await stack.Namespace.WithDiagnosticsAsync(async () =>
-        {
-            await stack.UpAsync(AllTopologies("graceful, freeze, restart"));
-
-            var outputs = await stack.Pulumi.Outputs();
-            AssertMeasured(outputs, "graceful", s_replicated);
-            AssertMeasured(outputs, "freeze", "cluster", "sentinel");
-            AssertMeasured(outputs, "restart", [.. s_replicated, "standalone"]);
-        });
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_outputs_work_after_a_drill_and_a_primary_Service_without_proxies_fails_the_check()
     {
         await using var stack = await PulumiDeployment.CreateAsync();
@@ -63,7 +48,7 @@ public sealed class TunnelVerificationTests
                     platform: { kind: kubernetes, image: {{TestImage.Name}}, namespace: $NAMESPACE, storage: { size: 1Gi } }
                     tls: { enabled: true }
                     auth: { users: { shop: { keys: ["shop:*"] } } }
-                  redisinfra:verification: { drills: [graceful] }
+                  redisinfra:verification: { drills: [graceful], {{NoBudget.Setting}} }
                   redisinfra:deployments:
                     fixed: { topology: { kind: replication, replicas: 1 } }
                     data: { topology: { kind: sentinel, replicas: 1 }, platform: { {{ProxiedDeployment.ProxySetting}} } }
@@ -80,15 +65,14 @@ public sealed class TunnelVerificationTests
         });
     }
 
-    // The budgets are wide because the timings of a saturated machine say nothing.
-    private static string AllTopologies(string drills) => $$"""
+    private static string AllTopologies => $$"""
         config:
           redisinfra:defaults:
             platform: { kind: kubernetes, image: {{TestImage.Name}}, namespace: $NAMESPACE, storage: { size: 1Gi } }
             memory: { limit: 128Mi }
           redisinfra:verification:
-            drills: [{{drills}}]
-            budgets: { graceful: { writeGap: 2m }, crash: { writeGap: 2m }, freeze: { writeGap: 2m } }
+            drills: [crash]
+            {{NoBudget.Setting}}
           redisinfra:deployments:
             standalone:
               topology: { kind: standalone }

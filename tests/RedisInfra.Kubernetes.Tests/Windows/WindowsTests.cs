@@ -61,7 +61,7 @@ public sealed class WindowsTests : IDisposable
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task The_day_two_commands_work_on_a_cluster()
     {
-        var stack = Stacks.Of(Stacks.Sentinel, verification: "{ budgets: { writeGap: 2m } }");
+        var stack = Stacks.Of(Stacks.Sentinel, verification: Stacks.Untimed);
         await using var data = await TestDeployment.UpAsync(stack);
         await using var clone = await FreshClone.CreateAsync(data.Namespace, stack);
         var primary = Assert.Single(await clone.PrimariesAsync());

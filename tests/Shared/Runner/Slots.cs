@@ -1,3 +1,5 @@
+using Xunit.Sdk;
+
 namespace RedisInfra.Tests.Runner;
 
 /// <summary>
@@ -12,40 +14,46 @@ internal static class Slots
     /// <summary>Stands in for the pipe under a plain <c>dotnet test</c>.</summary>
     private static readonly SemaphoreSlim s_local = new(Environment.ProcessorCount);
 
-    public static async Task RunAsync<T>(IEnumerable<T> cases, Func<T, Task> run)
+    public static async Task RunAsync(IEnumerable<IXunitTestCase> cases, Func<IXunitTestCase, Task> run)
     {
-        var waiting = new Queue<T>(cases);
-        var started = new List<Task>();
-        Task? StartNext(Action whenEnded)
-        {
-            lock (waiting)
-            {
-                if (!waiting.TryDequeue(out var next))
-                    return null;
-                started.Add(Task.Run(() => RunThenAsync(run(next), whenEnded), CancellationToken.None));
-                return started[^1];
-            }
-        }
-
-        void BorrowUntilNoneWaits()
-        {
-            Take();
-            while (StartNext(GiveBack) is not null)
-                Take();
-            GiveBack();
-        }
+        var waiting = new Queue<IXunitTestCase>(cases);
+        var borrowing = new List<Task>();
 
         // Cases that block on sockets and processes must not hold up each other's continuations.
         ThreadPool.SetMinThreads(12 * Environment.ProcessorCount, Environment.ProcessorCount);
         // A read from a pipe cannot be cancelled, so this thread may outlast the cases.
         if (waiting.Count > 1)
-            new Thread(BorrowUntilNoneWaits) { IsBackground = true }.Start();
-        while (StartNext(() => { }) is { } inOwnSlot)
-            await inOwnSlot;
-        await Task.WhenAll(started);
+            new Thread(() => Borrow(waiting, borrowing, run)) { IsBackground = true }.Start();
+        while (Next(waiting) is { } next)
+            await run(next);
+        await Task.WhenAll(borrowing);
     }
 
-    private static async Task RunThenAsync(Task running, Action whenEnded)
+    private static IXunitTestCase? Next(Queue<IXunitTestCase> waiting)
+    {
+        lock (waiting)
+            return waiting.TryDequeue(out var next) ? next : null;
+    }
+
+    /// <summary>Starts a case in each slot that becomes free, until no case waits.</summary>
+    private static void Borrow(Queue<IXunitTestCase> waiting, List<Task> started, Func<IXunitTestCase, Task> run)
+    {
+        while (true)
+        {
+            Take();
+            // The list must be complete by the time that the queue is seen empty.
+            lock (waiting)
+            {
+                if (!waiting.TryDequeue(out var next))
+                    break;
+                started.Add(GiveBackAfterAsync(Task.Run(() => run(next), CancellationToken.None)));
+            }
+        }
+
+        GiveBack();
+    }
+
+    private static async Task GiveBackAfterAsync(Task running)
     {
         try
         {
@@ -53,7 +61,7 @@ internal static class Slots
         }
         finally
         {
-            whenEnded();
+            GiveBack();
         }
     }
 

@@ -1,0 +1,158 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using RedisInfra.Packages.Tests;
+using Xunit.Abstractions;
+
+namespace RedisInfra.Kubernetes.Tests;
+
+/// <summary>
+/// What a team does with one deployment over months, with the template's settings, timeouts and budgets.
+/// A step that fails here is a fault of the product: do not widen its limit, and do not move it to a rarer tier.
+/// </summary>
+[Runs(Tier.Ci, Needs.Cluster, Needs.Docker, Needs.Pulumi, Needs.QuietMachine)]
+public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper output) : IClassFixture<PackageWorkspace>
+{
+    private const string UpdateProd = "pulumi up --stack prod --yes";
+
+    /// <summary>Two seconds of the application's writes, which a crash may lose with the template's persistence.</summary>
+    private const int RecentWrites = 100;
+
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private Variant _variant = null!;
+    private TestNamespace _prod = null!;
+    private ShopProject _project = null!;
+    private ShopApplication _application = null!;
+
+    [Theory]
+    [InlineData("sentinel", "redis:8")]
+    [ThoroughData("cluster", "redis:8")]
+    [ThoroughData("replication", "valkey:8.1")]
+    [ThoroughData("sentinel", "redis:7.0")]
+    public async Task One_change_goes_from_dev_to_prod(string topology, string server)
+    {
+        await using var prod = await TestNamespace.CreateAsync();
+        using var project = new ShopProject(workspace, prod);
+        (_variant, _prod, _project) = (Variant.Of(topology, $"redisinfra-test/{server}"), prod, project);
+        Func<Task>[] story =
+        [
+            The_team_creates_a_project_from_the_template,
+            The_last_release_deploys_prod_and_the_application_stores_its_data,
+            Todays_release_upgrades_prod,
+            More_memory_is_tried_on_dev,
+            The_change_is_proven_and_promoted,
+            Prod_restarts_with_more_memory,
+            Prod_passes_the_drills,
+            Deleted_data_comes_back_from_a_backup,
+            A_change_that_would_lose_data_and_a_deletion_are_refused,
+        ];
+        foreach (var step in story)
+        {
+            output.WriteLine($"{_clock.Elapsed:mm\\:ss} {step.Method.Name}");
+            await prod.WithDiagnosticsAsync(step);
+        }
+    }
+
+    private Task The_team_creates_a_project_from_the_template() => _project.CreateAsync(_variant);
+
+    private async Task The_last_release_deploys_prod_and_the_application_stores_its_data()
+    {
+        await _project.RunWithReleaseAsync(Release.Latest, UpdateProd);
+        _application = new(await TestClient.StartAsync(_prod, "sessions"), _variant);
+        await _application.StoreOrdersAsync();
+    }
+
+    private async Task Todays_release_upgrades_prod()
+    {
+        var volumes = await UidsAsync("persistentvolumeclaims");
+        await AssertHarmlessAsync(() => _project.RunAsync(UpdateProd));
+        Assert.Equal(volumes, await UidsAsync("persistentvolumeclaims"));
+    }
+
+    private async Task More_memory_is_tried_on_dev()
+    {
+        var dev = _project.Dev;
+        await _project.RunAsync($"pulumi up --stack {dev} --yes");
+        await _project.RunAsync($"./redisinfra connect --stack {dev} -- SET cart full");
+
+        _project.Edit(dev, "limit: 128Mi", "limit: 256Mi");
+        await _project.RunAsync($"pulumi up --stack {dev} --yes");
+        Assert.Equal("full", await _project.RunAsync($"./redisinfra connect --stack {dev} -- GET cart"));
+    }
+
+    private async Task The_change_is_proven_and_promoted()
+    {
+        var dev = _project.Dev;
+        _project.Edit("prod", "limit: 1Gi", "limit: 2Gi");
+        await _project.CommitAsync();
+        await _project.RunAsync($"./redisinfra verify --stack {dev} --drill graceful --proof ../proof.json");
+        await _project.RunAsync($"./redisinfra promote --from {dev} --to prod --proof ../proof.json");
+
+        await _project.RunAsync($"pulumi destroy --stack {dev} --yes");
+        Assert.Equal("", DockerDaemon.Do("ps", "--all", "--quiet", "--filter", $"label=redisinfra.stack={dev}"));
+    }
+
+    private async Task Prod_restarts_with_more_memory()
+    {
+        var pods = await UidsAsync("pods", Deployments.DataPods);
+        var memory = await _application.MaxMemoryAsync();
+
+        await AssertHarmlessAsync(() => _project.RunAsync(UpdateProd));
+
+        Assert.Empty(pods.Intersect(await UidsAsync("pods", Deployments.DataPods)));
+        Assert.InRange(await _application.MaxMemoryAsync(), 1.5 * memory, 2.5 * memory);
+    }
+
+    private async Task Prod_passes_the_drills()
+    {
+        foreach (var name in _variant.Drills)
+        {
+            var command = $"./redisinfra verify --stack prod --drill {name} --disturb-production --json - --json-schema 2";
+            var report = "";
+            var writes = await _application.WriteWhileAsync(async () => report = await _project.RunAsync(command));
+
+            var drill = JsonNode.Parse(report)!["deployments"]!["sessions"]!["drills"]![0]!;
+            var limit = (double)drill["limits"]!["writeGapMs"]!;
+            output.WriteLine($"      {name}: {writes}; the drill measured {drill["writeGapMs"]} of {limit} ms");
+            Assert.Equal("passed", (string?)drill["status"]);
+            Assert.InRange(writes.LongestGap.TotalMilliseconds, 0, limit);
+            Assert.InRange(writes.Lost, 0, name == "graceful" ? 0 : RecentWrites);
+        }
+    }
+
+    private async Task Deleted_data_comes_back_from_a_backup()
+    {
+        await AssertHarmlessAsync(() => _project.RunAsync("./redisinfra backup --stack prod --to ../backups"));
+        await _application.DeleteOrdersAsync();
+
+        await _project.RunAsync("./redisinfra restore --stack prod --deployment sessions --from ../backups --overwrite --yes");
+        await _application.AssertHasAllOrdersAsync();
+    }
+
+    private async Task A_change_that_would_lose_data_and_a_deletion_are_refused()
+    {
+        const string TooSmall = "limit: 2Gi, maxmemory: 16Mi";
+        var pods = await _prod.DataPodsAsync();
+        await AssertHarmlessAsync(async () =>
+        {
+            _project.Edit("prod", "limit: 2Gi", TooSmall);
+            await _project.AssertRefusedAsync(UpdateProd, "[memory-in-use]");
+            _project.Edit("prod", TooSmall, "limit: 2Gi");
+
+            await _project.AssertRefusedAsync("pulumi destroy --stack prod --yes", "protect");
+            await _project.RunAsync($"{UpdateProd} --skip-preview --expect-no-changes");
+        });
+        Assert.Equal(pods, await _prod.DataPodsAsync());
+    }
+
+    /// <summary>Asserts that the application loses no write during the work, and waits no longer than documented.</summary>
+    private async Task AssertHarmlessAsync(Func<Task> work)
+    {
+        var writes = await _application.WriteWhileAsync(work);
+        output.WriteLine($"      {writes}");
+        Assert.Equal(0, writes.Lost);
+        Assert.InRange(writes.LongestGap, TimeSpan.Zero, _variant.RestartGap);
+    }
+
+    private async Task<List<string>> UidsAsync(string resource, string selector = "") =>
+        [.. (await _prod.ListAsync(resource, selector)).Select(item => item.Uid())];
+}

@@ -1,0 +1,82 @@
+using RedisInfra.Packages.Tests;
+
+namespace RedisInfra.Kubernetes.Tests;
+
+/// <summary>A project from the packed template, with the real Pulumi CLI and the project's own launcher.</summary>
+internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) : IDisposable
+{
+    private const string Name = "shop";
+
+    /// <summary>The name of the stack <c>dev</c>. It is unique, because the daemon may have a developer's own.</summary>
+    public string Dev { get; } = $"dev-{Guid.NewGuid():N}"[..10];
+
+    /// <summary>Creates the project and its stacks. Only names, images and the topology differ from the template.</summary>
+    public async Task CreateAsync(Variant variant)
+    {
+        await workspace.CreateProjectAsync(Name);
+        await ns.Cluster.LoadImageAsync(variant.Image);
+        File.Move(PathOf("Pulumi.dev.yaml"), PathOf($"Pulumi.{Dev}.yaml"));
+        Edit(Dev, "kind: docker", $"kind: docker, image: {variant.Image}");
+        Edit("prod", "namespace: redis", $"namespace: {ns.Name}, image: {variant.Image}");
+        Edit("prod", "context: prod", "context: redisinfra-test");
+        if (variant.Topology is { } topology)
+        {
+            Edit(Dev, "{ kind: sentinel, replicas: 1, sentinels: 3 }", topology);
+            Edit("prod", "{ kind: sentinel, replicas: 2, sentinels: 3 }", topology);
+        }
+
+        if (!variant.HasPrimaryService)
+            Edit("prod", "platform: { primaryService: { enabled: true } }", "");
+        await RunAsync($"pulumi stack init {Dev} && pulumi stack init prod");
+    }
+
+    /// <summary>Replaces a text that the stack file must contain.</summary>
+    public void Edit(string stack, string from, string to)
+    {
+        var file = PathOf($"Pulumi.{stack}.yaml");
+        var text = File.ReadAllText(file);
+        Assert.Contains(from, text, StringComparison.Ordinal);
+        File.WriteAllText(file, text.Replace(from, to, StringComparison.Ordinal));
+    }
+
+    /// <summary>Runs a shell command that must succeed, and returns its output.</summary>
+    public async Task<string> RunAsync(string command) => ChildProcess.AssertSucceeded(await TryAsync(command), [command]);
+
+    /// <summary>Runs a shell command that must fail and print the reason.</summary>
+    public async Task AssertRefusedAsync(string command, string reason)
+    {
+        var run = await TryAsync(command);
+        Assert.True(run.ExitCode != 0, $"`{command}` was not refused: {run}");
+        run.AssertPrints(reason);
+    }
+
+    /// <summary>Runs a command with a release's stack program, which makes the same calls as the template's.</summary>
+    public async Task RunWithReleaseAsync(string release, string command)
+    {
+        var file = PathOf("Pulumi.yaml");
+        var own = await File.ReadAllTextAsync(file);
+        var runtime = $"runtime: {{ name: dotnet, options: {{ binary: {await Release.ProgramAsync(release)} }} }}";
+        await File.WriteAllTextAsync(file, own.Replace("runtime: dotnet", runtime, StringComparison.Ordinal));
+        await RunAsync(command);
+        await File.WriteAllTextAsync(file, own);
+    }
+
+    public Task CommitAsync() => GitRepository.CommitAsync(PathOf(""));
+
+    public void Dispose() => DockerStacks.Remove(Dev);
+
+    private string PathOf(string file) => workspace.PathOf($"{Name}/{file}");
+
+    private Task<ProcessResult> TryAsync(string command)
+    {
+        KeyValuePair<string, string>[] variables =
+        [
+            .. PulumiStack.VariablesFor(workspace.PathOf("pulumi")),
+            .. ns.Cluster.Environment,
+            new("PULUMI_CONFIG_PASSPHRASE", "test"),
+            new("REDISINFRA_PROOF_KEY", new('k', 32)),
+        ];
+        var assignments = variables.Select(variable => $"{variable.Key}={variable.Value}");
+        return workspace.Run(Name, "env", [.. assignments, "sh", Repository.Path("build/pulumi.sh"), "sh", "-c", command]);
+    }
+}
