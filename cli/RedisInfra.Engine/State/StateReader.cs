@@ -13,11 +13,17 @@ internal sealed class StateReader(StatePaths paths, string project, Passphrases 
     public LoadedState Read(LoadedState? earlier = null)
     {
         // Readers hold no lock. The files are consistent at every moment, but another run may write between two reads, so retry.
-        for (var retriesLeft = 2; ; retriesLeft--)
+        const int Retries = 2;
+        StateFiles? previous = null;
+        for (var retriesLeft = Retries; ; retriesLeft--)
         {
             try
             {
                 var files = new StateFiles(paths);
+                // Only an error that repeats on unchanged files is real.
+                if (!files.HaveSameContents(previous))
+                    retriesLeft = Retries;
+                previous = files;
                 return files.HaveSameContents(earlier?.Files) ? earlier! : Parse(files);
             }
             catch (UnauthorizedAccessException e)
