@@ -62,7 +62,7 @@ build() {
 lint() {
   # The build has run the analyzers and style rules, so only whitespace and the order of usings are left to check.
   # The order needs every project loaded, which takes most of the time.
-  if includes ci; then
+  if includes thorough; then
     job format env ArtifactsPath="$PWD/artifacts" Configuration=Release \
       dotnet format RedisInfra.sln --no-restore --diagnostics IMPORTS --verify-no-changes
   else

@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.Json.Nodes;
 
 namespace RedisInfra.Examples.Tests;
@@ -6,8 +5,7 @@ namespace RedisInfra.Examples.Tests;
 /// <summary>A custom topology and platform, loaded from an assembly that the CLI was not built with.</summary>
 public sealed class OwnPlatformTests
 {
-    private static readonly string s_extensionAssembly =
-        typeof(OwnPlatformTests).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(m => m.Key == "House").Value!;
+    private static readonly string s_extensionAssembly = Repository.BuildOf("examples/own-platform/House");
 
     private static string Stack(string extraDeployment = "") => $$"""
         config:

@@ -9,7 +9,7 @@ namespace RedisInfra.PulumiEngine.Tests;
 [Runs(Needs.Isolation)]
 public sealed class BridgeTests
 {
-    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Parents_dependencies_secrets_unknowns_options_and_logs_reach_the_engine()
     {
         await using var stack = await Sample("graph");
@@ -45,7 +45,7 @@ public sealed class BridgeTests
         Assert.All(state.Values, resource => Assert.DoesNotContain((string)outputs["password"]!, resource.ToJsonString()));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_changed_command_is_updated_replaced_or_left_alone()
     {
         await using var stack = await Sample("before");
@@ -63,7 +63,7 @@ public sealed class BridgeTests
         Assert.Equal(["create 1"], Journal("renamed"));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_failed_or_interrupted_create_ends_the_update_and_leaves_no_state()
     {
         await using var stack = await Sample("failing");
@@ -80,7 +80,7 @@ public sealed class BridgeTests
         Assert.DoesNotContain(await stack.Resources(), resource => (string?)resource["type"] is "command:local:Command");
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task A_logged_error_or_a_RunException_fails_the_program()
     {
         const string ExitMessage = "non-zero exit code";
@@ -97,7 +97,7 @@ public sealed class BridgeTests
         Assert.DoesNotContain("RunException", thrown);
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task A_project_is_built_and_run_with_the_variables_that_the_official_SDK_reads()
     {
         await using var stack = await Sample("none");
@@ -129,7 +129,7 @@ public sealed class BridgeTests
     private static string Scenario(string name) => $"config:\n  redisinfra:scenario: {name}\n";
 
     private static Task<PulumiStack> Sample(string scenario) =>
-        PulumiStack.Init(Scenario(scenario), program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        PulumiStack.Init(Scenario(scenario), program: Repository.BuildOf("tests/RedisInfra.PulumiSample"));
 
     private static string NameIn(JsonNode? urn) => ((string)urn!).Split("::")[^1];
 

@@ -50,18 +50,6 @@ internal sealed class PulumiStack : IAsyncDisposable
         new("DOTNET_EnableWriteXorExecute", "0"),
     ];
 
-    /// <summary>The assembly of a project that was built with these tests.</summary>
-    public static string BuildOf(string project)
-    {
-        var name = Path.GetFileName(project);
-        var tests = typeof(PulumiStack).Assembly.GetName().Name;
-        // ./test builds into artifacts/bin, and a plain build into each project's own directory.
-        var directory = AppContext.BaseDirectory
-            .Replace($"/artifacts/bin/{tests}/", $"/artifacts/bin/{name}/", StringComparison.Ordinal)
-            .Replace($"/tests/{tests}/bin/", $"/{project}/bin/", StringComparison.Ordinal);
-        return Path.Combine(directory, $"{name}.dll");
-    }
-
     /// <summary>Replaces the stack file, but keeps the salt that Pulumi added to it.</summary>
     public void WriteStack(string stack)
     {
@@ -144,12 +132,12 @@ internal sealed class PulumiStack : IAsyncDisposable
     /// <summary>Under ./test, the ReadyToRun build beside the CLI, which starts faster.</summary>
     private static string StackProgram() => System.Environment.GetEnvironmentVariable("REDISINFRA_TEST_CLI") is { } cli
         ? Path.Combine(Path.GetDirectoryName(cli)!, "RedisInfra.Stacks.dll")
-        : BuildOf("stacks/RedisInfra.Stacks");
+        : Repository.BuildOf("stacks/RedisInfra.Stacks");
 
     /// <summary>The ReadyToRun build that ./test makes from the tier <c>ci</c> on, or else the plain one.</summary>
     private static string Bridge() => TestRun.HasArtifacts
         ? Repository.Path("artifacts/bridge/RedisInfra.PulumiBridge.dll")
-        : BuildOf("tests/RedisInfra.PulumiBridge");
+        : Repository.BuildOf("tests/RedisInfra.PulumiBridge");
 
     private IEnumerable<KeyValuePair<string, string>> Variables() =>
         [.. VariablesFor(Path.Combine(Project.Root, ".pulumi-home")), new("PULUMI_CONFIG_PASSPHRASE", "test"), .. Environment];

@@ -3,7 +3,7 @@ namespace RedisInfra.PulumiEngine.Tests;
 /// <summary>Stacks that run <c>BareComponent</c> of tests/RedisInfra.PulumiSample.</summary>
 internal static class SampleProgram
 {
-    public static string Assembly => PulumiStack.BuildOf("tests/RedisInfra.PulumiSample");
+    public static string Assembly => Repository.BuildOf("tests/RedisInfra.PulumiSample");
 
     public static Task<PulumiStack> Sample(string config) => PulumiStack.Init(config, program: Assembly);
 

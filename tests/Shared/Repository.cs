@@ -14,4 +14,17 @@ internal static class Repository
     }
 
     public static string Read(string name) => File.ReadAllText(Path(name));
+
+    /// <summary>The assembly of a project that was built with these tests.</summary>
+    public static string BuildOf(string project)
+    {
+        var name = System.IO.Path.GetFileName(project);
+        var tests = typeof(Repository).Assembly.GetName().Name;
+        // ./test builds into artifacts/bin, and a plain build into each project's own directory.
+        var directory = AppContext.BaseDirectory
+            .Replace('\\', '/')
+            .Replace($"/artifacts/bin/{tests}/", $"/artifacts/bin/{name}/", StringComparison.Ordinal)
+            .Replace($"/tests/{tests}/bin/", $"/{project}/bin/", StringComparison.Ordinal);
+        return System.IO.Path.Combine(directory, $"{name}.dll");
+    }
 }

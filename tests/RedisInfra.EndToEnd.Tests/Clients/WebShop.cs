@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Reflection;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Client;
 
@@ -22,7 +21,7 @@ internal sealed class WebShop : IAsyncDisposable
 
     public WebShop(string secretDirectory)
     {
-        var program = typeof(WebShop).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(each => each.Key == nameof(WebShop)).Value!;
+        var program = Repository.BuildOf("examples/web-shop");
         _process = ChildProcess.Start(["dotnet", program, "--urls", Address], new Dictionary<string, string>(StringComparer.Ordinal)
         {
             ["RedisInfra__Client__sessions__SecretDirectory"] = secretDirectory,

@@ -29,7 +29,7 @@ public sealed class PreviewTests
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task Two_components_with_one_name_in_one_namespace_are_refused()
     {
-        await using var data = await PulumiDeployment.CreateAsync(program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        await using var data = await PulumiDeployment.CreateAsync(program: Repository.BuildOf("tests/RedisInfra.PulumiSample"));
         data.WriteStack("""
             config:
               redisinfra:scenario: settings

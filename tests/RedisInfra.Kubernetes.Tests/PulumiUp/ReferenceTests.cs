@@ -8,7 +8,7 @@ public sealed class ReferenceTests
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task One_update_creates_a_namespace_a_Secret_Redis_and_an_application_and_the_guards_still_run()
     {
-        await using var data = await PulumiDeployment.CreateAsync(program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        await using var data = await PulumiDeployment.CreateAsync(program: Repository.BuildOf("tests/RedisInfra.PulumiSample"));
         var pulumi = data.Pulumi;
         data.WriteStack(Stack());
         var previewed = JsonNode.Parse((await pulumi.Succeeds("preview", "--json")).Output)!["steps"]!.AsArray();

@@ -67,7 +67,7 @@ public sealed class BareComponentVerificationTests
 
     private static async Task<PulumiDeployment> CreateAsync()
     {
-        var data = await PulumiDeployment.CreateAsync(program: PulumiStack.BuildOf("tests/RedisInfra.PulumiSample"));
+        var data = await PulumiDeployment.CreateAsync(program: Repository.BuildOf("tests/RedisInfra.PulumiSample"));
         data.Pulumi.Environment["KUBECONFIG"] = Path.Combine(data.Pulumi.Project.Root, "absent");
         return data;
     }

@@ -9,7 +9,7 @@ public sealed class AzureExampleTests
     [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
     public async Task The_first_preview_lists_every_resource_and_one_update_creates_them()
     {
-        await using var stack = await PulumiStack.Init("config:\n  redisinfra:example: azure", program: PulumiStack.BuildOf("examples/composition"));
+        await using var stack = await PulumiStack.Init("config:\n  redisinfra:example: azure", program: Repository.BuildOf("examples/composition"));
         stack.Environment["REDISINFRA_TEST_AZURE"] = Directory.CreateDirectory(Path.Combine(stack.Project.Root, "azure")).FullName;
         stack.Environment["REDISINFRA_ENDPOINT_SECONDS"] = "0";
 

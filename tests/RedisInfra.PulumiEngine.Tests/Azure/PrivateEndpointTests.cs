@@ -24,7 +24,7 @@ public sealed class PrivateEndpointTests
           redisinfra:scenario: azure
         """;
 
-    private static string Sample => PulumiStack.BuildOf("tests/RedisInfra.PulumiSample");
+    private static string Sample => Repository.BuildOf("tests/RedisInfra.PulumiSample");
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]
     public async Task The_application_and_the_drill_wait_for_the_DNS_resources_and_for_the_name()

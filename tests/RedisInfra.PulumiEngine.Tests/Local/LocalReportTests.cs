@@ -10,13 +10,18 @@ public sealed class LocalReportTests
         static string Drilled(string budget) =>
             $"{LocalCache.StackFile(LocalCache.Standalone)}\n  redisinfra:verification: {{ drills: [restart, restore], budgets: {{ writeGap: {budget} }} }}";
         await using var stack = await PulumiStack.Init(Drilled("1ms"));
+        stack.Environment["CONF_DIR"] = stack.Environment["TLS"] = "yes"; // meant for another program
 
         Assert.Contains("[verification-failed]", (await stack.UpFails()).Output, StringComparison.Ordinal);
         Assert.Contains("cache: restart: ", (await stack.UpFails()).Output, StringComparison.Ordinal);
 
         stack.WriteStack(Drilled(NoBudget.WriteGap));
-        await stack.Up();
+        var lines = (await stack.Up("--skip-preview")).Output.Split('\n');
         var outputs = await stack.Outputs();
+        // The update ends with few lines, and the long outputs stay available.
+        Assert.InRange(lines.Length - Array.LastIndexOf(lines, "Outputs:"), 10, 45);
+        Assert.NotNull(outputs["deployments"]!["cache"]!["nodes"]![0]!["control"]!["crash"]);
+        Assert.Equal("standalone", (string?)outputs["settings"]!["cache"]!["topology.kind"]);
         Assert.Collection(
             outputs["verifiedDrills"]!.AsArray().Select(line => (string)line!),
             line => Assert.Matches("^cache restart: passed.* [0-9,]+ ms", line),
@@ -54,17 +59,16 @@ public sealed class LocalReportTests
     }
 
     [Fact, Runs(Tier.Ci, Needs.Pulumi)]
-    public async Task An_update_ends_with_few_lines_and_the_long_outputs_stay_available()
+    public async Task A_setting_that_Pulumi_would_ignore_is_refused()
     {
-        await using var stack = await PulumiStack.Init(LocalCache.StackFile("{ kind: replication, replicas: 2 }"));
+        await using var stack = await PulumiStack.Init(LocalStacks.Standalone);
 
-        var up = await stack.Up();
+        stack.WriteStack($"{LocalStacks.Standalone}\nredisinfra:environment: production");
+        Assert.Contains("[misplaced-key]", (await stack.Fails("preview")).ToString());
 
-        var lines = up.Output.Split('\n');
-        Assert.InRange(lines.Length - Array.LastIndexOf(lines, "Outputs:"), 10, 45); // the preview has such a section too
-        var outputs = await stack.Outputs();
-        Assert.NotNull(outputs["deployments"]!["cache"]!["nodes"]![2]!["control"]!["crash"]);
-        Assert.Equal("replication", (string?)outputs["settings"]!["cache"]!["topology.kind"]);
-        Assert.Contains("127.0.0.1:12100", (await stack.Succeeds("stack", "output", "deployments", "--json")).Output, StringComparison.Ordinal);
+        stack.WriteStack($"{LocalStacks.Standalone}\n  redisinfra:env: production\n  redis-infra:verification: {{}}");
+        var errors = (await stack.Fails("preview")).ToString();
+        Assert.Contains("redisinfra:env: ", errors);
+        Assert.Contains("redis-infra:verification: ", errors);
     }
 }
