@@ -56,7 +56,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
 
     private async Task The_last_release_deploys_prod_and_the_application_stores_its_data()
     {
-        await _project.RunWithReleaseAsync(Release.Latest, UpdateProd);
+        await _project.RunWithReleaseAsync(Release.Latest, $"{UpdateProd} --skip-preview");
         _application = new(await TestClient.StartAsync(_prod, "sessions"), _variant);
         await _application.StoreOrdersAsync();
     }
@@ -71,7 +71,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
     private async Task More_memory_is_tried_on_dev()
     {
         var dev = _project.Dev;
-        await _project.RunAsync($"pulumi up --stack {dev} --yes");
+        await _project.RunAsync($"pulumi up --stack {dev} --yes --skip-preview");
         await _project.RunAsync($"./redisinfra connect --stack {dev} -- SET cart full");
 
         _project.Edit(dev, "limit: 128Mi", "limit: 256Mi");
