@@ -60,6 +60,24 @@ public sealed class ReplicationOnRealServers(ReplicationOnRealServers.Fixture fi
         await Eventually.TrueAsync(async () => (await nodes.ReplicationAsync(planned)).Replicas.Length == deployment.Nodes.Length - 1);
     }
 
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public async Task A_failback_restarts_the_current_primary_if_the_roles_have_changed_meanwhile()
+    {
+        var deployment = await fixture.RunningAsync();
+        var (planned, current, former) = (deployment.Nodes[0], deployment.Nodes[1], deployment.Nodes[2]);
+        var commands = new ShellCommands(TimeProvider.System);
+        var timeout = TimeSpan.FromMinutes(1);
+        await Eventually.TrueAsync(async () => await commands.RunAsync(current.Control!.Switchover!, timeout, default) is null);
+        using var nodes = new RedisNodes(deployment, TimeProvider.System);
+        var context = new VerificationContext(deployment, nodes) { ConnectAsync = () => throw new NotSupportedException() };
+        var withoutSwitchover = planned with { Control = planned.Control! with { Switchover = null } };
+
+        await new Failback(context, former, withoutSwitchover).RunAsync(timeout);
+
+        await AssertPlannedPrimaryIsPrimaryAsync();
+        await Eventually.TrueAsync(async () => (await nodes.ReplicationAsync(planned)).Replicas.Length == 2);
+    }
+
     private async Task AssertPlannedPrimaryIsPrimaryAsync()
     {
         var deployment = await fixture.RunningAsync();

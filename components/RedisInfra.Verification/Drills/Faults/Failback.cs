@@ -10,6 +10,7 @@ internal sealed class Failback(VerificationContext context, RunningNode primary,
     // The script ends by itself, unless it is waiting for data. Killing it earlier could leave the roles half exchanged.
     private static readonly TimeSpan s_commandSlack = TimeSpan.FromMinutes(3);
 
+    private RunningNode _primary = primary;
     private string? _problem;
 
     /// <summary>False for the Sentinel nodes of an earlier release, which cannot choose the new primary.</summary>
@@ -24,10 +25,10 @@ internal sealed class Failback(VerificationContext context, RunningNode primary,
             if (context.Shape.NeedsFailback)
             {
                 // The planned primary's pod takes the role back by itself. A stopping primary prefers the planned one.
-                return isPod ? null : target.Control!.Switchover ?? primary.Control!.Restart;
+                return isPod ? null : target.Control!.Switchover ?? _primary.Control!.Restart;
             }
 
-            return primary.HandOver is { } handOver
+            return _primary.HandOver is { } handOver
                 ? $"env PROMOTABLE={ShellWord.Of(target.Address.ToString())} {handOver}"
                 : target.Control?.Switchover;
         }
@@ -49,8 +50,11 @@ internal sealed class Failback(VerificationContext context, RunningNode primary,
     {
         try
         {
-            if ((await context.Nodes.ReplicationAsync(target)).IsPrimary)
-                _problem = $"it answers as a primary, but {primary.Name} does not replicate from it";
+            var replication = await context.Nodes.ReplicationAsync(target);
+            // Another node may have taken over since the last attempt.
+            _primary = context.Deployment.DataNodes.FirstOrDefault(node => node.Address == replication.Upstream) ?? _primary;
+            if (replication.IsPrimary)
+                _problem = $"it answers as a primary, but {_primary.Name} does not replicate from it";
             else
                 _problem = await RequestSwitchoverAsync() ?? "the switchover did not complete";
             return await HasExchangedRolesAsync();
@@ -70,7 +74,7 @@ internal sealed class Failback(VerificationContext context, RunningNode primary,
     // The target's role alone proves nothing, because it may have restarted as a second primary with older data.
     private async Task<bool> HasExchangedRolesAsync()
     {
-        var former = await context.Nodes.ReplicationAsync(primary);
+        var former = await context.Nodes.ReplicationAsync(_primary);
         if (former.IsSwitchingOver || former.Upstream != target.Address)
             return false;
         return (await context.Nodes.ReplicationAsync(target)).IsPrimary;
