@@ -7,9 +7,6 @@ namespace RedisInfra.Chaos.Paired;
 /// <summary>Runs seeds with and without the scripts. It stores each pair, so that an interrupted comparison resumes.</summary>
 internal sealed class Comparison(string cli, IReadOnlyList<string> settings, Series series, string output) : IAsyncDisposable
 {
-    /// <summary>Redis' elections are random, so plain Redis must do better in this many runs before a seed fails.</summary>
-    private const int PlainRuns = 3;
-
     private readonly Dictionary<Shape, Template> _templates = [];
     private string _directory = "";
 
@@ -61,10 +58,10 @@ internal sealed class Comparison(string cli, IReadOnlyList<string> settings, Ser
 
         var sides = await Task.WhenAll(template.RunAsync(Side("ours")), template.RunAsync(Side("plain")));
         var pair = new Pair(seed, sides[0], [sides[1]]);
-        for (var run = 2; run <= PlainRuns && pair.Failures().Any(); run++)
+        for (var run = 2; pair.NeedsRepetition(); run++)
         {
             // A fault late in our switchover hits the new primary. Without a switchover, it would hit only a replica.
-            var repetition = Side($"plain-{run}") with { SwitchesOver = run == PlainRuns };
+            var repetition = Side($"plain-{run}") with { SwitchesOver = run == Pair.PlainRuns };
             pair = pair with { Plain = [.. pair.Plain, await template.RunAsync(repetition)] };
         }
 

@@ -44,11 +44,15 @@ internal sealed class HistoryRun(Shard shard, RunRequest run)
 
         var began = Timeline.Seconds;
         var stage = new Stage(shard, _voters, _writer, run);
+        var failovers = 0;
         foreach (var (index, (description, runAsync, _)) in history.Events.Index())
         {
             Timeline.Log($"event {index}: {description}");
             _writer.Event = history.TallyIndex(index);
+            var primary = _voters.Primary;
             await runAsync(stage);
+            if (_voters.Primary != primary)
+                failovers++;
         }
 
         var hasRecovered = await AwaitHealthAsync(StableSeconds);
@@ -61,6 +65,7 @@ internal sealed class HistoryRun(Shard shard, RunRequest run)
         {
             HasRecovered = hasRecovered,
             HasInterruptedHandover = stage.HasInterruptedHandover,
+            Failovers = failovers,
             DetectionSeconds = detectionSeconds,
         };
     }

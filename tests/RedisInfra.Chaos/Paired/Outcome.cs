@@ -14,6 +14,9 @@ internal sealed record Outcome(
 
     public bool HasInterruptedHandover { get; init; }
 
+    /// <summary>The number of events during which the voters changed their primary.</summary>
+    public int Failovers { get; init; }
+
     /// <summary>How long the voters let a primary be silent.</summary>
     public double DetectionSeconds { get; init; }
 
@@ -29,7 +32,7 @@ internal sealed record Outcome(
     }
 
     public override string ToString() =>
-        $"lost {All.Lost} ({Events.Sum(tally => tally.Lost)} of the voters' primary), " +
+        $"lost {All.Lost} ({Events.Sum(tally => tally.Lost)} of the voters' primary), {Failovers} failovers, " +
         $"two primaries {TwoPrimariesSeconds:0.0} s, outage {OutageSeconds:0.0} s{(HasRecovered ? "" : ", not recovered")}";
 
     private static Tally Count(IReadOnlyList<Write> writes) => new(writes.Count, writes.Count(write => write.IsLost));

@@ -4,8 +4,24 @@ namespace RedisInfra.Chaos.Paired;
 /// <param name="Plain">The first run of plain Redis, and any repetitions.</param>
 internal sealed record Pair(int Seed, Outcome Ours, IReadOnlyList<Outcome> Plain)
 {
+    /// <summary>Redis' elections are random, so plain Redis must do better in this many runs before a seed fails.</summary>
+    public const int PlainRuns = 3;
+
+    /// <summary>Ends the search for comparable runs, because the scripts themselves may cause or prevent a failover.</summary>
+    private const int MostPlainRuns = 9;
+
     /// <summary>The allowance for asynchronous replication, which is half a second of writes.</summary>
     private const int LagWrites = 5;
+
+    /// <summary>
+    /// Whether plain Redis should run again. Chance can decide whether there is a failover at all, so only its runs
+    /// with as many failovers as ours count.
+    /// </summary>
+    public bool NeedsRepetition()
+    {
+        var comparableRuns = Plain.Count(plain => plain.Failovers == Ours.Failovers);
+        return Failures().Any() && comparableRuns < PlainRuns && Plain.Count < MostPlainRuns;
+    }
 
     /// <summary>Describes each way in which the scripts did worse than every run of plain Redis.</summary>
     public IEnumerable<string> Failures()

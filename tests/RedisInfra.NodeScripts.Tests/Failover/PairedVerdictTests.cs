@@ -64,6 +64,21 @@ public sealed class PairedVerdictTests
         Assert.Equal(!isLost, new Pair(0, ours, [plain]).Failures().Any());
     }
 
+    [Theory]
+    [InlineData(1, 2, true)]
+    [InlineData(1, 3, false)]
+    [InlineData(2, 3, true)]
+    [InlineData(2, 9, false)]
+    public void Plain_Redis_is_repeated_until_three_runs_have_as_many_failovers(int failovers, int runs, bool isRepeated)
+    {
+        var ours = Run() with { OutageSeconds = 17, Failovers = 1 };
+        var plain = Run() with { OutageSeconds = 7, Failovers = failovers };
+        var pair = new Pair(0, ours, [.. Enumerable.Repeat(plain, runs)]);
+
+        Assert.Equal(isRepeated, pair.NeedsRepetition());
+        Assert.Single(pair.Failures());
+    }
+
     [Fact]
     public void Lost_writes_do_not_end_an_outage()
     {
