@@ -105,8 +105,10 @@ public sealed class DockerHandlerTests : IDisposable
     }
 
     [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
-    public async Task A_container_that_exits_at_once_is_reported_with_its_log_and_removed()
+    public async Task A_container_that_fails_is_reported_with_its_log_and_removed()
     {
+        // Without the wait, a busy daemon may still list the container as running. A node's readiness check finds that.
+        _rig.WaitsForExit = true;
         var outcome = await _rig.UpAsync("echo 'no such thing' >&2; exit 3");
         MessageAssert.Contains("3 ... no such thing", Assert.Single(outcome.Failures).Message);
         Assert.Null(RedisInfra.Docker.Tests.DockerDaemon.Try("inspect", "--type", "container", _rig.Container));

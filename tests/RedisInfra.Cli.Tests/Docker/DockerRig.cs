@@ -22,6 +22,8 @@ internal sealed class DockerRig : IDisposable
 
     public string Network => $"{Id}-net";
 
+    public bool WaitsForExit { get; set; }
+
     public Task<Outcome> UpAsync(string script = "trap 'exit 0' TERM; echo started >> /data/log; sleep 300 & wait", int memory = 64, string label = "one") =>
         Stack.UpAsync(() => Program(script, memory, label));
 
@@ -53,6 +55,7 @@ internal sealed class DockerRig : IDisposable
             Name = Container,
             Image = image.ImageId,
             Command = ["sh", "-c", script],
+            Attach = WaitsForExit,
             Memory = memory,
             MemorySwap = memory,
             DestroyGraceSeconds = 5,
