@@ -24,6 +24,18 @@ internal static class DockerDaemon
         }
     }
 
+    /// <summary>Runs a listing command for one stack's objects, and returns its lines.</summary>
+    public static string[] List(string stack, params string[] command) =>
+        Do([.. command, "--filter", $"label=redisinfra.stack={stack}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Removes a stack's objects. This is much cheaper than <c>destroy</c>, which stops one node at a time.</summary>
+    public static void RemoveStack(string stack)
+    {
+        Remove(List(stack, "ps", "--all", "--quiet"), "rm", "--force", "--volumes");
+        Remove(List(stack, "network", "ls", "--quiet"), "network", "rm");
+        Remove(List(stack, "volume", "ls", "--quiet"), "volume", "rm");
+    }
+
     /// <summary>Returns what a container wrote to both stdout and stderr.</summary>
     public static string Logs(string container)
     {
@@ -64,6 +76,12 @@ internal static class DockerDaemon
         }
 
         return new(process.ExitCode, output.GetAwaiter().GetResult(), error.GetAwaiter().GetResult());
+    }
+
+    private static void Remove(string[] objects, params string[] command)
+    {
+        if (objects.Length > 0)
+            Do([.. command, .. objects]);
     }
 
     private static ProcessResult RunOrThrow(string[] words, string? input) => Run("docker", words, input) switch

@@ -6,7 +6,7 @@ internal class DockerStack : IAsyncDisposable
     public DockerStack()
     {
         Project = new TestProject("", Name) { DestroysOnDispose = false };
-        RemoveAll(); // a killed run may have left containers of a stack with this name behind
+        DockerDaemon.RemoveStack(Name); // a killed run may have left containers of a stack with this name behind
     }
 
     public Reservation Reservation { get; } = Reservation.Take();
@@ -58,7 +58,7 @@ internal class DockerStack : IAsyncDisposable
     {
         using (Reservation)
         {
-            RemoveAll();
+            DockerDaemon.RemoveStack(Name);
             await Project.DisposeAsync();
         }
     }
@@ -79,24 +79,9 @@ internal class DockerStack : IAsyncDisposable
         }
     }
 
-    // Much cheaper than `destroy`, which stops the nodes one at a time and switches the primary over.
-    private void RemoveAll()
-    {
-        Remove(Containers(), "rm", "--force", "--volumes");
-        Remove(Networks(), "network", "rm");
-        Remove(Volumes(), "volume", "rm");
-    }
-
-    private static void Remove(string[] objects, params string[] command)
-    {
-        if (objects.Length > 0)
-            DockerDaemon.Do([.. command, .. objects]);
-    }
-
     private string[] Networks() => List("network", "ls", "--quiet");
 
     private string[] Volumes() => List("volume", "ls", "--quiet");
 
-    private string[] List(params string[] command) =>
-        DockerDaemon.Do([.. command, "--filter", $"label={Label}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    private string[] List(params string[] command) => DockerDaemon.List(Name, command);
 }

@@ -63,7 +63,7 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
 
     public Task CommitAsync() => GitRepository.CommitAsync(PathOf(""));
 
-    public void Dispose() => DockerStacks.Remove(Dev);
+    public void Dispose() => DockerDaemon.RemoveStack(Dev);
 
     private string PathOf(string file) => workspace.PathOf($"{Name}/{file}");
 

@@ -64,8 +64,8 @@ public sealed class PipelineTests
 
         await SucceedsAsync(project, PipelineTrigger.PullRequest, "review", "preview_dev", "preview_staging", "preview_prod");
         MessageAssert.Contains("Preview of prod ... memory.maxmemory ... 64Mi", project.Comments.ReplaceLineEndings(" "));
-        DockerStacks.Remove("review");
-        DockerStacks.Remove("dev");
+        DockerDaemon.RemoveStack("review");
+        DockerDaemon.RemoveStack("dev");
 
         await SucceedsAsync(project, PipelineTrigger.Push, "dev", "staging", "prod");
     }
@@ -86,7 +86,7 @@ public sealed class PipelineTests
         }
         finally
         {
-            Array.ForEach(dockerStacks, DockerStacks.Remove);
+            Array.ForEach(dockerStacks, DockerDaemon.RemoveStack);
         }
     }
 

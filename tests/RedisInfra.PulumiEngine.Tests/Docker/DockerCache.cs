@@ -59,12 +59,7 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
         .. Lines("volume", "ls", "--quiet").Except(Lines("volume", "ls", "--quiet", "--filter", "label=redisinfra.data")),
     ];
 
-    public void RemoveWithDocker()
-    {
-        DockerDaemon.Try(["rm", "--force", "--volumes", .. Lines("ps", "--all", "--quiet")]);
-        DockerDaemon.Try(["network", "rm", .. Lines("network", "ls", "--quiet")]);
-        DockerDaemon.Try(["volume", "rm", .. Lines("volume", "ls", "--quiet")]);
-    }
+    public void RemoveWithDocker() => DockerDaemon.RemoveStack(stackName);
 
     public async ValueTask DisposeAsync()
     {
@@ -72,6 +67,5 @@ internal sealed class DockerCache(PulumiStack stack, string stackName) : IAsyncD
         RemoveWithDocker();
     }
 
-    private string[] Lines(params string[] words) =>
-        DockerDaemon.Do([.. words, "--filter", $"label=redisinfra.stack={stackName}"]).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    private string[] Lines(params string[] words) => DockerDaemon.List(stackName, words);
 }
