@@ -6,21 +6,25 @@ includes() { [ "$TIER" = "$1" ] || [ "$TIER" = thorough ]; }
 
 # tests NAME PROJECT PREFIX [OPTION...]: runs a test project. PREFIX holds variables or a wrapper for the command.
 # Naming the assembly spares MSBuild's evaluation of the project.
-tests() {
+tests() { with_slots 1 run_tests "$@"; }
+
+run_tests() {
   name=$1 assembly=artifacts/bin/RedisInfra.$2.Tests/release/RedisInfra.$2.Tests.dll prefix=$3
   shift 3
   # shellcheck disable=SC2086 # a list of words
-  job "$name" env REDISINFRA_TEST_GROUP="$group" REDISINFRA_TEST_RESULTS="$results/$name.tsv" $prefix \
+  run_job "$name" env REDISINFRA_TEST_GROUP="$group" REDISINFRA_TEST_RESULTS="$results/$name.tsv" $prefix \
     dotnet test "$assembly" --nologo --logger 'console;verbosity=minimal' "$@"
 }
 
-# Projects that use one slot for long come first. Those whose cases fill any free slot come last.
+CONTAINER_PROJECTS='Kubernetes Docker'
+
+# Prints the other projects. Those that use one slot for long come first. Those that fill any free slot come last.
 projects() {
-  first='Kubernetes Cli Docker Packages' last='PulumiEngine EndToEnd NodeScripts'
+  first='Cli Packages Components Stacks Topology Offline' last='PulumiEngine EndToEnd NodeScripts'
   echo "$first"
   for file in tests/RedisInfra.*.Tests/*.csproj; do
     project=$(basename "${file##*/RedisInfra.}" .Tests.csproj)
-    case " $first $last " in *" $project "*) ;; *) echo "$project" ;; esac
+    case " $CONTAINER_PROJECTS $first $last " in *" $project "*) ;; *) echo "$project" ;; esac
   done
   echo "$last"
 }
@@ -51,41 +55,46 @@ build() {
     wait
   fi
   job cli sh build/cli.sh
+  # Publishing leaves a core idle.
+  [ $# -gt 0 ] || lint
   wait
   if includes thorough; then
     job more-images sh tests/images/build.sh valkey:8.1 prometheus:2.42 commander:0.9 verifier:1.0
     job older-releases sh build/released.sh all
+    # The order of usings needs every project loaded, which takes minutes.
+    [ $# -gt 0 ] || job usings env ArtifactsPath="$PWD/artifacts" Configuration=Release \
+      dotnet format RedisInfra.sln --no-restore --diagnostics IMPORTS --verify-no-changes
   fi
   all_jobs_passed
 }
 
 lint() {
-  # The build has run the analyzers and style rules, so only whitespace and the order of usings are left to check.
-  # The order needs every project loaded, which takes most of the time.
-  if includes thorough; then
-    job format env ArtifactsPath="$PWD/artifacts" Configuration=Release \
-      dotnet format RedisInfra.sln --no-restore --diagnostics IMPORTS --verify-no-changes
-  else
-    # One folder at a time, because the tool would follow the links of the Wine prefix in artifacts.
-    job format sh -c "git ls-files -- '*.cs' | cut -d / -f 1 | uniq |
-      xargs -I {} dotnet format whitespace {} --folder --exclude '**/obj' '**/bin' --verify-no-changes"
-  fi
+  job format sh build/format.sh
   ! command -v shellcheck >/dev/null ||
     job shellcheck sh -c "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
 }
 
 test_together() {
   group=together
+  with_slots 2 test_containers "$@"
   for project in $(projects); do
     # The passes on other servers use the same ports as NodeScripts.
     if [ "$project" = NodeScripts ]; then wrapper=$isolate; else wrapper=; fi
     tests "$project" "$project" "$wrapper" "$@"
   done
-  if [ $# -eq 0 ]; then
-    lint
-    ! includes ci || { test_with_chaos && test_other_servers; }
+  if [ $# -eq 0 ] && includes ci; then
+    test_with_chaos
+    test_other_servers
   fi
   wait
+}
+
+# Idle containers cost CPU time for as long as they exist, and starved ones fail over. So these projects take turns,
+# and get the CPU before other jobs. Only root can raise a priority; for others, nice warns and goes on.
+test_containers() {
+  for project in $CONTAINER_PROJECTS; do
+    run_tests "$project" "$project" 'nice -n -5' "$@"
+  done
 }
 
 test_with_chaos() {
@@ -124,7 +133,7 @@ test_alone() {
     wait
     set -- --filter 'FullyQualifiedName!~Tests.SafetyTests'
   fi
-  for project in $(projects); do
+  for project in $CONTAINER_PROJECTS $(projects); do
     grep -rqs --include='*.cs' Needs.QuietMachine "tests/RedisInfra.$project.Tests" || continue
     tests "$project-alone" "$project" '' "$@"
     wait

@@ -7,20 +7,30 @@ open_slots() {
   results=$1 job_seconds=$3
   mkfifo "$results/slots"
   exec 3<>"$results/slots"
-  for _ in $(seq "$2"); do echo >&3; done
+  free_slots "$2"
   trap stop_jobs EXIT
   trap 'exit 143' HUP INT TERM
 }
 
 # job NAME COMMAND...: waits for a free slot, and starts the command in the background.
-job() {
-  read -r _ <&3
+job() { with_slots 1 run_job "$@"; }
+
+# with_slots COUNT FUNCTION...: waits for that many slots, and holds them while the function runs in the background.
+with_slots() {
+  held=$1
+  shift
+  for _ in $(seq "$held"); do read -r _ <&3; done
   {
-    trap 'echo >&3' EXIT
-    run_job "$@"
+    trap 'free_slots "$held"' EXIT
+    "$@"
   } &
 }
 
+free_slots() {
+  for _ in $(seq "$1"); do echo >&3; done
+}
+
+# run_job NAME COMMAND...: runs the command in a slot that the caller holds, and records its result.
 run_job() {
   name=$1 began=$(date +%s) status=0
   shift

@@ -47,7 +47,6 @@ internal sealed class PulumiStack : IAsyncDisposable
         // Each command starts about five .NET processes that live for seconds. Recompiling their hot methods costs more than it saves.
         new("DOTNET_TC_CallCounting", "0"),
         new("DOTNET_EnableDiagnostics", "0"),
-        new("DOTNET_EnableWriteXorExecute", "0"),
     ];
 
     /// <summary>Replaces the stack file, but keeps the salt that Pulumi added to it.</summary>
