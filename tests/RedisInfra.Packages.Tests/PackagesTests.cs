@@ -30,9 +30,8 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         await workspace.Succeeds("shop", command, "config", "set", "--stack", "local", "verification.budgets.writeGap", NoBudget.WriteGap);
         try
         {
-            await workspace.Succeeds("shop", command, "up", "--stack", "local");
-            var verification = await workspace.Succeeds("shop", command, "verify", "--stack", "local", "--drill", "graceful");
-            Assert.Contains("passed", verification, StringComparison.Ordinal);
+            var report = await workspace.Succeeds("shop", command, "up", "--stack", "local");
+            Assert.Matches("graceful +passed", report);
         }
         finally
         {

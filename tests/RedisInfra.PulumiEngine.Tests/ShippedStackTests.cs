@@ -15,7 +15,7 @@ public sealed class ShippedStackTests
         await stack.Succeeds("preview");
         Assert.Empty(stack.Project.Servers());
 
-        await stack.Up();
+        await stack.Up("--skip-preview");
         var servers = stack.Project.ServerIds();
         Assert.Equal(1 + 3 + 6 + 6, servers.Count);
         var outputs = await stack.Outputs();

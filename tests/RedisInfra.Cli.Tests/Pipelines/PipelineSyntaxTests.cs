@@ -54,8 +54,8 @@ public sealed class PipelineSyntaxTests : IDisposable
         var installed = Path.Combine(s_prefix, "installed");
         if (!File.Exists(installed))
         {
-            var install = await ChildProcess.RunAsync(
-                ["micromamba", "create", "--quiet", "--yes", "--prefix", s_prefix, "--override-channels", "--channel", "conda-forge", .. s_packages]);
+            string[] options = ["--quiet", "--yes", "--no-pyc", "--override-channels", "--channel", "conda-forge"];
+            var install = await ChildProcess.RunAsync(["micromamba", "create", "--prefix", s_prefix, .. options, .. s_packages]);
             Assert.True(install.ExitCode == 0, install.ToString());
             await File.WriteAllTextAsync(installed, "");
         }

@@ -81,7 +81,7 @@ public sealed class BareComponentTests
         Assert.Equal("paid", (await stack.Project.RedisCli(Node, "cache", "GET", "order")).Trim());
 
         stack.WriteStack(Config([.. production, "confirm: unprotect"]));
-        await stack.Up();
+        await stack.Up("--skip-preview");
         stack.WriteStack(Config("removed: true"));
         await stack.Up();
         Assert.False(Directory.Exists(stack.Project.DeploymentPath("cache", Node)));

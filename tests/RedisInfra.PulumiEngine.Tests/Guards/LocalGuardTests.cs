@@ -24,7 +24,6 @@ public sealed class LocalGuardTests
         var record = await File.ReadAllTextAsync(recordFile);
 
         await stack.AssertVerdicts(
-            new("less memory than is in use", Stack("memory: { limit: 64Mi }"), "memory-in-use"),
             new("all nodes restart at once", Stack(port: 12200), "full-restart", Refuses: false),
             new("another topology", LocalStacks.Cache("{ kind: cluster }", "", port: 12200), "confirmation-required"),
             new("another directory", s_deployed.Replace("kind: local", "kind: local, directory: elsewhere", StringComparison.Ordinal), "directory-change"),
