@@ -69,7 +69,12 @@ public sealed class SafetyTests
         await project.Succeeds("verify", "--deployment", "data", "--drill", name, "--json", report, "--json-schema", "2");
         var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]!["data"]!["drills"]![0]!;
         Assert.True((string?)drill["status"] == "passed", $"{name}: {drill["detail"]}");
-        if (name == "partition")
-            Assert.Equal((0, true, 0), ((double)drill["twoPrimariesMs"]!, (long)drill["confirmed"]! > 0, (long)drill["confirmedLost"]!));
+        if (name != "partition")
+            return;
+        Assert.Equal((0, true, 0), ((double)drill["twoPrimariesMs"]!, (long)drill["confirmed"]! > 0, (long)drill["confirmedLost"]!));
+
+        // Writes after the switchover back were not made in isolation.
+        var isolatedSeconds = double.Parse(((string)drill["detail"]!).Split("while isolated, until ")[1].Split(' ')[0]);
+        Assert.InRange(1000 * isolatedSeconds, 0, (double)drill["redundancyMs"]!);
     }
 }

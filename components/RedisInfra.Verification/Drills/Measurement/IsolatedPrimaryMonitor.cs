@@ -35,10 +35,10 @@ internal sealed class IsolatedPrimaryMonitor(RunningDeployment deployment, Shard
             $"{node} accepted writes for {took.TotalSeconds:0.0} s while isolated; the limit is {Bound?.TotalSeconds:0.0} s"));
     }
 
-    /// <summary>Describes the writes that the primary accepted after the partition began.</summary>
-    public string Summarize(long isolatedAt)
+    /// <summary>Describes the writes that the primary accepted during the partition. It may get its role back later.</summary>
+    public string Summarize(long isolatedAt, long reconnectedAt)
     {
-        var accepted = probe.IsolatedWrites!.Acknowledgements.Where(at => at > isolatedAt).ToList();
+        var accepted = probe.IsolatedWrites!.Acknowledgements.Where(at => at > isolatedAt && at <= reconnectedAt).ToList();
         if (accepted.Count == 0)
             return "accepted no writes while isolated";
         var took = time.GetElapsedTime(isolatedAt, accepted[^1]);

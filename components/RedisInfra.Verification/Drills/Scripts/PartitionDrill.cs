@@ -44,7 +44,7 @@ internal sealed class PartitionDrill : DrillScript
     public override string Summarize(DrillRun run)
     {
         var means = run.TargetNode.Control!.Partition!.Means;
-        var isolatedWrites = run.IsolatedPrimary.Summarize(run.FaultAt!.Value);
+        var isolatedWrites = run.IsolatedPrimary.Summarize(run.FaultAt!.Value, run.EndedAt!.Value);
         return $"{run.NewPrimaryName} took over from {run.TargetNode.Name}, which was cut off ({means}) and {isolatedWrites}";
     }
 
