@@ -30,8 +30,9 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         await workspace.Succeeds("shop", command, "config", "set", "--stack", "local", "verification.budgets.writeGap", NoBudget.WriteGap);
         try
         {
-            var report = await workspace.Succeeds("shop", command, "up", "--stack", "local");
-            Assert.Matches("graceful +passed", report);
+            await workspace.Succeeds("shop", command, "up", "--stack", "local");
+            var verification = await workspace.Succeeds("shop", command, "verify", "--stack", "local", "--drill", "graceful");
+            Assert.Contains("passed", verification, StringComparison.Ordinal);
         }
         finally
         {
