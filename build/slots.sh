@@ -32,6 +32,7 @@ free_slots() {
 
 # run_job NAME COMMAND...: runs the command in a slot that the caller holds, and records its result.
 run_job() {
+  [ ! -e "$results/stopped" ] || return 0
   name=$1 began=$(date +%s) status=0
   shift
   timeout --verbose --kill-after 20 "$job_seconds" "$@" >"$results/$name.log" 2>&1 </dev/null 3>&- &
@@ -57,6 +58,7 @@ all_jobs_passed() {
 
 # timeout passes the signal on to the job's whole process group.
 stop_jobs() {
+  touch "$results/stopped"
   for file in "$results"/*.pid; do
     [ ! -f "$file" ] || kill "$(cat "$file")" 2>/dev/null || :
   done
