@@ -78,8 +78,6 @@ public sealed class AutomaticRestartDrillTests
     private Task<DrillResult> RunAsync(RunningDeployment deployment, FakeNodes nodes, FakeCommands commands, DrillKind kind)
     {
         var context = Deployments.Context(deployment.WithAutomaticRestarts(), nodes) with { Commands = commands, Time = _time };
-        // The fake clock's jumps would exceed the default write gap budget.
-        var budget = new DrillBudget { WriteGap = TimeSpan.FromDays(365) }.OrDefault(context.Deployment, kind);
-        return new Drill(context, kind, budget, new VotePause(_time), _time).RunAsync(CancellationToken.None);
+        return SimulatedDrill.RunAsync(context, kind, _time);
     }
 }

@@ -221,8 +221,6 @@ public sealed class DrillTests : IDisposable
 
     private Task<string[]> ReadCommandLogAsync() => File.ReadAllLinesAsync(_commandLog);
 
-    // The fake clock's jumps would exceed the default write gap budget.
     private Task<DrillResult> RunAsync(RunningDeployment deployment, FakeNodes nodes, DrillKind kind, FakeClient? client = null) =>
-        new Drill(Deployments.Context(deployment, nodes, client), kind, new() { WriteGap = TimeSpan.FromDays(365) }, new VotePause(_time), _time)
-            .RunAsync(CancellationToken.None);
+        SimulatedDrill.RunAsync(Deployments.Context(deployment, nodes, client), kind, _time);
 }

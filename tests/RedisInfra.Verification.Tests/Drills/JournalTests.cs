@@ -48,6 +48,6 @@ public sealed class JournalTests : IDisposable
     {
         var deployment = Deployments.Sentinel.Controlled($"echo crash >>{_commandLog}", $"echo restart >>{_commandLog}; {restartCommand}");
         var context = Deployments.Context(deployment, Deployments.Healthy()) with { Journal = journal ?? new FakeJournal(_commandLog) };
-        return new Drill(context, kind, new() { WriteGap = TimeSpan.FromDays(365) }, new VotePause(_time), _time).RunAsync(CancellationToken.None);
+        return SimulatedDrill.RunAsync(context, kind, _time);
     }
 }

@@ -20,7 +20,21 @@ public sealed class JumpingTime : TimeProvider
     {
         var jumps = dueTime >= TimeSpan.Zero && dueTime <= s_longest;
         if (jumps)
+        {
             Advance(dueTime);
-        return new Timer(callback, state, jumps ? TimeSpan.Zero : Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            new Task(() => callback(state)).Start(TaskScheduler.Current);
+        }
+
+        return new Timer(callback, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+    }
+
+    /// <summary>
+    /// Runs work whose loops share this kind of clock, one step at a time. On several threads, one loop could use up a
+    /// timeout while another waits for the CPU.
+    /// </summary>
+    public static Task<T> RunInTurnsAsync<T>(Func<Task<T>> work)
+    {
+        var turns = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
+        return Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.None, turns).Unwrap();
     }
 }

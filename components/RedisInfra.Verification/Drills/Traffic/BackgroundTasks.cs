@@ -7,7 +7,7 @@ internal sealed class BackgroundTasks : IAsyncDisposable
     private readonly Task _running;
 
     public BackgroundTasks(IEnumerable<Func<CancellationToken, Task>> tasks) =>
-        _running = Task.WhenAll(tasks.Select(task => Task.Run(() => task(_stop.Token))).ToArray());
+        _running = Task.WhenAll(tasks.Select(StartAsync).ToArray());
 
     /// <summary>Signals the tasks to stop, and waits for all of them.</summary>
     public async Task StopAsync()
@@ -21,4 +21,9 @@ internal sealed class BackgroundTasks : IAsyncDisposable
         await StopAsync();
         _stop.Dispose();
     }
+
+    // On the caller's scheduler, so that a simulated clock can make the tasks take turns.
+    private Task StartAsync(Func<CancellationToken, Task> task) => Task.Factory
+        .StartNew(() => task(_stop.Token), CancellationToken.None, TaskCreationOptions.None, TaskScheduler.Current)
+        .Unwrap();
 }
