@@ -26,7 +26,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
     [Theory]
     [InlineData("sentinel", "redis:8")]
     [ThoroughData("cluster", "redis:8")]
-    [ThoroughData("replication", "valkey:8.1")]
+    [ThoroughData("replication", "valkey:9.1")]
     [ThoroughData("sentinel", "redis:7.0")]
     public async Task One_change_goes_from_dev_to_prod(string topology, string server)
     {
