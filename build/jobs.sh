@@ -43,23 +43,25 @@ build() {
   fi
   job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release --artifacts-path artifacts -v quiet --nologo
   all_jobs_passed || return
-  if includes ci; then
-    bridge=RedisInfra.PulumiBridge
-    rm -rf artifacts/feed
-    job feed sh build/pack.sh --no-build artifacts/feed
-    job windows sh build/windows.sh
-    job pulumi env REDISINFRA_BRIDGE="$PWD/artifacts/bridge/$bridge.dll" sh build/pulumi.sh true
-    job bridge dotnet publish "tests/$bridge" -c Release --artifacts-path artifacts -o artifacts/bridge \
-      -v quiet --nologo --use-current-runtime --no-self-contained -p:PublishReadyToRun=true
-    # Publishing the CLI restores the projects again, which packing must not see half done.
-    wait
-  fi
+  ! includes ci || publish "$@"
+}
+
+# The everyday tests start the CLI too seldom to gain from precompiling it.
+publish() {
+  bridge=RedisInfra.PulumiBridge
+  rm -rf artifacts/feed
+  job feed sh build/pack.sh --no-build artifacts/feed
+  job windows sh build/windows.sh
+  job pulumi env REDISINFRA_BRIDGE="$PWD/artifacts/bridge/$bridge.dll" sh build/pulumi.sh true
+  job bridge dotnet publish "tests/$bridge" -c Release --artifacts-path artifacts -o artifacts/bridge \
+    -v quiet --nologo --use-current-runtime --no-self-contained -p:PublishReadyToRun=true
+  # Publishing the CLI restores the projects again, which packing must not see half done.
+  wait
   job cli sh build/cli.sh
-  # Publishing leaves a core idle.
-  [ $# -gt 0 ] || lint
+  export REDISINFRA_TEST_CLI="$PWD/artifacts/command/redisinfra.dll"
   wait
   if includes thorough; then
-    job more-images sh tests/images/build.sh valkey:8.1 prometheus:2.42 commander:0.9 verifier:1.0
+    job more-images sh tests/images/build.sh valkey:8.1 valkey:9.1 prometheus:2.42 commander:0.9 verifier:1.0
     job older-releases sh build/released.sh all
     # The order of usings needs every project loaded, which takes minutes.
     [ $# -gt 0 ] || job usings env ArtifactsPath="$PWD/artifacts" Configuration=Release \
@@ -86,6 +88,7 @@ test_together() {
     test_with_chaos
     test_other_servers
   fi
+  [ $# -gt 0 ] || lint
   wait
 }
 

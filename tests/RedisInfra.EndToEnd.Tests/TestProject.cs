@@ -23,7 +23,7 @@ internal sealed class TestProject : IAsyncDisposable
         WriteStack(stack);
     }
 
-    /// <summary>The ReadyToRun build that ./test names, which starts faster. Otherwise the build beside the tests, which is never stale.</summary>
+    /// <summary>The ReadyToRun build that CI names, which starts faster. Otherwise the build beside the tests, which is never stale.</summary>
     public static string DefaultCli { get; } =
         Environment.GetEnvironmentVariable("REDISINFRA_TEST_CLI") ?? Path.Combine(AppContext.BaseDirectory, "redisinfra.dll");
 

@@ -128,7 +128,7 @@ internal sealed class PulumiStack : IAsyncDisposable
     /// <summary>Kills the stack's local processes and removes its directory. It leaves containers to the test.</summary>
     public ValueTask DisposeAsync() => Project.DisposeAsync();
 
-    /// <summary>Under ./test, the ReadyToRun build beside the CLI, which starts faster.</summary>
+    /// <summary>In CI, the ReadyToRun build beside the CLI, which starts faster.</summary>
     private static string StackProgram() => System.Environment.GetEnvironmentVariable("REDISINFRA_TEST_CLI") is { } cli
         ? Path.Combine(Path.GetDirectoryName(cli)!, "RedisInfra.Stacks.dll")
         : Repository.BuildOf("stacks/RedisInfra.Stacks");
