@@ -43,8 +43,7 @@ public sealed class ReplicationOnRealServers(ReplicationOnRealServers.Fixture fi
     {
         var deployment = await fixture.RunningAsync();
         var (planned, promoted) = (deployment.Nodes[0], deployment.Nodes[1]);
-        var commands = new ShellCommands(TimeProvider.System);
-        await Eventually.TrueAsync(async () => await commands.RunAsync(promoted.Control!.Switchover!, TimeSpan.FromMinutes(3), default) is null);
+        await SwitchOverToAsync(promoted);
         if (!hasSwitchoverCommand)
             deployment = deployment with { Nodes = [.. deployment.Nodes.Select(node => node with { Control = node.Control! with { Switchover = null } })] };
         using var nodes = new RedisNodes(deployment, TimeProvider.System);
@@ -65,18 +64,22 @@ public sealed class ReplicationOnRealServers(ReplicationOnRealServers.Fixture fi
     {
         var deployment = await fixture.RunningAsync();
         var (planned, current, former) = (deployment.Nodes[0], deployment.Nodes[1], deployment.Nodes[2]);
-        var commands = new ShellCommands(TimeProvider.System);
-        var timeout = TimeSpan.FromMinutes(1);
-        await Eventually.TrueAsync(async () => await commands.RunAsync(current.Control!.Switchover!, timeout, default) is null);
+        await SwitchOverToAsync(current);
         using var nodes = new RedisNodes(deployment, TimeProvider.System);
         var context = new VerificationContext(deployment, nodes) { ConnectAsync = () => throw new NotSupportedException() };
         var withoutSwitchover = planned with { Control = planned.Control! with { Switchover = null } };
 
-        await new Failback(context, former, withoutSwitchover).RunAsync(timeout);
+        await new Failback(context, former, withoutSwitchover).RunAsync(TimeSpan.FromMinutes(1));
 
         await AssertPlannedPrimaryIsPrimaryAsync();
         await Eventually.TrueAsync(async () => (await nodes.ReplicationAsync(planned)).Replicas.Length == 2);
     }
+
+    private static Task SwitchOverToAsync(RunningNode node) => Eventually.TrueAsync(async () =>
+    {
+        var commands = new ShellCommands(TimeProvider.System);
+        return await commands.RunAsync(node.Control!.Switchover!, TimeSpan.FromMinutes(3), default) is null;
+    });
 
     private async Task AssertPlannedPrimaryIsPrimaryAsync()
     {
