@@ -14,10 +14,12 @@ internal static class StackSchemaValidator
     /// <summary>Returns the errors, or an empty string if the file is valid.</summary>
     public static string ErrorsOf(JsonNode file)
     {
-        var result = s_schema.Evaluate(JsonSerializer.SerializeToElement(file), s_listAllErrors);
-        if (result.IsValid)
+        var document = JsonSerializer.SerializeToElement(file);
+        if (s_schema.Evaluate(document).IsValid)
             return "";
 
+        // Listing the errors is much slower than the verdict.
+        var result = s_schema.Evaluate(document, s_listAllErrors);
         var errors = (result.Details ?? [])
             .Where(detail => detail.Errors is not null)
             .SelectMany(detail => detail.Errors!.Select(e => $"{detail.InstanceLocation}: {e.Key}: {e.Value}"));

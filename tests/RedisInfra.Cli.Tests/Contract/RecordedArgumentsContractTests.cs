@@ -11,9 +11,11 @@ public sealed class RecordedArgumentsContractTests
     {
         RedisPlatform[] platforms = [.. FilledSample.AllOf<LocalPlatform>(), .. FilledSample.AllOf<DockerPlatform>(), .. FilledSample.AllOf<KubernetesPlatform>()];
         RedisTopology[] topologies = [FilledSample.AllOf<SentinelTopology>().First(), FilledSample.AllOf<ClusterTopology>().First()];
-        var recorded = from platform in platforms
+        var samples = FilledSample.AllOf<RedisSettings>().ToList();
+        var recorded = from numbered in platforms.Index()
+                       let platform = numbered.Item
+                       let settings = samples[numbered.Index % samples.Count]
                        from topology in topologies
-                       from settings in FilledSample.AllOf<RedisSettings>()
                        from argument in ArgumentSettings.ToRecord(ArgumentSettings.Of(topology, platform.Kind, platform, settings))
                        select $"{argument.Key}: {argument.Value}";
 

@@ -27,10 +27,11 @@ run_case() (
   set >"$NODE_HOME/variables.before"
   "$@" || case_status=$?
   set >"$NODE_HOME/variables.after"
-  grep -vxFf "$NODE_HOME/variables.before" "$NODE_HOME/variables.after" | sed -n 's/^\([A-Za-z][A-Za-z0-9_]*\)=.*/\1/p' | while read -r name; do
-    case $name in case_status | BASH* | FUNCNAME | PIPESTATUS | LINENO | RANDOM | SECONDS | EPOCH*) continue ;; esac
-    within "$name" "$MAY_SET" || echo "case $CASE: $1 changed $name" >&2
-  done
+  awk -F = -v allowed=" case_status FUNCNAME PIPESTATUS LINENO RANDOM SECONDS $MAY_SET " -v subject="case $CASE: $1" '
+    NR == FNR { before[$0] }
+    $0 in before || /^(BASH|EPOCH)/ || index(allowed, " " $1 " ") { next }
+    /^[A-Za-z][A-Za-z0-9_]*=/ { print subject " changed " $1 }
+  ' "$NODE_HOME/variables.before" "$NODE_HOME/variables.after" >&2
   exit "$case_status"
 )
 

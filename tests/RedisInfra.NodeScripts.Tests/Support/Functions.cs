@@ -40,7 +40,7 @@ internal static partial class Functions
             """;
 
         // .NET ignores SIGPIPE and its children inherit that. A writer would then print an error whenever a stub has not read its input.
-        var run = await ChildProcess.RunAsync(["env", "--default-signal=PIPE", .. shell.Split(' '), "-c", text]);
+        var run = await ChildProcess.RunAsync(["env", "--default-signal=PIPE", "LC_ALL=C", .. shell.Split(' '), "-c", text]);
         Assert.True(run.ExitCode == 0, run.ToString());
         return string.Join('\n', (run.Output + run.Error).TrimEnd().Split('\n').Select(WithoutWording));
     }

@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace RedisInfra.NodeScripts.Tests.Support;
 
-/// <summary>Unpacks the embedded node scripts once, and runs them.</summary>
+/// <summary>Unpacks the embedded node scripts once, and runs them without a locale, as the platforms do.</summary>
 internal static class NodeScript
 {
     private static readonly TimeSpan s_outputTimeout = TimeSpan.FromSeconds(20);
@@ -45,7 +45,7 @@ internal static class NodeScript
         var words = shell.Split(' ');
         return new ProcessStartInfo(words[0], [.. words[1..], Path.Combine(folder ?? Folder, "node.sh"), .. verb])
         {
-            Environment = { ["NODE_HOME"] = home },
+            Environment = { ["NODE_HOME"] = home, ["LC_ALL"] = "C" },
             RedirectStandardOutput = true,
             UseShellExecute = false,
             RedirectStandardError = true,
@@ -58,7 +58,7 @@ internal static class NodeScript
         var command = Command(home, verb, shell, folder);
         return new ProcessStartInfo("sh", ["-c", """exec "$@" >>"$0" 2>&1""", log, command.FileName, .. command.ArgumentList])
         {
-            Environment = { ["NODE_HOME"] = home },
+            Environment = { ["NODE_HOME"] = home, ["LC_ALL"] = "C" },
         };
     }
 

@@ -26,11 +26,11 @@ internal sealed partial class Bicep(Scratch scratch)
         // Turns off the style linter.
         scratch.Write("bicepconfig.json", """{ "analyzers": { "core": { "enabled": false } } }""");
         scratch.Write("template.json", template.ToJsonString());
-        var (_, log) = await RunAsync("decompile", "template.json", "--force");
+        // Decompiling also compiles its result, and prints the diagnostics.
+        var (code, log) = await RunAsync("decompile", "template.json", "--force");
         Assert.True(File.Exists(scratch["template.bicep"]), log);
-        var (code, buildLog) = await RunAsync("build", "template.bicep", "--outfile", "again.json");
-        var found = buildLog.Split('\n').Select(l => Diagnostic().Match(l)).Where(m => m.Success).ToList();
-        Assert.True(code == 0 || found.Count > 0, buildLog);
+        var found = log.Split('\n').Select(l => Diagnostic().Match(l)).Where(m => m.Success).ToList();
+        Assert.True(code == 0 || found.Count > 0, log);
         return [.. found.Where(match => !IsFalsePositive(match)).Select(match => $"{match.Value}\n    {SourceLineOf(match)}")];
     }
 
