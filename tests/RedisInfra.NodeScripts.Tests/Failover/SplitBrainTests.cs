@@ -82,6 +82,23 @@ public sealed class SplitBrainTests
         await Eventually.Equal(false, () => lab.Nodes.Exists(HasPromotionNote), story: lab.Logs);
     }
 
+    [Fact, Runs(Needs.Redis)]
+    public async Task The_note_of_a_promotion_expires_although_the_server_missed_a_request()
+    {
+        var output = await Functions.RunInWorld("sh", RecordedReplies.DefaultServer, "split-brain.sh", """
+            INFO_ROLE=master INFO_ACKNOWLEDGED=1 PEERS=a:1
+            load() { :; }
+            saved_promotion() { echo 1; }
+            replace_note() { echo removed; }
+            expire_promotion
+            echo answering
+            reports "$ME" "$(recorded_entry ip=a port=1)"
+            expire_promotion
+            """);
+
+        Assert.Equal("answering\nremoved", output);
+    }
+
     private static bool HasPromotionNote(Node node) =>
         node.Ask("CONFIG", "GET", "proc-title-template")?.Contains("promoted=", StringComparison.Ordinal) is not false;
 

@@ -29,6 +29,10 @@ state_await_durable_candidates() {
   same 'a:1 b:1 at 2' "$(HAS_GRACE_PERIOD=yes && await_durable_candidates && echo "${CANDIDATES-} at $CLOCK")"
   tells b:1 "$(recorded replica)"; holds await_durable_candidates
   same 'b:1  at 0' "$(await_durable_candidates && echo "${CANDIDATES-} at $CLOCK")"
+  # The replica misses the request before the wait, and the first one after it.
+  info() { ! rm late 2>/dev/null && reply_of "$1"; }
+  await_candidates() { touch late; }
+  REPLICAS=b:1 && touch late; holds await_durable_candidates
 }
 
 state_is_grace_period_short() {

@@ -14,8 +14,8 @@ state_outranks() {
 }
 
 state_leads_all_peers() {
-  reports "$ME" "$(recorded_entry ip=a port=1)"; fails leads_all_peers
-  PEERS=a:1; holds leads_all_peers
+  reply=$(fields "$(recorded_entry ip=a port=1)"); fails leads_all_peers "$reply"
+  PEERS=a:1; holds leads_all_peers "$reply"
 }
 
 state_keep_unreplicated_files() {

@@ -45,7 +45,11 @@ await_durable_candidates() {
   wait_until "$ROLLOUT_STALL_SECONDS" "data_progress $REPLICAS" check_durability_settled || :
   # The roles may have changed meanwhile.
   await_candidates || return 1
-  if [ -z "$REPLICAS" ] || find_durable_candidates; then return 0; fi
+  # One late reply must not cost the switchover.
+  for _ in 1 2 3; do
+    if [ -z "$REPLICAS" ] || find_durable_candidates; then return 0; fi
+    ! is_grace_period_short || break
+  done
   log "no replica has shown that it stores its writes as planned. Check the disk and the log of ${REPLICAS% } [not-durable]"
   [ -n "${HAS_GRACE_PERIOD-}" ] || return 1
   # The platform ends this node in any case, and a failover would promote the same replicas after an outage.

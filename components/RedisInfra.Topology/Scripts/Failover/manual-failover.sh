@@ -31,7 +31,7 @@ fail_over_to_this_node() {
     require_most_data $peers || return 1
     # Sentinels know the lost primary better than a replica that may have missed a failover.
     [ "$FAILOVER" = sentinel ] || lost=$(primary_of "$own")
-    if [ "$FAILOVER" = manual ] && ! leads_all_peers; then time=$(date +%s); fi
+    if [ "$FAILOVER" = manual ] && ! leads_all_peers "$(info "$ME")"; then time=$(date +%s); fi
     if promote_with_note "$ME" "$time" hand_over forced "$ME" "$lost"; then break; fi
     if waited "$MANUAL_FAILOVER_SECONDS"; then
       log "the promotion was not confirmed. Check the roles, and run this command again [promotion-failed]"

@@ -15,23 +15,26 @@ latest_promoted() {
 # saved_promotion: prints the time of the note in this node's last configuration, if any.
 saved_promotion() { note_in promoted 2>/dev/null <"$DATA_DIR/redis.conf" || :; }
 
-# leads_all_peers: whether every other planned node streams from this one.
+# leads_all_peers INFO: whether every other planned node streams from this one.
 leads_all_peers() {
   local streaming peer
-  streaming=$(online_replicas "$(info "$ME")")
+  streaming=$(online_replicas "$1")
   for peer in $PEERS; do within "$peer" "$streaming" || return 1; done
 }
 
 # expire_promotion: in the loop, removes this node's note once it has become a replica, or no rival is left. Starts no
 # process while the role and the replicas stay the same (PROMOTION_SEEN).
 expire_promotion() {
-  local previous="${PROMOTION_SEEN-}"
+  local previous="${PROMOTION_SEEN-}" own
   PROMOTION_SEEN=$INFO_ROLE/$INFO_ACKNOWLEDGED
   [ "$PROMOTION_SEEN" != "$previous" ] || return 0
   # A replica gets the note just before its promotion.
   within master "$INFO_ROLE ${previous%/*}" || return 0
   [ -n "$(saved_promotion)" ] || return 0
-  [ "$INFO_ROLE" = slave ] || (load node && leads_all_peers) || return 0
+  if [ "$INFO_ROLE" != slave ]; then
+    own=$(info "$LOOPBACK:$PORT") || { PROMOTION_SEEN=$previous && return; }
+    (load node && leads_all_peers "$own") || return 0
+  fi
   replace_note "$LOOPBACK:$PORT" promoted || PROMOTION_SEEN=$previous
 }
 
