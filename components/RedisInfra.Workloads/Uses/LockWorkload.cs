@@ -18,7 +18,7 @@ internal sealed class LockWorkload(WorkloadContext context) : Workload(context)
     private static readonly TimeSpan s_work = TimeSpan.FromMilliseconds(2);
 
     private readonly Lock _stateLock = new();
-    private readonly List<Lease> _held = [];
+    private readonly LockHolders _holders = new();
     private long _highestToken;
     private long _overlaps;
     private long _expiredHolders;
@@ -52,10 +52,7 @@ internal sealed class LockWorkload(WorkloadContext context) : Workload(context)
     {
         lock (_stateLock)
         {
-            var now = Time.GetTimestamp();
-            _held.RemoveAll(other => other.Ended || other.Ends <= now);
-            _overlaps += _held.Count;
-            _held.Add(lease);
+            _overlaps += _holders.Add(lease, Time.GetTimestamp());
             _acquisitions++;
         }
     }
