@@ -13,8 +13,21 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
     private static readonly string[] s_keys = [.. Enumerable.Range(0, 200).Select(i => $"key-{i}")];
     private static readonly string[] s_nodesWithKeys = ["catalog-node-0", "events-shard-0-0"];
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
-    public Task Sentinel_passes_the_partition_drill() => OnFourTopologies(stack => Drill(stack, ["sessions"], "partition"));
+    // Alone, because the fence closes only a second or two before the promotion.
+    [Fact, Runs(Tier.Ci, Needs.Docker, Needs.QuietMachine)]
+    public async Task Sentinel_passes_the_partition_drill()
+    {
+        await using var stack = new DockerStack();
+        stack.Project.WriteStack($$"""
+            config:
+              redisinfra:deployments:
+                sessions:
+                  topology: { kind: sentinel, replicas: 2, sentinels: 3 }
+                  platform: { kind: docker, image: "{{TestImage.Name}}", subnet: {{stack.Reservation.Subnet(0)}} }
+            """);
+        await stack.Project.Up();
+        await Drill(stack, ["sessions"], "partition");
+    }
 
     [Fact, Runs(Tier.Ci, Needs.Docker, Exporter)]
     public Task Cluster_passes_the_crash_drill_with_the_fast_failover() =>
@@ -51,6 +64,9 @@ public sealed class DockerTests(SharedDeployment shared) : IClassFixture<SharedD
     public Task Up_brings_back_containers_that_were_killed_or_removed() => OnFourTopologies(async stack =>
     {
         var value = WriteKeys(stack);
+        bool HasWrittenAof(string node) => stack.Redis(node, ["INFO persistence"])
+            .Any(line => line.Trim() == "aof_buffer_length:0");
+        await Eventually.TrueAsync(() => s_nodesWithKeys.All(HasWrittenAof));
         stack.Kill("cache-node-0", "catalog-node-0", "sessions-node-0", "sessions-sentinel-1", "events-shard-0-0", "events-exporter");
         DockerDaemon.Do("rm", "--force", "--volumes", stack.Container("events-shard-1-1"));
         await stack.Project.Up();

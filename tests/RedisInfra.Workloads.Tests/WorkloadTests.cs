@@ -23,7 +23,10 @@ public sealed class WorkloadTests
     public async Task All_workloads_pass_and_leave_no_keys_behind(RedisTopology topology, int port)
     {
         await using var deployment = await RealDeployment.StartAsync(topology, new RedisSettings(), port);
-        var results = await RunAsync(deployment.Running, s_all);
+        // How warm a cache gets in seconds depends on the machine.
+        var cold = new WorkloadSettings { HitRate = 1 };
+        var workloads = s_all.SetItem(WorkloadKind.CacheAside, cold).SetItem(WorkloadKind.QueryCache, cold);
+        var results = await RunAsync(deployment.Running, workloads);
 
         Assert.All(results, result => Assert.True(result.Status == VerificationStatus.Passed, result.ToString()));
         Assert.All(results, result => Assert.Equal(

@@ -11,7 +11,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>A shorter write gap could be caused by the network rather than the fault.</summary>
-    private static readonly TimeSpan s_minFaultGap = TimeSpan.FromSeconds(1);
+    public TimeSpan MinFaultGap { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>How long to wait for the fault to show, and then for writes to resume.</summary>
     public TimeSpan ObservationTimeout { get; init; } = TimeSpan.FromMinutes(3);
@@ -49,7 +49,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
         // The service chooses the shard, so take the longest gap of any shard.
         TimeSpan Gap(long until) => shards.Max(s => application.WriteGapOf(s, fault, until));
         await Polling.UntilAsync(
-            () => Task.FromResult(Gap(time.GetTimestamp()) > s_minFaultGap), ObservationTimeout, s_pause, time, cancellation);
+            () => Task.FromResult(Gap(time.GetTimestamp()) > MinFaultGap), ObservationTimeout, s_pause, time, cancellation);
         var recovered = await WaitForWritesAsync(application, time.GetTimestamp(), cancellation);
         var ended = time.GetTimestamp();
         await application.StopAsync();
@@ -70,7 +70,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
         var problems = new List<string>();
         if (!recovered)
             problems.Add("the application can't write any more");
-        else if (failures.Length == 0 && gap <= s_minFaultGap)
+        else if (failures.Length == 0 && gap <= MinFaultGap)
             problems.Add($"the service accepted the request, but no fault was observed within {ObservationTimeout.TotalSeconds:0} s: no write failed, and none took a second [fault-not-observed]");
         var seen = Result(VerificationStatus.Failed, "") with
         {

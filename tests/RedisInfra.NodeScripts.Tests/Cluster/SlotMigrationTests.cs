@@ -88,7 +88,7 @@ public sealed class SlotMigrationTests
     [Fact, Runs(Tier.Ci, Needs.Redis, "gcc")]
     public async Task No_slot_moves_while_a_compaction_rule_or_an_index_would_stay_behind()
     {
-        using var lab = Lab.Cluster();
+        using var lab = Lab.Cluster().WithLongNodeTimeout();
         var modules = await BuildModule(lab, "SEARCH") + await BuildModule(lab, "SERIES");
         void LoadModules() => lab.Nodes.ForEach(node => File.AppendAllText(Path.Combine(node.Home, "conf/redis.conf"), $"{modules}# end\n"));
         LoadModules();

@@ -17,7 +17,7 @@ public sealed class DurableSwitchoverTests
         lab.Write(100);
         await ResynchronizeWithSlowRewrite(primary, replica);
 
-        MessageAssert.Contains("[not-durable]", (await replica.Run("ready")).Output);
+        await Eventually.TrueAsync(async () => MessageAssert.Has("[not-durable]", (await replica.Run("ready")).Output));
         var stop = primary.RunFunctions($"stop 2>>'{primary.LogFile}.stop'");
         string ReadLog() => File.Exists($"{primary.LogFile}.stop") ? File.ReadAllText($"{primary.LogFile}.stop") : "";
         await Eventually.Equal(true, () => ReadLog().Contains("[awaiting-candidate]", StringComparison.Ordinal), story: ReadLog);

@@ -66,6 +66,7 @@ public sealed class FenceTests
     public async Task A_primary_keeps_accepting_writes_while_its_only_replica_is_down()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();
+        lab.SetDetectionTime(600_000);
         await UntilSampled(lab.First);
         lab.Nodes[1].Kill();
 

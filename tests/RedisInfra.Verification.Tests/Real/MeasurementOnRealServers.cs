@@ -18,7 +18,7 @@ public sealed class MeasurementOnRealServers
         Task StallAfterAsync(string command)
         {
             var isFault = real.Running.Nodes.Any(node => node.Control!.Restart == command);
-            return isFault && ++faults <= stalls ? Task.Delay(limit * 1.05) : Task.CompletedTask;
+            return isFault && ++faults <= stalls ? Task.Delay(limit * 1.2) : Task.CompletedTask;
         }
 
         var deployment = real.Running with

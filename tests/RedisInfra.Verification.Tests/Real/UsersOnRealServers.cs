@@ -106,5 +106,5 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
             ? ["SETUSER", user, "reset", "on", $">secret-of-{user}", .. line.Split(' ')[1..]]
             : ["DELUSER", user];
 
-    public sealed class Fixture() : RealFixture(new SentinelTopology { Replicas = 1 }, Quick with { Auth = s_auth }, 21700);
+    public sealed class Fixture() : RealFixture(new SentinelTopology { Replicas = 1 }, new() { Auth = s_auth }, 21700);
 }

@@ -40,7 +40,13 @@ public sealed class ServiceDrillTests : IDisposable
     [Fact]
     public async Task A_fault_without_an_observed_effect_fails_the_drill()
     {
-        var result = await DrillAsync(Rebooting("true"), DrillKind.Crash, timeout: TimeSpan.FromSeconds(2));
+        var context = Deployments.Context(Rebooting("true"), Endpoint());
+        var drill = new ServiceDrill(context, DrillKind.Crash, new(), TimeProvider.System)
+        {
+            ObservationTimeout = TimeSpan.FromSeconds(2),
+            MinFaultGap = TimeSpan.FromMinutes(1), // a pause of this process must not count as the fault
+        };
+        var result = await drill.RunAsync(CancellationToken.None);
         Assert.Equal(VerificationStatus.Failed, result.Status);
         MessageAssert.Verify("2 ... [fault-not-observed]", result.Detail);
         Assert.True(result.Acknowledged > 0);
@@ -114,12 +120,12 @@ public sealed class ServiceDrillTests : IDisposable
     private static int SlotOf(string tag) => int.Parse(tag[1..], CultureInfo.InvariantCulture) * 4099 % 16384;
 
     private static Task<DrillResult> DrillAsync(
-        RunningDeployment deployment, DrillKind kind, FakeClient? client = null, FakeNodes? nodes = null, TimeSpan? timeout = null, TimeSpan? budget = null)
+        RunningDeployment deployment, DrillKind kind, FakeClient? client = null, FakeNodes? nodes = null, TimeSpan? budget = null)
     {
         var context = Deployments.Context(deployment, nodes ?? Endpoint(), client ?? new FakeClient());
         var drill = new ServiceDrill(context, kind, new DrillBudget { WriteGap = budget }.OrDefault(deployment, kind), TimeProvider.System)
         {
-            ObservationTimeout = timeout ?? TimeSpan.FromSeconds(30),
+            ObservationTimeout = TimeSpan.FromSeconds(30),
         };
         return drill.RunAsync(CancellationToken.None);
     }
