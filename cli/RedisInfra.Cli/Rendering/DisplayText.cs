@@ -62,7 +62,7 @@ internal static class DisplayText
         [.. WorkloadNumber.All.Where(number => workloads.Any(workload => number.Of(workload) is not null))];
 
     /// <summary>Formats a count with its noun, such as <c>1 check</c> or <c>2 checks</c>.</summary>
-    public static string Count(int count, string thing) => string.Create(CultureInfo.InvariantCulture, $"{count} {thing}{(count == 1 ? "" : "s")}");
+    public static string Count(int count, string thing) => Topology.Plural.Count(count, thing);
 
     /// <summary>Formats counts such as <c>2 created, 1 deleted</c>. Returns <paramref name="nothing"/> if all are 0.</summary>
     public static string Counts(Func<OperationKind, int> count, Func<OperationKind, string> word, string nothing)

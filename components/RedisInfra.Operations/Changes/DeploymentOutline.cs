@@ -28,9 +28,9 @@ internal sealed record DeploymentOutline(string Runs, string Memory, string When
     private static string NodesOf(PlannedDeployment next)
     {
         var shape = next.Plan.Shape;
-        var primaries = shape.Primaries == 1 ? "1 primary" : $"{Count(shape.Primaries, "shard")}, each 1 primary";
-        var replicas = shape.ReplicasPerPrimary == 0 ? "no replica" : Count(shape.ReplicasPerPrimary, "replica");
-        var sentinels = next.Plan.Sentinels.Any() ? $", and {Count(shape.Sentinels, "sentinel")}" : "";
+        var primaries = shape.Primaries == 1 ? "1 primary" : $"{Plural.Count(shape.Primaries, "shard")}, each 1 primary";
+        var replicas = shape.ReplicasPerPrimary == 0 ? "no replica" : Plural.Count(shape.ReplicasPerPrimary, "replica");
+        var sentinels = next.Plan.Sentinels.Any() ? $", and {Plural.Count(shape.Sentinels, "sentinel")}" : "";
         return $"{primaries} with {replicas}{sentinels}, on {next.Platform}";
     }
 
@@ -95,7 +95,4 @@ internal sealed record DeploymentOutline(string Runs, string Memory, string When
     private static string RoundedDown(long bytes) => bytes < 1L << 30
         ? string.Create(CultureInfo.InvariantCulture, $"{bytes >> 20}Mi")
         : string.Create(CultureInfo.InvariantCulture, $"{((10 * bytes) >> 30) / 10.0:0.#}Gi");
-
-    private static string Count(int count, string noun) =>
-        string.Create(CultureInfo.InvariantCulture, $"{count} {noun}{(count == 1 ? "" : "s")}");
 }

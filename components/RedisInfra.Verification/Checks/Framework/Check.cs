@@ -44,6 +44,5 @@ internal abstract class Check(string name)
         return [.. found.SelectMany(f => f)];
     }
 
-    protected static string Count(int count, string thing) =>
-        string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{count} {(count == 1 ? thing : thing + "s")}");
+    protected static string Count(int count, string thing) => Plural.Count(count, thing);
 }
