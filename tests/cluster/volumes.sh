@@ -56,13 +56,10 @@ spec:
 YAML
 }
 
-# expand NAMESPACE CLAIM UID SIZE: resizes the file system, and updates the capacity of the volume and the claim.
+# expand NAMESPACE CLAIM UID SIZE: updates the capacity of the volume and the claim. The file system keeps its size,
+# because growing a mounted one needs CAP_SYS_RESOURCE, which some machines withhold from root.
 expand() {
-  device=$(findmnt --noheadings --output SOURCE "$state/volumes/pvc-$3") &&
-    truncate --size "$(bytes "$4")" "$state/disks/pvc-$3" &&
-    losetup --set-capacity "$device" &&
-    resize2fs "$device" &&
-    patch "api/v1/persistentvolumes/pvc-$3" "{\"spec\": {\"capacity\": {\"storage\": \"$4\"}}}" &&
+  patch "api/v1/persistentvolumes/pvc-$3" "{\"spec\": {\"capacity\": {\"storage\": \"$4\"}}}" &&
     patch "api/v1/namespaces/$1/persistentvolumeclaims/$2/status" "{\"status\": {\"capacity\": {\"storage\": \"$4\"}}}"
 }
 

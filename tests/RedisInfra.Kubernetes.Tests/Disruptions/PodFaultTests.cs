@@ -47,7 +47,8 @@ public sealed class PodFaultTests(ITestOutputHelper output)
             var writes = await client.WriteWhileAsync(async () =>
             {
                 await ns.RedisCliAsync(full, "CONFIG", "SET", "appendonly", "no");
-                await ns.ExecAsync(full, "sh", "-c", "cat /dev/zero >/data/filler");
+                // Larger writes would leave the last blocks free.
+                await ns.ExecAsync(full, "dd", "if=/dev/zero", "of=/data/filler", "bs=4k");
                 // A write of its own makes the node's next sync a full one.
                 await ns.RedisCliAsync(full, "REPLICAOF", "NO", "ONE");
                 await ns.RedisCliAsync(full, "FLUSHDB");
