@@ -30,7 +30,7 @@ public sealed class ShippedStackTests
             ["catalog graceful", "catalog crash", "events graceful", "events crash", "sessions graceful", "sessions crash"],
             passedDrills);
 
-        await stack.Succeeds("up", "--yes", "--expect-no-changes");
+        await stack.Up("--skip-preview", "--expect-no-changes");
         await stack.Succeeds("refresh", "--yes", "--skip-preview", "--expect-no-changes");
         Assert.Equal(servers, stack.Project.ServerIds());
 

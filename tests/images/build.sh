@@ -1,7 +1,7 @@
 #!/bin/sh
 # Builds the images that the tests run on. Nothing is pulled from a registry: they are made of Debian's and conda-forge's packages.
 #
-# usage: tests/images/build.sh [NAME:TAG ...]    builds these and their parents (default: all that TIER=ci needs)
+# usage: tests/images/build.sh [NAME:TAG ...]    builds these and their parents (default: those that most container tests need)
 #        tests/images/build.sh --list            prints the images that are built and up to date
 #
 #   redis:8                          the tests' default server: redis:8.8 if micromamba is installed, otherwise redis:8.0

@@ -11,7 +11,7 @@ public sealed class DockerHandlerTests : IDisposable
 
     public void Dispose() => _rig.Dispose();
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_new_container_runs_and_a_second_up_changes_nothing()
     {
         Assert.Empty((await _rig.UpAsync()).Failures);
@@ -19,7 +19,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.All((await _rig.UpAsync()).Done, done => Assert.Equal(OperationKind.Same, done.Kind));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_changed_label_replaces_the_container_and_a_changed_limit_doesnt()
     {
         await _rig.UpAsync();
@@ -33,7 +33,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Equal(2, Starts());
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_killed_paused_changed_or_removed_container_is_repaired()
     {
         await _rig.UpAsync();
@@ -46,7 +46,7 @@ public sealed class DockerHandlerTests : IDisposable
         }
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_limit_change_also_repairs_a_container_that_is_not_running()
     {
         await _rig.UpAsync();
@@ -59,7 +59,7 @@ public sealed class DockerHandlerTests : IDisposable
         }
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_stopped_container_is_recreated_if_its_network_was_removed()
     {
         await _rig.UpAsync();
@@ -70,33 +70,33 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Equal(2, Starts());
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_container_of_another_project_is_left_alone()
     {
         DockerRig.RunDocker(
             "create", "--name", _rig.Container, "--label", $"redisinfra.stack={_rig.Id}", "--label", "redisinfra.deployment=rig", "--label", "redisinfra.project=other",
-            DockerRig.Image, "true");
+            TestImage.Name, "true");
         var refused = await Assert.ThrowsAsync<CommandException>(() => _rig.UpAsync());
         MessageAssert.Contains($"{_rig.Container} ... other ... [owned-by-other-project]", refused.Message);
         DockerRig.RunDocker("inspect", _rig.Container);
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_container_missing_from_the_state_is_stopped_gracefully_before_it_is_replaced()
     {
         await _rig.UpAsync();
         DockerRig.RunDocker("rm", "--force", _rig.Container);
         DockerRig.RunDocker(
             "run", "--detach", "--name", _rig.Container, "--label", $"redisinfra.stack={_rig.Id}", "--label", "redisinfra.deployment=rig", "--volume", $"{_rig.Volume}:/data", "--user", "0",
-            DockerRig.Image, "sh", "-c", "trap 'echo saved >> /data/log; exit 0' TERM; echo started >> /data/log; sleep 300 & wait");
+            TestImage.Name, "sh", "-c", "trap 'echo saved >> /data/log; exit 0' TERM; echo started >> /data/log; sleep 300 & wait");
         await _rig.UpAsync();
         Assert.Equal("started\nstarted\nsaved\nstarted", DockerRig.RunDocker("exec", _rig.Container, "cat", "/data/log"));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task An_unlabelled_container_is_neither_adopted_nor_removed()
     {
-        DockerRig.RunDocker("create", "--name", _rig.Container, DockerRig.Image, "true");
+        DockerRig.RunDocker("create", "--name", _rig.Container, TestImage.Name, "true");
         var refused = await Assert.ThrowsAsync<CommandException>(() => _rig.UpAsync());
         Assert.Equal(ExitCodes.Failed, refused.ExitCode);
         MessageAssert.Contains($"{_rig.Container} ... [name-taken]", refused.Message);
@@ -104,7 +104,7 @@ public sealed class DockerHandlerTests : IDisposable
         DockerRig.RunDocker("inspect", _rig.Container);
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task A_container_that_fails_is_reported_with_its_log_and_removed()
     {
         // Without the wait, a busy daemon may still list the container as running. A node's readiness check finds that.
@@ -114,7 +114,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Null(RedisInfra.Docker.Tests.DockerDaemon.Try("inspect", "--type", "container", _rig.Container));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task Data_is_kept_when_its_volume_is_dropped_and_found_again()
     {
         await _rig.UpAsync();
@@ -132,7 +132,7 @@ public sealed class DockerHandlerTests : IDisposable
         Assert.Empty(_rig.Stack.State().Resources);
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker, DockerRig.Image)]
+    [Fact, Runs(Tier.Ci, Needs.Docker)]
     public async Task An_unreachable_Docker_daemon_fails_the_plan()
     {
         await _rig.UpAsync();

@@ -10,8 +10,6 @@ namespace RedisInfra.Cli.Tests.Docker;
 /// <summary>A stack with one container and a volume on a real Docker daemon. Disposing removes them.</summary>
 internal sealed class DockerRig : IDisposable
 {
-    public const string Image = "redisinfra-test/redis:7.0";
-
     public string Id { get; } = $"rig{Guid.NewGuid():N}"[..12];
 
     public EngineRig Stack { get; } = new();
@@ -43,7 +41,7 @@ internal sealed class DockerRig : IDisposable
 
     private void Program(string script, int memory, string label)
     {
-        var image = new RemoteImage("image", new RemoteImageArgs { Name = Image, KeepLocally = true });
+        var image = new RemoteImage("image", new RemoteImageArgs { Name = TestImage.Name, KeepLocally = true });
         var network = new Network("net", new NetworkArgs { Name = Network, Labels = OwnerLabels((l, v) => new NetworkLabelArgs { Label = l, Value = v }) });
         var volume = new Volume("data", new VolumeArgs
         {

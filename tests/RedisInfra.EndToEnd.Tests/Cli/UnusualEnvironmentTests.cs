@@ -5,12 +5,6 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>In an unusual environment, the CLI either works or reports the cause.</summary>
 public sealed class UnusualEnvironmentTests
 {
-    public static TheoryData<string, string> Environments { get; } = new()
-    {
-        { "with HOME unset", "unset HOME; exec \"$@\"" },
-        { "with umask 000", "umask 000; exec \"$@\"" },
-    };
-
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_project_path_may_have_spaces_and_umlauts_or_be_a_symlink()
     {
@@ -24,14 +18,6 @@ public sealed class UnusualEnvironmentTests
         await project.Succeeds("up");
         await project.Succeeds("destroy", "--yes", "--cwd", link);
         AssertNothingIsLeft(project);
-    }
-
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
-    [MemberData(nameof(Environments))]
-    public async Task A_run_works_without_HOME_and_with_an_open_umask(string name, string script)
-    {
-        await using var project = new TestProject(LocalStacks.Standalone) { CommandPrefix = ["sh", "-c", script, name] };
-        await AssertDeploysAndDestroys(project);
     }
 
     [Fact]
@@ -66,10 +52,11 @@ public sealed class UnusualEnvironmentTests
     }
 
     [Fact, Runs(Tier.Ci, Needs.Redis, Needs.Root)]
-    public async Task A_user_other_than_root_can_deploy_and_destroy()
+    public async Task A_user_other_than_root_can_deploy_and_destroy_without_HOME_and_with_an_open_umask()
     {
         await using var project = new TestProject(LocalStacks.Standalone);
         await UseUnprivilegedUser(project);
+        project.CommandPrefix = [.. project.CommandPrefix, "sh", "-c", "unset HOME; umask 000; exec \"$@\"", "sh"];
         Assert.Equal(0, await Host.Run("chown", "-R", "65534:65534", project.Root));
         await AssertDeploysAndDestroys(project);
     }

@@ -22,6 +22,10 @@ public sealed class ProtectionTests
         Assert.Equal(servers, project.ServerIds());
     }
 
-    private static Task UntilFails(TestProject project, string command, string code) =>
-        Eventually.TrueAsync(async () => await project.Run(command) is { ExitCode: 1 } run && run.ToString().Contains(code, StringComparison.Ordinal));
+    // A loop counts as stopped only after 15 s of silence, and each attempt costs a second of CPU time.
+    private static Task UntilFails(TestProject project, string command, string code) => Eventually.PollAsync(
+        async () => await project.Run(command) is { ExitCode: 1 } run && run.ToString().Contains(code, StringComparison.Ordinal),
+        timeout: TimeSpan.FromSeconds(90),
+        interval: TimeSpan.FromSeconds(4),
+        () => Task.FromResult($"`{command}` never failed with {code}"));
 }

@@ -28,7 +28,7 @@ public sealed class DrillPhaseTests
     }
 
     [Fact, Runs(Tier.Ci, Needs.Pulumi)]
-    public async Task The_dependents_of_a_stack_file_wait_until_its_drills_have_passed()
+    public async Task A_breached_budget_fails_every_retry_and_the_dependents_of_a_stack_file_wait()
     {
         await using var stack = await Sample(LocalStacks.Standalone);
         stack.Environment["SAMPLE_SCENARIO"] = EngineStack.OfStack;
@@ -36,7 +36,8 @@ public sealed class DrillPhaseTests
             + $"\n  redisinfra:verification: {{ drills: [restart], budgets: {{ writeGap: {budget} }} }}");
 
         WriteStack("1ms");
-        MessageAssert.Contains("[verification-failed]", (await stack.Fails("up", "--yes", "--skip-preview")).Output);
+        MessageAssert.Contains("[verification-failed]", (await stack.UpFails()).Output);
+        MessageAssert.Contains("cache: restart: ", (await stack.UpFails()).Output);
         Assert.All(s_dependents, name => Assert.False(File.Exists(Path.Combine(stack.Project.Root, name))));
 
         WriteStack(NoBudget.WriteGap);

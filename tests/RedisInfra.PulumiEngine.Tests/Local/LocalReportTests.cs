@@ -5,17 +5,12 @@ namespace RedisInfra.PulumiEngine.Tests;
 public sealed class LocalReportTests
 {
     [Fact, Runs(Tier.Ci, Needs.Pulumi)]
-    public async Task Drills_follow_a_change_and_a_breached_budget_fails_every_retry()
+    public async Task Drills_follow_a_change_and_their_results_stay_in_the_outputs()
     {
-        static string Drilled(string budget) =>
-            $"{LocalCache.StackFile(LocalCache.Standalone)}\n  redisinfra:verification: {{ drills: [restart, restore], budgets: {{ writeGap: {budget} }} }}";
-        await using var stack = await PulumiStack.Init(Drilled("1ms"));
+        const string Drills = $"redisinfra:verification: {{ drills: [restart, restore], {NoBudget.Setting} }}";
+        await using var stack = await PulumiStack.Init($"{LocalCache.StackFile(LocalCache.Standalone)}\n  {Drills}");
         stack.Environment["CONF_DIR"] = stack.Environment["TLS"] = "yes"; // meant for another program
 
-        Assert.Contains("[verification-failed]", (await stack.UpFails()).Output, StringComparison.Ordinal);
-        Assert.Contains("cache: restart: ", (await stack.UpFails()).Output, StringComparison.Ordinal);
-
-        stack.WriteStack(Drilled(NoBudget.WriteGap));
         var lines = (await stack.Up("--skip-preview")).Output.Split('\n');
         var outputs = await stack.Outputs();
         // The update ends with few lines, and the long outputs stay available.

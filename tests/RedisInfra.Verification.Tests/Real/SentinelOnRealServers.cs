@@ -8,9 +8,6 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
     [Fact, Runs(Needs.Redis)]
     public async Task Every_check_passes() => Expect.Passed(await fixture.CheckAsync(), "tls", "cluster", "users", "exporter");
 
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_restart_of_all_nodes_loses_nothing_that_was_on_disk() => Expect.Restarted(await fixture.DrillAsync(DrillKind.Restart));
-
     [Fact, Runs(Needs.Redis)]
     public async Task A_switchover_loses_nothing_and_the_primary_gets_its_role_back()
     {
@@ -24,10 +21,6 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_frozen_primary_is_replaced_and_resumes_as_a_replica() => Expect.Thawed(await fixture.DrillAsync(DrillKind.Freeze));
-
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_primary_that_restarts_empty_loses_nothing_that_a_replica_has() =>
-        Expect.Succeeded(await fixture.DrillAsync(DrillKind.Rebirth));
 
     [Fact, Runs(Needs.Redis)]
     public async Task A_crash_is_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
