@@ -6,7 +6,7 @@ public sealed class AnalyzerSettingsTests : IDisposable
 {
     private readonly DirectoryInfo _project = Directory.CreateTempSubdirectory("redisinfra-analyzers-");
 
-    [Fact, Runs(Tier.Ci)]
+    [Fact, Runs(Tier.Thorough)]
     public async Task A_build_with_analyzers_finds_what_the_plain_build_before_it_let_pass()
     {
         await File.WriteAllTextAsync(Path.Combine(_project.FullName, "Directory.Build.props"), $"""<Project><Import Project="{Repository.Path("Directory.Build.props")}" /></Project>""");

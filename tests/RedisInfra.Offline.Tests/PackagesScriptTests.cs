@@ -36,14 +36,14 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Equal((0, "", ""), await RunAsync());
     }
 
-    [Fact, Runs(Tier.Ci)]
+    [Fact, Runs(Tier.Thorough)]
     public async Task A_plain_build_does_not_choose_the_stand_ins()
     {
         Assert.Equal((3, "", ""), await RunAsync(arguments: "official"));
         Assert.False(File.Exists(PackagesProps));
     }
 
-    [Fact, Runs(Tier.Ci)]
+    [Fact, Runs(Tier.Thorough)]
     public async Task An_unreachable_feed_selects_no_package_set_and_prints_the_remedy()
     {
         UseFeed("https://127.0.0.1:1/index.json");
@@ -65,7 +65,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Equal((0, "packages: official\n", ""), await RunAsync());
     }
 
-    [Fact, Runs(Tier.Ci)]
+    [Fact, Runs(Tier.Thorough)]
     public async Task An_old_stand_in_on_the_feed_is_not_taken_for_the_official_package_or_cached()
     {
         await AddPulumiToFeedAsync(OldStandIn);
@@ -78,7 +78,7 @@ public sealed class PackagesScriptTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(Cache));
     }
 
-    [Fact, Runs(Tier.Ci)]
+    [Fact, Runs(Tier.Thorough)]
     public async Task An_old_stand_in_in_the_cache_is_reported_and_the_remedy_removes_nothing_else()
     {
         var (standIn, official) = (AddToCache("pulumi.random", OldStandIn), AddToCache("pulumi.tls", "A Pulumi package for TLS"));

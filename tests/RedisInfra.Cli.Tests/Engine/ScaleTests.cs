@@ -9,7 +9,7 @@ namespace RedisInfra.Cli.Tests.Engine;
 [Runs(Needs.Linux)]
 public sealed class ScaleTests
 {
-    [Fact, Runs(Tier.Ci)]
+    [Fact, Runs(Tier.Thorough)]
     public async Task Thousands_of_resources_are_planned_registered_and_found_unchanged()
     {
         using var rig = new EngineRig();

@@ -7,7 +7,7 @@ namespace RedisInfra.Offline.Tests.Behaviour;
 /// <summary>A program with thousands of dependent resources.</summary>
 public sealed class ScaleTests
 {
-    [Fact, Runs(Tier.Ci)]
+    [Fact, Runs(Tier.Thorough)]
     public async Task Ten_thousand_resources_that_depend_on_each_other_all_register()
     {
         var mocks = new RecordingMocks();
