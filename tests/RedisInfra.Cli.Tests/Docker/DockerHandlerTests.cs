@@ -46,7 +46,7 @@ public sealed class DockerHandlerTests : IDisposable
         }
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task A_limit_change_also_repairs_a_container_that_is_not_running()
     {
         await _rig.UpAsync();
@@ -59,7 +59,7 @@ public sealed class DockerHandlerTests : IDisposable
         }
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Docker)]
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
     public async Task A_stopped_container_is_recreated_if_its_network_was_removed()
     {
         await _rig.UpAsync();

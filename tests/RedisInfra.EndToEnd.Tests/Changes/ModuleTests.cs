@@ -41,10 +41,10 @@ public sealed class ModuleTests
         Assert.Equal("text", await project.RedisCli(primary, "cache", "NOTE.GET", "note"));
     }
 
-    [Theory, Runs(Tier.Ci, Needs.Redis, "gcc")]
+    [Theory, Runs(Tier.Thorough, Needs.Redis, "gcc")]
     [InlineData("aof")]
-    [ThoroughData("rdb")]
-    [ThoroughData("none")]
+    [InlineData("rdb")]
+    [InlineData("none")]
     public async Task A_module_may_change_its_path_but_is_removed_only_after_its_keys(string mode)
     {
         const string Node = "cache-node-0";

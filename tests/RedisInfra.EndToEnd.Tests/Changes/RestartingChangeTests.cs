@@ -30,10 +30,10 @@ public sealed class RestartingChangeTests
     }
 
     // A removed node does not get the new settings, so the remaining nodes could not replicate from it.
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
-    [ThoroughData("{ kind: replication, replicas: 2 }", "{ kind: replication, replicas: 1 }", "cache-node-", 2)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
+    [InlineData("{ kind: replication, replicas: 2 }", "{ kind: replication, replicas: 1 }", "cache-node-", 2)]
     [InlineData("{ kind: sentinel, replicas: 2, sentinels: 3 }", "{ kind: sentinel, replicas: 1, sentinels: 3 }", "cache-node-", 2)]
-    [ThoroughData("{ kind: cluster, shards: 3, replicasPerShard: 2 }", "{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 0)]
+    [InlineData("{ kind: cluster, shards: 3, replicasPerShard: 2 }", "{ kind: cluster, shards: 3, replicasPerShard: 1 }", "cache-shard-2-", 0)]
     public async Task One_update_changes_ports_and_auth_and_removes_a_node_whichever_is_primary(string before, string after, string nodePrefix, int primary)
     {
         await using var project = new TestProject(StackWith(before, port: 12100, auth: true));

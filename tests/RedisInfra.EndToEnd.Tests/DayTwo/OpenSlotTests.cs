@@ -3,7 +3,7 @@ namespace RedisInfra.EndToEnd.Tests;
 /// <summary>A cluster slot that an interrupted migration left open.</summary>
 public sealed class OpenSlotTests
 {
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Repair_reports_an_open_slot_and_up_closes_it()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: cluster, shards: 3, replicasPerShard: 0 }", ""));

@@ -77,9 +77,9 @@ public sealed class PartitionTests
         Assert.Contains("Permission denied", (string?)drill["detail"], StringComparison.Ordinal);
     }
 
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("verify")]
-    [ThoroughData("destroy")]
+    [InlineData("destroy")]
     public async Task The_next_run_removes_a_partition_that_a_killed_drill_left(string next)
     {
         await using var project = new TestProject(Sessions);
@@ -101,7 +101,7 @@ public sealed class PartitionTests
             Assert.Equal("PONG", await project.RedisCli("sessions-node-1", "sessions", "PING"));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_partition_ends_while_the_node_starts_processes()
     {
         await using var project = new TestProject("""

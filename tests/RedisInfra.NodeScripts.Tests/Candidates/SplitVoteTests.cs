@@ -32,7 +32,7 @@ public sealed class SplitVoteTests
         await Eventually.Equal(true, () => voters.TrueForAll(s => s.Ask("SENTINEL", "MASTER", "mymaster")!.Contains("failover-timeout\n600000", StringComparison.Ordinal)));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task An_election_that_found_no_eligible_replica_does_not_delay_the_next_failover()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();

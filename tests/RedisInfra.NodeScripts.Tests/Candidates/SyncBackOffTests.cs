@@ -6,9 +6,9 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A replica whose full syncs keep failing spares its primary.</summary>
 public sealed class SyncBackOffTests
 {
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true)]
-    [ThoroughData(false)]
+    [InlineData(false)]
     public async Task A_replica_that_cannot_store_a_snapshot_pauses_between_attempts_and_recovers(bool auth)
     {
         using var lab = await Lab.Sentinel(nodes: 2, auth: auth).WithPersistence("none").Up();

@@ -8,11 +8,11 @@ public sealed partial class ClusterIdentityTests
 {
     private const int Keys = 600;
 
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
-    [ThoroughData(Flaw.Empty)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
+    [InlineData(Flaw.Empty)]
     [InlineData(Flaw.Cut)]
-    [ThoroughData(Flaw.Foreign)]
-    [ThoroughData(Flaw.Missing)]
+    [InlineData(Flaw.Foreign)]
+    [InlineData(Flaw.Missing)]
     public async Task A_node_with_an_unusable_nodes_conf_rejoins_without_losing_keys(Flaw flaw)
     {
         using var lab = await Lab.Cluster().Up();

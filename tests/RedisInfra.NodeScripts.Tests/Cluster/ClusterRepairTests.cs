@@ -42,7 +42,7 @@ public sealed class ClusterRepairTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_removed_node_that_is_down_and_owns_slots_is_reported()
     {
         using var lab = await Lab.Cluster(shards: 4).Up();

@@ -15,7 +15,7 @@ public sealed class ReshardingTests
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("source", "failover")]
-    [InlineData("target", "failover")]
+    [ThoroughData("target", "failover")]
     [ThoroughData("both", "failover")]
     [ThoroughData("both", "restart")]
     [ThoroughData("neither", "restart")]
@@ -116,7 +116,7 @@ public sealed class ReshardingTests
         Assert.Equal(Keys, lab.Count());
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_key_moves_although_it_exceeds_the_limit_on_client_buffers()
     {
         using var lab = await Lab.Cluster().Up();

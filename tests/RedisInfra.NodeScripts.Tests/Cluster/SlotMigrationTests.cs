@@ -85,7 +85,7 @@ public sealed class SlotMigrationTests
         Assert.DoesNotContain("resharding:", beforeAndAfter[1], StringComparison.Ordinal);
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Redis, "gcc")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "gcc")]
     public async Task No_slot_moves_while_a_compaction_rule_or_an_index_would_stay_behind()
     {
         using var lab = Lab.Cluster().WithLongNodeTimeout();

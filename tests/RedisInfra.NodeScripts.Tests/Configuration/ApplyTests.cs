@@ -69,7 +69,7 @@ public sealed class ApplyTests
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("redis.conf")]
-    [InlineData("sentinel.conf")]
+    [ThoroughData("sentinel.conf")]
     public async Task Enabling_auth_again_on_a_node_that_started_without_it_needs_a_restart(string conf)
     {
         using var lab = await Lab.Sentinel().Up();

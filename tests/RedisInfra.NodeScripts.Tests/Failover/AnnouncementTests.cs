@@ -5,7 +5,7 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>A switchover announces its new primary to the sentinels even if requests time out for a while.</summary>
 public sealed class AnnouncementTests
 {
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_announcement_arrives_although_the_host_slows_down_after_the_exchange()
     {
         using var lab = await Lab.Sentinel(nodes: 2).Up();

@@ -92,11 +92,11 @@ public sealed class DissentingSentinelTests
         return Eventually.Equal(true, () => sentinel.Ask("SENTINEL", "MASTER", "mymaster")?.Contains("s_down,master,disconnected", StringComparison.Ordinal));
     });
 
-    [Fact, Runs(Tier.Ci, Needs.Redis, "cc")]
+    [Fact, Runs(Tier.Thorough, Needs.Redis, "cc")]
     public Task Sentinels_stalled_by_a_clock_jump_are_reported_and_repaired() => FormsWithClocksSetBack(async lab =>
         Assert.Contains("[clock-set-back]", (await lab.Formed()).Output, StringComparison.Ordinal));
 
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData("sleep 2; cat \"$SECRETS_DIR/replication\"", "repaired")]
     [InlineData(":", "postponed")]
     public async Task A_repaired_sentinel_keeps_its_password_if_the_primary_is_slow_or_silent(string reply, string outcome)

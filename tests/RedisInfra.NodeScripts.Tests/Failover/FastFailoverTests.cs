@@ -10,7 +10,7 @@ public sealed class FastFailoverTests
     [Theory, Runs(Tier.Ci, Needs.Redis, "busybox")]
     [InlineData("sentinel", "sh")]
     [InlineData("cluster", "sh")]
-    [InlineData("sentinel", "busybox ash")]
+    [ThoroughData("sentinel", "busybox ash")]
     [ThoroughData("sentinel", "bash --posix")]
     public async Task A_killed_primary_is_replaced_at_once_and_so_is_the_next(string failover, string shell)
     {
@@ -64,7 +64,7 @@ public sealed class FastFailoverTests
         Assert.DoesNotContain(lab.Sentinels, sentinel => sentinel.HasLogged("+try-failover"));
     }
 
-    [Theory, Runs(Tier.Ci, Needs.Redis)]
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task After_an_unfinished_election_a_replica_stands_only_if_no_sentinel_is_silent(bool isLeaderSilent)
@@ -99,8 +99,8 @@ public sealed class FastFailoverTests
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("turned off")]
-    [InlineData("paused")]
-    [InlineData("announced")]
+    [ThoroughData("paused")]
+    [ThoroughData("announced")]
     public async Task In_other_cases_the_sentinels_replace_the_primary_after_the_detection_time(string how)
     {
         using var lab = await Watched(Lab.Sentinel(nodes: 2));

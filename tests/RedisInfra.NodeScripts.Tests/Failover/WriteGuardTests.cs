@@ -8,7 +8,7 @@ public sealed class WriteGuardTests
 {
     [Theory, Runs(Tier.Ci, Needs.Redis, "busybox")]
     [InlineData("sh")]
-    [InlineData("busybox ash")]
+    [ThoroughData("busybox ash")]
     public async Task A_promoted_node_accepts_writes_at_once_and_requires_a_replica_after_the_first_connects(string shell)
     {
         using var lab = await Lab.Manual(shell: shell).Up();

@@ -26,7 +26,7 @@ public sealed class FormatTests
 
     [Theory, Runs(Needs.Redis)]
     [InlineData("manual")]
-    [InlineData("cluster")]
+    [ThoroughData("cluster")]
     public async Task A_replica_with_data_from_a_newer_version_resyncs_from_its_primary(string failover)
     {
         using var lab = await Lab.Of(failover).Up();

@@ -18,7 +18,7 @@ public sealed class ForgetRemovedNodeTests
         Assert.Equal((0, ""), await lab.Formed());
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_reconcile_forgets_removed_nodes_that_were_killed_before_they_left()
     {
         using var lab = await Lab.Sentinel(nodes: 4, sentinels: 5).Up();

@@ -22,8 +22,8 @@ public sealed class ManagedServiceTests : IDisposable
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData(ServiceKind.Cache, ServiceKind.Managed)]
     [InlineData(ServiceKind.ClusteredCache, ServiceKind.ClusteredManaged)]
-    [InlineData(ServiceKind.Managed, ServiceKind.Cache)]
-    [InlineData(ServiceKind.ClusteredManaged, ServiceKind.ClusteredCache)]
+    [ThoroughData(ServiceKind.Managed, ServiceKind.Cache)]
+    [ThoroughData(ServiceKind.ClusteredManaged, ServiceKind.ClusteredCache)]
     public async Task Keys_move_from_one_service_to_another_by_import_and_by_backup(ServiceKind from, ServiceKind to)
     {
         var starting = LocalService.StartAsync(to);

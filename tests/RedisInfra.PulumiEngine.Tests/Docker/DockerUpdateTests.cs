@@ -78,7 +78,7 @@ public sealed class DockerUpdateTests
         Assert.Empty(cache.Leftovers());
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Destroy_leaves_nothing_after_an_interrupted_create()
     {
         await using var cache = await DockerCache.Init(DockerCache.StackFile("{ kind: replication, replicas: 1 }"));

@@ -11,7 +11,7 @@ namespace RedisInfra.Verification.Tests;
 public sealed class FailoverTests
 {
     [Theory, Runs(Tier.Ci, Needs.Redis)]
-    [InlineData(1)]
+    [ThoroughData(1)]
     [InlineData(2)]
     public Task Writers_and_subscribers_leave_a_hung_Sentinel_primary_for_good(int replicas) =>
         FreezePrimaryAsync(new SentinelTopology { Replicas = replicas });
