@@ -17,6 +17,8 @@ run_tests() {
 }
 
 CONTAINER_PROJECTS='Kubernetes Docker'
+# Only root can raise a priority. For others, nice warns and goes on.
+PRIORITY='nice -n -5'
 
 # Prints the other projects. Those that use one slot for long come first. Those that fill any free slot come last.
 projects() {
@@ -93,10 +95,10 @@ test_together() {
 }
 
 # Idle containers cost CPU time for as long as they exist, and starved ones fail over. So these projects take turns,
-# and get the CPU before other jobs. Only root can raise a priority; for others, nice warns and goes on.
+# and get the CPU before other jobs.
 test_containers() {
   for project in $CONTAINER_PROJECTS; do
-    run_tests "$project" "$project" 'nice -n -5' "$@"
+    run_tests "$project" "$project" "$PRIORITY" "$@"
   done
 }
 
@@ -136,9 +138,10 @@ test_alone() {
     wait
     set -- --filter 'FullyQualifiedName!~Tests.SafetyTests'
   fi
-  for project in $CONTAINER_PROJECTS $(projects); do
+  # The journey comes last, so that the other Kubernetes tests find its cluster running.
+  for project in $(projects) Docker Kubernetes; do
     grep -rqs --include='*.cs' Needs.QuietMachine "tests/RedisInfra.$project.Tests" || continue
-    tests "$project-alone" "$project" '' "$@"
+    tests "$project-alone" "$project" "$PRIORITY" "$@"
     wait
   done
 }

@@ -27,6 +27,6 @@ internal static class Needs
     /// </summary>
     public const string Isolation = "Linux namespaces";
 
-    /// <summary>The test runs after the others and alone, so it adds its full duration to the run.</summary>
+    /// <summary>The test runs alone, so it adds its full duration to the run.</summary>
     public const string QuietMachine = "a quiet machine";
 }

@@ -8,7 +8,7 @@ internal sealed class AssemblyRunner(
     ITestAssembly assembly, IEnumerable<IXunitTestCase> cases, IMessageSink diagnostics, IMessageSink execution, ITestFrameworkExecutionOptions options)
     : XunitTestAssemblyRunner(assembly, cases, diagnostics, execution, options)
 {
-    /// <summary>Set by ./test, which runs the tests that need a quiet machine after those of all projects.</summary>
+    /// <summary>Set by ./test, which runs the tests that need a quiet machine apart from those of all projects.</summary>
     private static readonly string? s_group = Environment.GetEnvironmentVariable("REDISINFRA_TEST_GROUP");
 
     protected override async Task<RunSummary> RunTestCollectionsAsync(IMessageBus messageBus, CancellationTokenSource cancellationTokenSource)
