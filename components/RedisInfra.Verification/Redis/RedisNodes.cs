@@ -30,6 +30,10 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     public Task<string[][]> TableAsync(RunningNode node, Login login, params string[] command) =>
         AskAsync(node, login, command, r => ((RedisResult[]?)r ?? []).Select(Texts).ToArray());
 
+    /// <summary>Runs a command as operator, for a reply that is nested or binary.</summary>
+    public Task<RedisResult> ReplyAsync(RunningNode node, params string[] command) =>
+        AskAsync(node, Login.Operator, command, reply => reply);
+
     public async Task<string> SendUnauthenticatedAsync(RunningNode node, string line)
     {
         var nodeTimeout = TimeoutFor(node);

@@ -1,0 +1,5 @@
+namespace RedisInfra.Operations;
+
+/// <summary>A restart of a node, or a change of its role.</summary>
+/// <param name="Evidence">The log line or the platform's report from which the cause is known, without secrets.</param>
+internal sealed record NodeEvent(DateTimeOffset At, string Node, NodeEventKind Kind, EventCause Cause, string Evidence);

@@ -1,0 +1,8 @@
+namespace RedisInfra.Operations;
+
+internal enum NodeEventKind
+{
+    Restarted,
+    Promoted,
+    Demoted,
+}

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Operations;
+
+/// <summary>What a deployment's keys take. Totals are estimates for all keys, unless <see cref="Source"/> is a backup.</summary>
+internal sealed record KeyProfile
+{
+    /// <summary>The backup that was read; null if the live keys were sampled.</summary>
+    public string? Source { get; init; }
+
+    public long Keys { get; init; }
+
+    /// <summary>The number of keys that were measured.</summary>
+    public long Measured { get; init; }
+
+    public long Bytes { get; init; }
+
+    public long KeysWithoutTtl { get; init; }
+
+    public long BytesWithoutTtl { get; init; }
+
+    /// <summary>The largest keys that were found, largest first.</summary>
+    public ImmutableArray<KeySize> Largest { get; init; } = [];
+
+    /// <summary>The prefixes that take the most bytes, largest first.</summary>
+    public ImmutableArray<PrefixUsage> Prefixes { get; init; } = [];
+
+    /// <summary>What could not be measured and why, one sentence each.</summary>
+    public ImmutableArray<string> Limits { get; init; } = [];
+}
