@@ -162,9 +162,13 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     internal async Task<KeyCensus> CountServiceAsync(RunningDeployment deployment, CancellationToken cancellation)
     {
         using var lease = _shared.Use(deployment);
-        var primaries = await ServicePrimaries.FindAsync(CreateContext(deployment, lease.Nodes));
+        var primaries = await FindPrimariesAsync(deployment, lease.Nodes);
         return await KeyCensus.TakeAsync(primaries, lease.Nodes, s_settleTimeout, time, cancellation);
     }
+
+    /// <inheritdoc cref="ServicePrimaries.FindAsync"/>
+    internal Task<RunningDeployment> FindPrimariesAsync(RunningDeployment service, RedisNodes nodes) =>
+        ServicePrimaries.FindAsync(CreateContext(service, nodes));
 
     internal DrillBudget BudgetOf(RunningDeployment deployment, DrillKind kind) =>
         ConfiguredBudgetOf(deployment, kind).OrDefault(deployment, kind);

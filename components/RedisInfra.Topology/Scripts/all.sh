@@ -72,6 +72,7 @@
 . "$SCRIPTS/monitor-replica.sh"
 . "$SCRIPTS/sync-backoff.sh"
 . "$SCRIPTS/dead-links.sh"
+. "$SCRIPTS/monitor-clients.sh"
 . "$SCRIPTS/monitor-disk.sh"
 . "$SCRIPTS/monitor-sentinel.sh"
 . "$SCRIPTS/monitor-pod.sh"

@@ -15,11 +15,13 @@ internal sealed record NodeReading(RunningNode Node, InfoReply? Info, RedisNodeE
     /// <summary>Queries all nodes at the same time.</summary>
     public static Task<NodeReading[]> OfAllAsync(VerificationContext context) => OfAsync(context.Nodes, context.Deployment.Nodes);
 
-    public static Task<NodeReading[]> OfAsync(IRedisNodes connections, IEnumerable<RunningNode> nodes) => Task.WhenAll(nodes.Select(async node =>
+    /// <param name="sections">The sections to ask for instead of the default ones.</param>
+    public static Task<NodeReading[]> OfAsync(
+        IRedisNodes connections, IEnumerable<RunningNode> nodes, params string[] sections) => Task.WhenAll(nodes.Select(async node =>
     {
         try
         {
-            return new NodeReading(node, InfoReply.Parse(await connections.TextAsync(node, Login.Operator, "INFO")), Failure: null);
+            return new NodeReading(node, InfoReply.Parse(await connections.TextAsync(node, Login.Operator, ["INFO", .. sections])), Failure: null);
         }
         catch (RedisNodeException e)
         {

@@ -44,10 +44,8 @@ internal sealed class ReportOptions
             [(_html, HtmlReport.Write), (_markdown, MarkdownReport.Write), (_junit, JUnitReport.Write)];
         foreach (var (option, render) in formats)
         {
-            if (parsed.GetValue(option) is "-")
-                throw CommandException.Usage("needs-file", $"{option.Name} -: pass a file name. Only JSON can be written to standard output");
-            if (parsed.GetValue(option) is { } file)
-                files.Add(new(option.Name, Path.GetFullPath(file, services.WorkingDirectory), render));
+            if (ReportFile<VerificationReport>.Open(option, parsed, services, render) is { } file)
+                files.Add(file);
         }
 
         foreach (var file in files)

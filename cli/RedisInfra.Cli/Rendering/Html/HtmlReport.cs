@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Xml.Linq;
-using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Rendering.Html;
@@ -8,21 +7,11 @@ namespace RedisInfra.Cli.Rendering.Html;
 /// <summary>Renders a verification report as one self-contained HTML page.</summary>
 internal static class HtmlReport
 {
-    private static readonly string s_style = ReadStyle();
-
     public static string Write(VerificationReport report)
     {
-        var head = Element.Of("head", "",
-            Meta("charset", "utf-8"),
-            Meta("name", "viewport", "width=device-width, initial-scale=1"),
-            Meta("name", "color-scheme", "light dark"),
-            Meta("http-equiv", "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'"),
-            Element.Of("title", "", $"{DisplayText.TitleOf(report)}: {Verdict(report.Passed)}"),
-            Element.Of("style", "", s_style));
+        var title = $"{DisplayText.TitleOf(report)}: {Verdict(report.Passed)}";
         var sections = report.Deployments.Select((d, index) => DeploymentSection.Of(d.Key, d.Value, index));
-        var body = Element.Of("body", "", Element.Of("main", "", Header(report), sections, Footer(report)));
-        var page = Element.Of("html", "", Element.Attribute("lang", "en"), head, body);
-        return $"<!DOCTYPE html>{Environment.NewLine}{page.ToString(SaveOptions.DisableFormatting)}{Environment.NewLine}";
+        return HtmlPage.Write(title, report.At, report.Version, Header(report), sections);
     }
 
     private static string Verdict(bool passed) => passed ? "passed" : "failed";
@@ -63,16 +52,4 @@ internal static class HtmlReport
         var passed = all.Count(s => s == VerificationStatus.Passed);
         return string.Create(CultureInfo.InvariantCulture, $"{passed} of {DisplayText.Count(applicable, thing)} passed");
     }
-
-    private static XElement Footer(VerificationReport report)
-    {
-        var at = report.At is { } time ? time.UtcDateTime.ToString("d MMMM yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture) : null;
-        var version = report.Version is null ? "redisinfra" : $"redisinfra {report.Version}";
-        return Element.Of("footer", "", string.Join(" · ", new[] { at, version }.OfType<string>()));
-    }
-
-    private static XElement Meta(string kind, string name, string? content = null) => new(
-        "meta", Element.Attribute(kind, name), content is null ? null : Element.Attribute("content", content));
-
-    private static string ReadStyle() => EmbeddedText.Read(typeof(HtmlReport).Assembly, "report.css");
 }

@@ -4,13 +4,13 @@
 # monitor_server PID: runs the loop until that process exits. Descriptor 7 leads to the loop's own connection.
 monitor_server() {
   if [ "$NODE_KIND" = sentinel ]; then set -- "$1" INFO sentinel; else set -- "$1" INFO clients persistence replication cluster; fi
-  sample_server "$@" | watched_fields | watch_samples 7>&1 >/dev/null | hold_connection || :
+  sample_server "$@" | watched_fields | watch_samples 7>&1 >/dev/null | hold_connection | log_client_lists || :
 }
 
 # hold_connection: sends the commands on standard input to the server, over a connection that clients cannot use up. After a "quit", the next line opens a
 # new one with the current password and certificate.
 hold_connection() {
-  while read -r _; do read_operator || :; client '' -h "$LOOPBACK" -p "$PORT" || :; done >/dev/null 2>&1
+  while read -r _; do read_operator || :; client '' -h "$LOOPBACK" -p "$PORT" || :; done 2>/dev/null
 }
 
 # tell_server COMMAND...: in the loop, sends a command over that connection without waiting for the reply.
@@ -47,7 +47,7 @@ on_sample() {
   read_failover 2>/dev/null <"$CONF_DIR/node.env"
   [ "$FAILOVER" != manual ] || persist_promotion
   expire_promotion
-  [ "$INFO_CONNECTIONS" -lt "$INFO_MAXCLIENTS" ] || raise_maxclients
+  [ "$INFO_CONNECTIONS" -lt "$INFO_MAXCLIENTS" ] || on_full_server
   watch_primary "$INFO_ROLE" "$INFO_LINK" "$INFO_HOST:$INFO_PORT" "$INFO_REPLID"
   watch_replica_links
   watch_own_link
@@ -81,15 +81,6 @@ report_alive() {
     1) tell_server CLIENT SETNAME "redisinfra-monitor:$MONITOR_REVISION:$1" ;;
     2) [ "$1" != armed ] || tell_server CLIENT GETREDIR ;;
   esac
-}
-
-# raise_maxclients: applies a higher planned limit, because a full server accepts no connection on which an update could.
-raise_maxclients() {
-  local planned
-  planned=$(sed -n 's/^maxclients //p' "${LATEST_CONF:-$CONF_DIR/redis.conf}")
-  [ "${planned:-0}" -gt "$INFO_MAXCLIENTS" ] || return 0
-  log "the server is full; raising maxclients from $INFO_MAXCLIENTS to the planned $planned [maxclients-raised]"
-  tell_server CONFIG SET maxclients "$planned"
 }
 
 # read_failover: reads node.env from standard input, and sets FAILOVER. Replicas and sentinels can be added and removed while a server runs. Other variables,

@@ -16,6 +16,10 @@ internal sealed class InfoReply
     public long? Number(string field) =>
         long.TryParse(this[field], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;
 
+    /// <summary>The field's number, which may have a fraction; null where there is none.</summary>
+    public double? Real(string field) =>
+        double.TryParse(this[field], CultureInfo.InvariantCulture, out var number) ? number : null;
+
     /// <summary>Parses a field's value that is itself a list of fields, such as <c>keys=10,expires=4</c>.</summary>
     public static InfoReply ParseNested(string value) => Parse(value.Replace(',', '\n').Replace('=', ':'));
 

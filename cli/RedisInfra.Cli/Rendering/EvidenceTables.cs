@@ -1,0 +1,99 @@
+using System.Globalization;
+using static RedisInfra.Operations.Figures;
+
+namespace RedisInfra.Cli.Rendering;
+
+/// <summary>Chooses the tables and columns in which a deployment's evidence is shown.</summary>
+internal sealed class EvidenceTables(DeploymentEvidence evidence, int maxRows)
+{
+    /// <summary>Returns the tables that have rows.</summary>
+    public IEnumerable<EvidenceTable> All()
+    {
+        EvidenceTable?[] tables = [Nodes(), Events(), SlowCommands(), Stalls(), Clients(), HotKeys(), LargestKeys(), Prefixes()];
+        return tables.OfType<EvidenceTable>().Where(table => !table.Rows.IsEmpty);
+    }
+
+    /// <summary>Lists what could not be read.</summary>
+    public IEnumerable<string> Limits() => evidence.Limits.Concat(evidence.Keys?.Limits ?? []);
+
+    private static string Short(DateTimeOffset at) => at.UtcDateTime.ToString("MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
+
+    private static string? Share(double? share) => share is { } known ? Percent(known) : null;
+
+    private static string? IfAny(double? value) => value >= 1 ? Number(value.Value) : null;
+
+    private static string? BytesIfAny(long? bytes) => bytes >= 1 << 20 ? Bytes(bytes.Value) : null;
+
+    private EvidenceTable Nodes() => EvidenceTable.Of(
+        "Data nodes", evidence.Nodes, int.MaxValue,
+        new("Node", node => node.Name),
+        new("Role", node => node.IsPrimary ? "primary" : "replica"),
+        new("Keys", node => Number(node.Keys), IsNumber: true),
+        new("Data", node => Bytes(node.DataBytes), IsNumber: true),
+        new("Full", node => node.MaxMemory is null ? null : Percent(node.MemoryShare), IsNumber: true),
+        new("Fragmented", node => BytesIfAny(node.FragmentedBytes), IsNumber: true),
+        new("Clients", node => Number(node.Connections), IsNumber: true),
+        new("Ops/s", node => Number(node.CommandsPerSecond), IsNumber: true),
+        new("Evicted/s", node => IfAny(node.EvictionsPerSecond), IsNumber: true),
+        new("Busy", node => Share(node.BusyShare), IsNumber: true));
+
+    private EvidenceTable Events() => EvidenceTable.Of<NodeEvent>(
+        "Role changes and restarts", [.. evidence.Events.Reverse()], maxRows,
+        new("Time (UTC)", happened => Short(happened.At)),
+        new("Node", happened => happened.Node),
+        new("Event", happened => $"{EventText.Of(happened.Kind)}, because {EventText.Because(happened.Cause)}"));
+
+    private EvidenceTable SlowCommands() => EvidenceTable.Of(
+        "Slowest commands", evidence.SlowCommands, maxRows,
+        new("Time (UTC)", command => Short(command.At)),
+        new("Node", command => command.Node),
+        new("Took", command => Milliseconds(command.Milliseconds), IsNumber: true),
+        new("Command", command => command.Description),
+        new("Client", command => command.Client));
+
+    private EvidenceTable Stalls() => EvidenceTable.Of(
+        "Latency events", evidence.LatencyEvents, maxRows,
+        new("Time (UTC)", stall => Short(stall.At)),
+        new("Node", stall => stall.Node),
+        new("Took", stall => Milliseconds(stall.Milliseconds), IsNumber: true),
+        new("Event", stall => stall.Kind));
+
+    private EvidenceTable Clients() => EvidenceTable.Of(
+        "Clients", evidence.Clients, maxRows,
+        new("Node", group => group.Node),
+        new("Name", group => group.Name),
+        new("User", group => group.User),
+        new("Address", group => group.Address),
+        new("Connections", group => Number(group.Connections), IsNumber: true),
+        new("Idle", group => IfAny(group.Idle), IsNumber: true),
+        new("Buffers", group => BytesIfAny(group.BufferBytes), IsNumber: true));
+
+    private EvidenceTable HotKeys() => EvidenceTable.Of(
+        "Hot keys", evidence.HotKeys, maxRows,
+        new("Key", key => key.Key),
+        new("Node", key => key.Node),
+        new("Of CPU time", key => Share(key.CpuShare), IsNumber: true),
+        new("Of traffic", key => Share(key.NetworkShare), IsNumber: true));
+
+    private EvidenceTable? LargestKeys() => evidence.Keys is not { } keys ? null : EvidenceTable.Of(
+        "Largest keys", keys.Largest, maxRows,
+        new("Key", key => key.Key),
+        new("Type", key => key.Type),
+        new("Database", key => IfAny(key.Database), IsNumber: true),
+        new("Size", key => Bytes(key.Bytes), IsNumber: true),
+        new("Elements", key => IfAny(key.Elements), IsNumber: true)) with { Note = MethodOf(keys) };
+
+    private EvidenceTable? Prefixes() => evidence.Keys is not { } keys ? null : EvidenceTable.Of(
+        "Memory by prefix", keys.Prefixes, maxRows,
+        new("Prefix", prefix => prefix.Prefix),
+        new("Keys", prefix => Number(prefix.Keys), IsNumber: true),
+        new("Size", prefix => Bytes(prefix.Bytes), IsNumber: true),
+        new("Without a TTL", prefix => ShareOf(prefix.KeysWithoutTtl, prefix.Keys), IsNumber: true))
+        with { Note = $"{ShareOf(keys.KeysWithoutTtl, keys.Keys)} of all keys have no TTL" };
+
+    private static string ShareOf(long part, long whole) => Percent(whole == 0 ? 0 : (double)part / whole);
+
+    private static string MethodOf(KeyProfile keys) => keys.Source is { } backup
+        ? $"sizes as stored in {backup}"
+        : $"{Number(keys.Measured)} of {Number(keys.Keys)} keys measured";
+}

@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Operations;
+
+/// <summary>A data node's memory now, and its work during the observation. Shares are from 0 to 1.</summary>
+internal sealed record NodeActivity
+{
+    public required string Name { get; init; }
+
+    public bool IsPrimary { get; init; }
+
+    public long Keys { get; init; }
+
+    /// <summary>The bytes that the data takes, without the process and its buffers.</summary>
+    public long DataBytes { get; init; }
+
+    /// <summary>The bytes that count towards <see cref="MaxMemory"/>.</summary>
+    public long Memory { get; init; }
+
+    public long? MaxMemory { get; init; }
+
+    public string Policy { get; init; } = "";
+
+    /// <summary>The bytes that the allocator holds but cannot use; null if the server does not report them.</summary>
+    public long? FragmentedBytes { get; init; }
+
+    public long Connections { get; init; }
+
+    public long? MaxConnections { get; init; }
+
+    public double CommandsPerSecond { get; init; }
+
+    public double ConnectionsPerSecond { get; init; }
+
+    public double EvictionsPerSecond { get; init; }
+
+    /// <summary>The share of the time in which the main thread ran; null if the server does not report it.</summary>
+    public double? BusyShare { get; init; }
+
+    /// <summary>Each command's share of the time that all commands took.</summary>
+    public ImmutableSortedDictionary<string, double> CommandShares { get; init; } =
+        ImmutableSortedDictionary<string, double>.Empty;
+
+    /// <summary>The number of error replies, by their first word.</summary>
+    public ImmutableSortedDictionary<string, long> Errors { get; init; } =
+        ImmutableSortedDictionary<string, long>.Empty;
+
+    internal double MemoryShare => MaxMemory is { } limit ? (double)Memory / limit : 0;
+}

@@ -1,0 +1,21 @@
+namespace RedisInfra.Operations;
+
+/// <summary>A node's connections that have the same name, user and address.</summary>
+/// <param name="Name">Empty for connections without a name. A final number is replaced by <c>*</c>.</param>
+/// <param name="Address">The client's address, without its port.</param>
+internal sealed record ClientGroup(string Node, string Name, string User, string Address, long Connections)
+{
+    /// <summary>Whether the group is from the log of a node at <c>maxclients</c>, which has only the count.</summary>
+    public bool IsFromLog { get; init; }
+
+    /// <summary>The number of connections that have sent nothing for a minute, without waiting for a message.</summary>
+    public long? Idle { get; init; }
+
+    /// <summary>The bytes of requests that the server has not run yet, and of replies that are not read yet.</summary>
+    public long? BufferBytes { get; init; }
+
+    /// <summary>The most frequent last command.</summary>
+    public string? Command { get; init; }
+
+    internal string Description => $"{(Name.Length > 0 ? Name : "a client without a name")} (user {User}, at {Address})";
+}

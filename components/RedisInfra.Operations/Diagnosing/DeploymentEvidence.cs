@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>What <c>diagnose</c> has read of one deployment. The findings are a pure function of it.</summary>
+internal sealed record DeploymentEvidence
+{
+    public required DeploymentStatus Status { get; init; }
+
+    /// <summary>The data nodes that answered.</summary>
+    public ImmutableArray<NodeActivity> Nodes { get; init; } = [];
+
+    public ImmutableArray<NodeEvent> Events { get; init; } = [];
+
+    public ImmutableArray<SlowCommand> SlowCommands { get; init; } = [];
+
+    public ImmutableArray<LatencyEvent> LatencyEvents { get; init; } = [];
+
+    public ImmutableArray<ClientGroup> Clients { get; init; } = [];
+
+    public ImmutableArray<Denial> Denials { get; init; } = [];
+
+    public ImmutableArray<HotKey> HotKeys { get; init; } = [];
+
+    /// <summary>Null if no key could be measured.</summary>
+    public KeyProfile? Keys { get; init; }
+
+    /// <summary>What could not be read and why, one sentence each.</summary>
+    public ImmutableArray<string> Limits { get; init; } = [];
+}

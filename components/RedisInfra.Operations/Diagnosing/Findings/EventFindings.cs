@@ -1,0 +1,49 @@
+using static RedisInfra.Operations.Figures;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Finds the failovers and restarts of the last day that were not planned.</summary>
+internal static class EventFindings
+{
+    private const int MaxEvidence = 4;
+
+    private static readonly TimeSpan s_recent = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_justNow = TimeSpan.FromMinutes(15);
+
+    public static IEnumerable<Finding> Find(FindingContext context) =>
+        from happened in context.Evidence.Events
+        where context.Now - happened.At <= s_recent && !EventText.IsPlanned(happened.Cause)
+        group happened by happened.Cause into same
+        orderby same.Key is EventCause.Unknown, same.Max(happened => happened.At) descending
+        select Describe(context, [.. same]);
+
+    /// <param name="events">The events of one cause, oldest first.</param>
+    private static Finding Describe(FindingContext context, List<NodeEvent> events)
+    {
+        var promotion = events.FindLast(happened => happened.Kind is NodeEventKind.Promoted);
+        var main = promotion ?? events[^1];
+        var isFresh = context.Now - events[^1].At <= s_justNow;
+        var cause = main.Cause is EventCause.SlowCommand ? main.Evidence : EventText.Because(main.Cause);
+        var summary = $"{main.Node} {EventText.Of(main.Kind)} at {Time(main.At)}, because {cause}";
+        return new(isFresh ? Severity.Critical : Severity.Past, promotion is null ? "node-restarted" : "failed-over", summary)
+        {
+            Evidence = [.. events.TakeLast(MaxEvidence).Select(EvidenceOf)],
+            Advice = AdviceFor(main.Cause),
+            Next = context.Logs,
+        };
+    }
+
+    private static string EvidenceOf(NodeEvent happened)
+    {
+        var line = $"{Time(happened.At)}: {happened.Node} {EventText.Of(happened.Kind)}";
+        return happened.Cause is EventCause.SlowCommand ? line : $"{line}: {happened.Evidence}";
+    }
+
+    private static string? AdviceFor(EventCause cause) => cause switch
+    {
+        EventCause.SlowCommand => "A node that runs one command for too long counts as dead. Do that work in small steps",
+        EventCause.OomKill => "Raise memory.limit, or lower memory.maxmemory to leave more room for forks and buffers",
+        EventCause.Unresponsive => "Check the CPU, disk and network of the previous primary's host",
+        _ => null,
+    };
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using RedisInfra.Topology;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Reads a node's latency monitor.</summary>
+internal static class LatencyReader
+{
+    /// <exception cref="RedisNodeException">The node does not answer, or refuses the command.</exception>
+    public static async Task<ImmutableArray<LatencyEvent>> ReadAsync(IRedisNodes nodes, RunningNode node)
+    {
+        var latest = await nodes.TableAsync(node, Login.Operator, "LATENCY", "LATEST");
+        var kinds = latest.Select(row => row[0]).Where(kind => !IsCommand(kind));
+        var histories = await Task.WhenAll(kinds.Select(kind => ReadHistoryAsync(nodes, node, kind)));
+        return [.. histories.SelectMany(events => events)];
+    }
+
+    // The slow log has these with their names, and without our own.
+    private static bool IsCommand(string kind) => kind is "command" or "fast-command" or "command-unblocking";
+
+    private static async Task<IEnumerable<LatencyEvent>> ReadHistoryAsync(IRedisNodes nodes, RunningNode node, string kind)
+    {
+        var history = await nodes.TableAsync(node, Login.Operator, "LATENCY", "HISTORY", kind);
+        return
+            from sample in history
+            let at = DateTimeOffset.FromUnixTimeSeconds(long.Parse(sample[0], CultureInfo.InvariantCulture))
+            select new LatencyEvent(at, node.Name, kind, long.Parse(sample[1], CultureInfo.InvariantCulture));
+    }
+}
