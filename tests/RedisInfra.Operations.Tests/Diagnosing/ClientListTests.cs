@@ -1,0 +1,24 @@
+namespace RedisInfra.Operations.Tests;
+
+public sealed class ClientListTests
+{
+    [Fact]
+    public void Numbered_connections_of_one_client_are_one_group()
+    {
+        string[] lines =
+        [
+            Line("pool-1", "default", "N", idle: 90),
+            Line("pool-2", "default", "N", idle: 1),
+            Line("pool-3", "default", "P", idle: 90),
+            Line("", "replication", "S", idle: 0),
+            Line("redisinfra-monitor:3:armed", "operator", "N", idle: 0),
+        ];
+
+        var group = Assert.Single(ClientList.Parse("node-0", string.Join('\n', lines)));
+
+        Assert.Equal(new("node-0", "pool-*", "default", "[fd00::7]", 3) { Idle = 1, BufferBytes = 30, Command = "GET" }, group);
+    }
+
+    private static string Line(string name, string user, string flags, int idle) =>
+        $"id=7 addr=[fd00::7]:51234 laddr=[fd00::1]:6379 name={name} idle={idle} flags={flags} qbuf=0 omem=10 cmd=get user={user}";
+}

@@ -1,0 +1,174 @@
+using System.Collections.Immutable;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations.Tests;
+
+public sealed class FindingRulesTests
+{
+    private const long Mi = 1 << 20;
+
+    private static readonly DateTimeOffset s_now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
+
+    private static readonly NodeActivity s_node = new()
+    {
+        Name = "node-0",
+        IsPrimary = true,
+        DataBytes = 500 * Mi,
+        Memory = 500 * Mi,
+        MaxMemory = 1000 * Mi,
+        Policy = "noeviction",
+        FragmentedBytes = 40 * Mi,
+        Connections = 900,
+        MaxConnections = 10_000,
+        CommandsPerSecond = 40_000,
+        ConnectionsPerSecond = 150,
+        BusyShare = 0.6,
+        Errors = Errors("NOPERM", 2),
+    };
+
+    private static readonly NodeActivity s_full = s_node with { Memory = 999 * Mi };
+
+    private static readonly ClientGroup s_pool = new("node-0", "checkout", "default", "10.0.0.7", 800) { Idle = 100 };
+
+    private static readonly SlowCommand s_slow = new(s_now, "node-0", 30, "HGETALL", "cart:1", "web at 10.0.0.7");
+
+    private static readonly NodeEvent s_promotion = new(s_now, "node-1", NodeEventKind.Promoted, EventCause.Drill, "a line");
+
+    // A busy store that keeps its data without TTLs, on a host that sometimes holds up a command.
+    private static readonly DeploymentEvidence s_healthy = new()
+    {
+        Status = new() { Name = "shop", Topology = "cluster" },
+        Nodes = [s_node, s_node with { Name = "node-1", DataBytes = 400 * Mi }],
+        Events = [s_promotion, s_promotion with { Cause = EventCause.Rollout }],
+        SlowCommands = [s_slow, s_slow with { Command = "SET", Milliseconds = 600, TakesConstantTime = true }],
+        LatencyEvents = [new(s_now, "node-0", "fork", 300)],
+        Clients = [s_pool],
+        Denials = [new("node-0", IsLogin: true, "default", "10.0.0.9", Command: null, Count: 2)],
+        HotKeys = [new("leaders", "node-0", 0.1, 0.2)],
+        Keys = Profile(Prefix("order:*", 800, hasTtl: false), Prefix("user:*", 100, hasTtl: false)) with
+        {
+            Largest = [new("leaders", "node-0", 0, "zset", 9 * Mi, 100_000)],
+        },
+    };
+
+    private static readonly Dictionary<string, (DeploymentEvidence Evidence, string Expected)> s_incidents = new(StringComparer.Ordinal)
+    {
+        ["a hot key"] = (
+            s_healthy with { HotKeys = [new("promo:today", "node-0", 0.8, 0.7)] },
+            "Warning hot-key ... promo:today"),
+        ["a hot key that saturates its shard"] = (
+            With(s_node with { BusyShare = 0.99, CommandsPerSecond = 200_000 }) with { HotKeys = [new("promo", "node-0", 0.9, 0.9)] },
+            "Critical hot-key ... promo"),
+        ["a saturated node"] = (
+            With(s_node with { BusyShare = 0.95, CommandShares = ImmutableSortedDictionary<string, double>.Empty.Add("SORT", 0.9) }),
+            "Warning saturated ... SORT"),
+        ["nearly all connections"] = (With(s_node with { MaxConnections = 1000 }), "Warning connection-leak ... checkout"),
+        ["idle connections"] = (s_healthy with { Clients = [s_pool with { Idle = 790 }] }, "Warning connection-leak ... checkout"),
+        ["a node at maxclients"] = (
+            WithProblem("node-0 is full [maxclients]") with { Nodes = [], Clients = [s_pool with { IsFromLog = true }] },
+            "Critical connection-leak ... checkout"),
+        ["a slow reader"] = (
+            s_healthy with { Clients = [s_pool with { BufferBytes = 30 * Mi }] }, "Warning client-buffers ... checkout ... 30Mi"),
+        ["MONITOR"] = (s_healthy with { Clients = [s_pool with { Command = "MONITOR" }] }, "Warning monitor-running ... 10.0.0.7"),
+        ["a connection for each request"] = (With(s_node with { ConnectionsPerSecond = 9000 }), "Warning connection-churn ... 9,000"),
+        ["a prefix without TTLs in a cache"] = (
+            s_healthy with { Keys = Profile(Prefix("report:*", 600, hasTtl: false), Prefix("session:*", 300, hasTtl: true)) },
+            "Warning keys-without-ttl ... report:*"),
+        ["a full volatile cache"] = (
+            With(s_full with { Policy = "volatile-lru" }) with { Status = WithProblem("OOM [writes-rejected]").Status },
+            "Critical keys-without-ttl ... order:*"),
+        ["a store that is filling up"] = (
+            With(s_node with { Memory = 850 * Mi }) with { Keys = Profile(Prefix("session:*", 900, hasTtl: true)) },
+            "Warning memory-running-out ... 85 %"),
+        ["a huge key and its slow reads"] = (
+            s_healthy with
+            {
+                Keys = s_healthy.Keys! with { Largest = [new("audit", "node-0", 0, "list", 80 * Mi, 2_000_000)] },
+                SlowCommands = [s_slow with { Milliseconds = 900 }],
+            },
+            "Warning huge-key ... audit ... 80Mi"),
+        ["repeated KEYS"] = (
+            s_healthy with { SlowCommands = [.. Enumerable.Repeat(s_slow with { Command = "KEYS", Key = "*" }, 50)] },
+            "Warning slow-command ... KEYS * from web"),
+        ["a slow disk"] = (
+            s_healthy with { LatencyEvents = [new(s_now, "node-0", "aof-write", 2500)] }, "Warning server-stall ... aof-write"),
+        ["an OOM kill"] = (
+            s_healthy with { Events = [s_promotion with { Cause = EventCause.OomKill }] }, "Critical failed-over ... OOM kill"),
+        ["a crash hours ago"] = (
+            s_healthy with { Events = [new(s_now.AddHours(-5), "node-0", NodeEventKind.Restarted, EventCause.Crash, "")] },
+            "Past node-restarted ... node-0"),
+        ["an old password"] = (
+            s_healthy with { Denials = [s_healthy.Denials[0] with { Count = 400 }] }, "Warning failed-logins ... 10.0.0.9"),
+        ["writes to a replica"] = (With(s_node with { Errors = Errors("READONLY", 80) }), "Critical commands-rejected ... READONLY"),
+        ["one hash tag"] = (With(s_node with { DataBytes = 900 * Mi }), "Warning shard-skew ... node-0"),
+        ["fragmentation"] = (With(s_node with { FragmentedBytes = 400 * Mi }), "Warning fragmentation ... 400Mi"),
+        ["a problem in the status"] = (WithProblem("node-1 has no link [link-down]"), "Critical link-down ... node-1 has no link"),
+    };
+
+    public static TheoryData<string> Incidents => [.. s_incidents.Keys];
+
+    [Fact]
+    public void A_healthy_busy_deployment_has_no_finding() => Assert.Empty(FindingsOf(s_healthy));
+
+    [Fact]
+    public void A_full_cache_that_evicts_has_no_finding() =>
+        Assert.Empty(FindingsOf(With(s_full with { Policy = "allkeys-lru", EvictionsPerSecond = 500 })));
+
+    [Fact]
+    public void The_only_key_of_an_idle_node_is_not_hot()
+    {
+        var idle = s_node with { CommandsPerSecond = 20, ConnectionsPerSecond = 0, BusyShare = 0.01 };
+
+        Assert.Empty(FindingsOf(s_healthy with { Nodes = [idle], HotKeys = [new("lock", "node-0", 1, 1)] }));
+    }
+
+    [Theory]
+    [MemberData(nameof(Incidents))]
+    public void The_first_finding_names_the_culprit(string incident)
+    {
+        var (evidence, expected) = s_incidents[incident];
+
+        var first = FindingsOf(evidence)[0];
+
+        MessageAssert.Contains(expected, $"{first.Severity} {first.Code} {first.Summary}");
+        Assert.NotEmpty(first.Evidence);
+        Assert.StartsWith("redisinfra ", first.Next, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("cart:7", "MEMORY USAGE cart:7")]
+    [InlineData("$(reboot)", "MEMORY USAGE KEY")]
+    [InlineData("a b", "MEMORY USAGE KEY")]
+    public void A_suggested_command_has_a_key_only_if_every_shell_leaves_it_alone(string key, string end)
+    {
+        var finding = Assert.Single(FindingsOf(s_healthy with { HotKeys = [new(key, "node-0", 1, 1)] }));
+
+        Assert.EndsWith(end, finding.Next, StringComparison.Ordinal);
+    }
+
+    private static ImmutableArray<Finding> FindingsOf(DeploymentEvidence evidence) =>
+        DiagnosisReport.Of("prod", s_now, [evidence]).Findings;
+
+    private static DeploymentEvidence With(NodeActivity first) => s_healthy with { Nodes = s_healthy.Nodes.SetItem(0, first) };
+
+    private static DeploymentEvidence WithProblem(string problem) =>
+        s_healthy with { Status = new DeploymentStatus { Name = "shop", Topology = "cluster", Problems = [problem] } };
+
+    private static ImmutableSortedDictionary<string, long> Errors(string word, long count) =>
+        ImmutableSortedDictionary<string, long>.Empty.Add(word, count);
+
+    private static PrefixUsage Prefix(string prefix, long mebibytes, bool hasTtl)
+    {
+        var (keys, bytes) = (mebibytes * 1000, mebibytes * Mi);
+        return hasTtl ? new(prefix, keys, bytes, 0, 0) : new(prefix, keys, bytes, keys, bytes);
+    }
+
+    private static KeyProfile Profile(params ImmutableArray<PrefixUsage> prefixes) => new()
+    {
+        Keys = prefixes.Sum(prefix => prefix.Keys),
+        Bytes = prefixes.Sum(prefix => prefix.Bytes),
+        KeysWithoutTtl = prefixes.Sum(prefix => prefix.KeysWithoutTtl),
+        BytesWithoutTtl = prefixes.Sum(prefix => prefix.BytesWithoutTtl),
+        Prefixes = prefixes,
+    };
+}
