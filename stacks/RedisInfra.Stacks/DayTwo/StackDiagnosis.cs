@@ -16,7 +16,7 @@ internal sealed class StackDiagnosis(StackSession session, DeployedStack stack)
     public string? BackupLocation { get; init; }
 
     /// <param name="statuses">The status of all deployments, which is being read.</param>
-    /// <exception cref="CommandException">A backup is needed, and there is none.</exception>
+    /// <exception cref="BackupException">A backup is needed, and there is none.</exception>
     public async Task<DiagnosisReport> RunAsync(Task<DeploymentStatus[]> statuses, CancellationToken stop)
     {
         var reachable = stack.Deployments.Where(deployment => !stack.Unreachable.ContainsKey(deployment.Name));
@@ -41,10 +41,7 @@ internal sealed class StackDiagnosis(StackSession session, DeployedStack stack)
     {
         var store = await new StackBackups(session).OpenToReadAsync(stack, deployment, BackupLocation);
         var path = BackupManifest.PathOf(session.Stack, deployment.Name);
-        var backups = await new BackupCatalog(store, session.Warn).ListAsync(path, stop);
-        var newest = backups.MaxBy(backup => backup.At) ?? throw CommandException.Failed(
-            "backup-not-found",
-            $"{deployment.Name}: {store.Address} has no backup of it. Run `redisinfra backup`, or leave out --exact and --from");
+        var newest = await new BackupCatalog(store, session.Warn).ReadNewestAsync(path, stop);
         return await BackupKeyReader.ReadAsync(store, newest, stop);
     }
 }
