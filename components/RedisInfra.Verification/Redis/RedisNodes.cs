@@ -91,6 +91,23 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
         }
     }
 
+    /// <summary>The arguments to <c>AUTH</c> for <see cref="Login.Operator"/>. Empty if auth is off.</summary>
+    public string[] OperatorCredentials =>
+        deployment.OperatorPassword is { } password ? [AclUsers.Operator, password] : deployment.AuthArguments;
+
+    /// <summary>Opens a connection that is not yet authenticated, for a caller that speaks the protocol itself.</summary>
+    public async Task<Stream> OpenStreamAsync(RunningNode node)
+    {
+        try
+        {
+            return await OpenAsync(node, TimeoutFor(node), deployment.Tls);
+        }
+        catch (Exception e) when (IsNetworkFailure(e))
+        {
+            throw Unreachable(node, e);
+        }
+    }
+
     public async Task<string?> PingWithoutTlsAsync(RunningNode node)
     {
         var nodeTimeout = TimeoutFor(node);
@@ -130,7 +147,9 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     private async Task<Stream> OpenAsync(RunningNode node, TimeSpan nodeTimeout, bool encrypted)
     {
         using var timeout = new CancellationTokenSource(nodeTimeout + ConnectAllowance, time);
-        var encryption = encrypted ? ClientTlsOptions.OptionsFor(node.Host, deployment.Certificates) : null;
+        // A managed service announces its shards by IP address, but its certificate names only the endpoint.
+        var certifiedHost = deployment.Service is null ? node.Host : deployment.Nodes[0].Host;
+        var encryption = encrypted ? ClientTlsOptions.OptionsFor(certifiedHost, deployment.Certificates) : null;
         return await RawConnectionFactory.OpenAsync(node.Host, node.Port, encryption, deployment.Gateway, timeout.Token);
     }
 

@@ -26,6 +26,13 @@ internal sealed class RespReader(Stream connection, ReadOnlyMemory<byte> receive
         return reply is RefusedException refused ? throw refused : reply;
     }
 
+    /// <summary>Waits without blocking a thread until the next value begins to arrive.</summary>
+    public async ValueTask WaitForValueAsync(CancellationToken stop)
+    {
+        if (_unread.IsEmpty)
+            _unread = _buffer.AsMemory(0, await connection.ReadAsync(_buffer, stop));
+    }
+
     /// <summary>Returns a string for a line, bytes for a bulk string, an array, null, or a <see cref="RefusedException"/>.</summary>
     public object? Read()
     {

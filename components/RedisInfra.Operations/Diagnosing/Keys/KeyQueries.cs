@@ -1,0 +1,123 @@
+using System.Globalization;
+using RedisInfra.Backups;
+using RedisInfra.Verification;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Lists and measures one node's keys. No query reads a value, or counts as a use of a key for eviction.</summary>
+internal sealed class KeyQueries(PipelinedConnection connection)
+{
+    /// <summary>The cursor with which a scan begins and ends.</summary>
+    public const string EndCursor = "0";
+
+    private const long NoTtl = -1;
+    private const long NoKey = -2;
+
+    private int _database;
+
+    /// <summary>Whether the server has <c>CLIENT NO-TOUCH</c>. Without it, a command such as <c>HLEN</c> is a use of the key.</summary>
+    public bool CanCountElements { get; private set; }
+
+    /// <summary>Whether the server answers <c>MEMORY USAGE</c>. If not, every key has 0 bytes.</summary>
+    public bool CanMeasureBytes { get; private set; } = true;
+
+    /// <exception cref="RefusedException">The node refused the connection or the login.</exception>
+    public async Task LogInAsync(string[] credentials, bool isClusterReplica)
+    {
+        if (credentials.Length > 0)
+            Require(await connection.AskAsync(["AUTH", .. credentials]));
+        if (isClusterReplica)
+            Require(await connection.AskAsync("READONLY"));
+        var replies = await connection.AskAllAsync([["CLIENT", "SETNAME", "redisinfra"], ["CLIENT", "NO-TOUCH", "ON"]]);
+        CanCountElements = replies[^1] is "OK";
+    }
+
+    public async Task SelectAsync(int database)
+    {
+        if (database != _database)
+            Require(await connection.AskAsync("SELECT", database));
+        _database = database;
+    }
+
+    /// <summary>Returns the hash slots of the node, or of its primary.</summary>
+    public async Task<IReadOnlyList<SlotRange>> ReadSlotsAsync()
+    {
+        var cluster = ClusterNode.ParseAll(RespReader.TextOf(Require(await connection.AskAsync("CLUSTER", "NODES"))));
+        var owner = cluster.Where(node => node.IsMyself).Select(node => node.PrimaryId ?? node.Id).FirstOrDefault();
+        return [.. cluster.Where(node => node.Id == owner).SelectMany(node => node.Slots)];
+    }
+
+    /// <param name="type">Null for keys of any type.</param>
+    public async Task<(string Cursor, byte[][] Names)> ScanAsync(string cursor, int count, string? type = null)
+    {
+        object[] filter = type is null ? [] : ["TYPE", type];
+        return Require(await connection.AskAsync(["SCAN", cursor, "COUNT", count, .. filter])) is object[] and [var next, object[] names]
+            ? (RespReader.TextOf(next), [.. names.OfType<byte[]>()])
+            : throw new IOException("the reply to SCAN has an unknown form");
+    }
+
+    public async Task<byte[][]> PickRandomAsync(int count)
+    {
+        var names = await connection.AskAllAsync([.. Enumerable.Repeat<object[]>(["RANDOMKEY"], count)]);
+        return [.. names.Select(Require).OfType<byte[]>()];
+    }
+
+    /// <summary>Returns only the memory of each key, which takes a third of the commands of <see cref="MeasureAsync"/>.</summary>
+    public async Task<IEnumerable<(byte[] Name, long Bytes)>> ReadBytesAsync(byte[][] names)
+    {
+        var replies = await connection.AskAllAsync([.. names.Select(MemoryUsage)]);
+        return names.Zip(replies, (name, reply) => (name, NumberOf(reply) ?? 0));
+    }
+
+    /// <summary>Leaves out the keys that no longer exist, or that are moving to another shard.</summary>
+    public async Task<List<MeasuredKey>> MeasureAsync(byte[][] names)
+    {
+        var replies = await connection.AskAllAsync([.. names.SelectMany(CommandsThatMeasure)]);
+        var keys = new List<MeasuredKey>();
+        foreach (var (name, reply) in names.Zip(replies.Chunk(3)))
+        {
+            if (reply.Any(IsRedirection))
+                continue;
+            var type = RespReader.TextOf(Require(reply[0]));
+            var ttl = NumberOf(Require(reply[1]));
+            CanMeasureBytes &= reply[2] is not RefusedException;
+            if (type is not "none" && ttl is not NoKey)
+                keys.Add(new(name, type, NumberOf(reply[2]) ?? 0, HasTtl: ttl is not NoTtl));
+        }
+
+        return keys;
+    }
+
+    /// <summary>Returns those of the keys whose elements can be counted, with the count.</summary>
+    public async Task<List<MeasuredKey>> CountElementsAsync(IEnumerable<MeasuredKey> keys)
+    {
+        var countable = keys.Where(key => CanCountElements && HasElements(key)).ToList();
+        var counts = await connection.AskAllAsync([.. countable.Select(key => new object[] { LengthCommandOf(key)!, key.Name })]);
+        return [.. countable.Zip(counts, (key, count) => key with { Elements = NumberOf(count) })];
+    }
+
+    public static bool HasElements(MeasuredKey key) => LengthCommandOf(key) is not null;
+
+    private static object[][] CommandsThatMeasure(byte[] name) => [["TYPE", name], ["PTTL", name], MemoryUsage(name)];
+
+    // The server extrapolates from five elements, so a huge collection takes no longer than a small one.
+    private static object[] MemoryUsage(byte[] name) => ["MEMORY", "USAGE", name];
+
+    private static string? LengthCommandOf(MeasuredKey key) => key.Type switch
+    {
+        "list" => "LLEN",
+        "set" => "SCARD",
+        "zset" => "ZCARD",
+        "hash" => "HLEN",
+        "stream" => "XLEN",
+        _ => null,
+    };
+
+    private static bool IsRedirection(object? reply) =>
+        reply is RefusedException refused && refused.Message.Split(' ')[0] is "MOVED" or "ASK" or "TRYAGAIN";
+
+    private static long? NumberOf(object? reply) =>
+        long.TryParse(reply as string, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private static object? Require(object? reply) => reply is RefusedException refused ? throw refused : reply;
+}

@@ -1,0 +1,9 @@
+namespace RedisInfra.Operations;
+
+/// <summary>One key, as a node or a backup describes it.</summary>
+/// <param name="Type">The name that <c>TYPE</c> gives.</param>
+internal sealed record MeasuredKey(byte[] Name, string Type, long Bytes, bool HasTtl)
+{
+    /// <summary>Null if the type has no elements, or they were not counted.</summary>
+    public long? Elements { get; init; }
+}
