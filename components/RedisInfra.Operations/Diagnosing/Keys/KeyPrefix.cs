@@ -24,14 +24,17 @@ internal sealed partial record KeyPrefix(string Pattern, char Separator)
 
     public string[] Parts => Pattern.Split(Separator);
 
-    // Such as v2, s3 and i18n.
-    [GeneratedRegex(@"\A[A-Za-z][0-9]{1,2}[a-z]?\z", RegexOptions.None, matchTimeoutMilliseconds: Timeout.Infinite)]
+    [GeneratedRegex("[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}", RegexOptions.None, matchTimeoutMilliseconds: Timeout.Infinite)]
+    private static partial Regex Uuid { get; }
+
+    // Such as v2, s3 and i18n, but no hexadecimal number.
+    [GeneratedRegex(@"\A[G-Zg-z][0-9]{1,2}[a-z]?\z", RegexOptions.None, matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex Abbreviation { get; }
 
     // A digit, an e-mail address, a control character, a hexadecimal number, or the mixed case of a random token.
     [GeneratedRegex(
         @"[0-9@\x00-\x1f]|\A[a-fA-F]{8,}\z|(?:[a-z][A-Z]+[a-z]?[A-Z].*){2}",
-        RegexOptions.NonBacktracking,
+        RegexOptions.None,
         matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex Id { get; }
 
@@ -44,7 +47,7 @@ internal sealed partial record KeyPrefix(string Pattern, char Separator)
 
     public static KeyPrefix Of(ReadOnlySpan<byte> name)
     {
-        var text = WithoutHashTag(name[..Math.Min(name.Length, MaxNameLength)]);
+        var text = Uuid.Replace(WithoutHashTag(name[..Math.Min(name.Length, MaxNameLength)]), Wildcard);
         var separator = Separators.FirstOrDefault(text.Contains, Other.Separator);
         var parts = text.Split(separator, MaxParts + 1);
         for (var i = 0; i < parts.Length; i++)

@@ -24,9 +24,7 @@ internal static class KeySampler
     {
         using var timeout = new CancellationTokenSource(s_timeout, time);
         using var stopOrTimeout = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
-        var shards = deployment.DataNodes
-            .GroupBy(node => node.Shard ?? 0, node => node.Name)
-            .Select(names => readings.Where(reading => names.Contains(reading.Node.Name, StringComparer.Ordinal)).ToList());
+        var shards = deployment.DataNodes.GroupBy(node => node.Shard ?? 0, ReadingOf).Select(shard => shard.ToList());
         var results = await Task.WhenAll(shards.Select(shard => SampleShardAsync(nodes, shard, suspects, time, stopOrTimeout.Token)));
         stop.ThrowIfCancellationRequested();
 
@@ -41,6 +39,9 @@ internal static class KeySampler
         }
 
         return profile.Build(results.SelectMany(result => result.Limits));
+
+        NodeReading ReadingOf(RunningNode node) =>
+            readings.FirstOrDefault(reading => reading.Node.Name == node.Name) ?? new(node, Info: null, Failure: null);
     }
 
     /// <summary>Returns the nodes that have a shard's keys, in the order in which they are tried.</summary>
@@ -53,7 +54,7 @@ internal static class KeySampler
     private static async Task<(NodeSampler? Sampler, IEnumerable<string> Limits)> SampleShardAsync(
         RedisNodes nodes, List<NodeReading> shard, IReadOnlyList<string> suspects, TimeProvider time, CancellationToken stop)
     {
-        var failure = "none of them is ready";
+        var failure = "no node of their shard is ready";
         foreach (var reading in Candidates(shard).TakeWhile(_ => !stop.IsCancellationRequested))
         {
             var sampler = new NodeSampler(reading, shard.Exists(IsExpiringMany), time);
@@ -66,7 +67,9 @@ internal static class KeySampler
             catch (Exception e) when (e is IOException or RedisNodeException or OperationCanceledException or ObjectDisposedException)
             {
                 var reason = (e as RedisNodeException)?.Reason ?? e.Message;
-                failure = $"{sampler.Node} {(stop.IsCancellationRequested ? "did not answer in time" : $"failed: {PrintableText.Of(reason)}")}";
+                failure = stop.IsCancellationRequested
+                    ? $"{sampler.Node} did not answer in time"
+                    : $"{sampler.Node} failed: {PrintableText.Of(reason)}";
                 if (sampler.Samples.Any(sample => sample.Size > 0))
                     return (sampler, [.. sampler.Limits, $"Some keys may be missing, because {failure}."]);
             }

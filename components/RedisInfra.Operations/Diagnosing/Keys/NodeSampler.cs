@@ -19,11 +19,13 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
 
     private const string UseBackup = "`redisinfra diagnose --from LOCATION` reads every key of a backup";
 
-    private static readonly TimeSpan s_sampleTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_longRoundTrip = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan s_sampleTime = TimeSpan.FromSeconds(1.5);
     private static readonly TimeSpan s_totalTime = TimeSpan.FromSeconds(4);
 
     private readonly InfoReply _info = reading.Info!;
     private readonly long _began = time.GetTimestamp();
+    private SamplingPace _pace = SamplingPace.Gentle;
 
     public string Node => reading.Node.Name;
 
@@ -36,13 +38,12 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
 
     private bool IsBusy => !reading.IsReplica && _info.Number("instantaneous_ops_per_sec") >= BusyOperationsPerSecond;
 
-    private SamplingPace Pace => IsBusy ? SamplingPace.Gentle : SamplingPace.Fast;
-
     private TimeSpan Elapsed => time.GetElapsedTime(_began);
 
     public async Task RunAsync(KeyQueries queries, string[] credentials, IReadOnlyList<string> suspects, CancellationToken stop)
     {
         await queries.LogInAsync(credentials, isClusterReplica: IsCluster && reading.IsReplica);
+        _pace = await ChoosePaceAsync(queries);
         await SampleAsync(queries, await SelectOwnAsync(queries, suspects), stop);
         if (!queries.CanMeasureBytes)
         {
@@ -51,7 +52,7 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
         }
 
         await CountElementsAsync(queries);
-        var search = new HugeKeySearch(queries, Pace, hasTime: () => Elapsed < s_totalTime);
+        var search = new HugeKeySearch(queries, _pace, hasTime: () => Elapsed < s_totalTime);
         var partial = Samples.Where(sample => !sample.IsComplete).ToList();
         await SearchHintedAsync(search, partial);
         await SearchUnhintedAsync(search, partial);
@@ -70,6 +71,16 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
         }
     }
 
+    // A long round trip, as through a port-forward, leaves the node enough time between large batches.
+    private async Task<SamplingPace> ChoosePaceAsync(KeyQueries queries)
+    {
+        if (!IsBusy)
+            return SamplingPace.Fast;
+        var before = Elapsed;
+        await queries.ScanAsync(KeyQueries.EndCursor, count: 1);
+        return Elapsed - before < s_longRoundTrip ? SamplingPace.Gentle : SamplingPace.Fast;
+    }
+
     private async Task<byte[][]> SelectOwnAsync(KeyQueries queries, IReadOnlyList<string> suspects)
     {
         byte[][] names = [.. suspects.Distinct(StringComparer.Ordinal).Take(MaxSuspects).Select(Encoding.UTF8.GetBytes)];
@@ -83,7 +94,7 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
     {
         // A cluster node scans slot by slot, so a part of a scan would miss or exaggerate the keys of one hash tag.
         // RANDOMKEY, however, blocks the node until it finds a key that has not expired.
-        var sampler = new RandomSampler(queries, Pace, prefersRandomKey: IsCluster && !isExpiringMany, time);
+        var sampler = new RandomSampler(queries, _pace, prefersRandomKey: IsCluster && !isExpiringMany, time);
         var allKeys = Samples.Sum(sample => sample.Keys);
         foreach (var (index, sample) in Samples.Index())
         {
@@ -107,17 +118,20 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
             .SelectMany(sample => sample.Measured, (sample, key) => (Sample: sample, Key: key))
             .OrderByDescending(each => each.Key.Bytes)
             .Take(KeyProfileBuilder.LargestKeys)
-            .Where(each => queries.CanCountElements && KeyQueries.HasElements(each.Key))
+            .Where(each => KeyQueries.HasElements(each.Key))
             .ToLookup(each => each.Sample, each => each.Key);
+        if (largest.Count > 0 && !queries.CanCountElements)
+        {
+            Limits.Add("Elements are not counted, because the server lacks CLIENT NO-TOUCH, and counting would change the order of eviction.");
+            return;
+        }
+
         foreach (var keys in largest)
         {
             await queries.SelectAsync(keys.Key.Database);
             foreach (var key in await queries.CountElementsAsync(keys))
                 keys.Key.AddChosen(key);
         }
-
-        if (!queries.CanCountElements)
-            Limits.Add("The elements of keys are not counted, because without CLIENT NO-TOUCH that would change the order of eviction.");
     }
 
     private async Task SearchHintedAsync(HugeKeySearch search, List<DatabaseSample> samples)

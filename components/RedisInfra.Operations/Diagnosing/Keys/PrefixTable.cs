@@ -5,7 +5,7 @@ namespace RedisInfra.Operations;
 /// <summary>Sums keys by prefix in bounded memory. It finds the ids that look like words, such as user names, by their variety.</summary>
 internal sealed class PrefixTable
 {
-    private const int Capacity = 20_000;
+    private const int Capacity = 10_000;
 
     // With more different words than this at one position, only the common words are kept.
     private const int MaxVariety = 50;

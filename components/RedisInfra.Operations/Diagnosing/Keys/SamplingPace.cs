@@ -5,7 +5,7 @@ namespace RedisInfra.Operations;
 /// <param name="Pause">The wait between two batches of the random sample.</param>
 internal sealed record SamplingPace(int Batch, TimeSpan Pause)
 {
-    /// <summary>For a replica or an idle primary. A batch takes about half a millisecond.</summary>
+    /// <summary>For a replica, an idle primary or a distant node. A batch takes about half a millisecond.</summary>
     public static SamplingPace Fast { get; } = new(Batch: 250, TimeSpan.Zero);
 
     /// <summary>For a primary that serves clients. A batch takes about a tenth of a millisecond.</summary>
