@@ -8,11 +8,23 @@ internal sealed class NodeChoice(string nodeDescription = "Only this node")
 {
     private readonly Option<string?> _deployment = new("--deployment") { Description = "Only this deployment", HelpName = "NAME" };
     private readonly Option<string?> _node = new("--node") { Description = $"{nodeDescription}. The `status` command lists the names", HelpName = "NAME" };
+    private readonly Argument<string?> _name = new("name")
+    {
+        Description = "Only this node or deployment",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
 
     public void AddTo(Command command)
     {
         command.Options.Add(_deployment);
         command.Options.Add(_node);
+    }
+
+    /// <summary>Adds the options, and an argument that stands for either of them.</summary>
+    public void AddWithArgumentTo(Command command)
+    {
+        command.Arguments.Add(_name);
+        AddTo(command);
     }
 
     public bool NamesNode(ParseResult parsed) => parsed.GetValue(_node) is not null;
@@ -21,9 +33,9 @@ internal sealed class NodeChoice(string nodeDescription = "Only this node")
     /// <exception cref="CommandException">There is no deployment or node of that name.</exception>
     public IReadOnlyList<(RunningDeployment Deployment, IReadOnlyList<RunningNode> Nodes)> Read(ParseResult parsed, DeployedStack stack)
     {
-        var name = parsed.GetValue(_node);
+        var (deploymentName, name) = ReadNames(parsed, stack);
         var deploymentOfNode = stack.Deployments.FirstOrDefault(d => d.Nodes.Any(n => n.Name == name));
-        var deployments = stack.Choose(parsed.GetValue(_deployment) ?? deploymentOfNode?.Name);
+        var deployments = stack.Choose(deploymentName ?? deploymentOfNode?.Name);
 
         var chosen = new List<(RunningDeployment Deployment, IReadOnlyList<RunningNode> Nodes)>();
         foreach (var deployment in deployments)
@@ -36,20 +48,44 @@ internal sealed class NodeChoice(string nodeDescription = "Only this node")
         if (chosen.Count > 0)
             return chosen;
         var names = string.Join(", ", deployments.SelectMany(d => d.Nodes).Select(n => n.Name));
-        throw CommandException.Usage("unknown-node", $"--node {name}: unknown node. Choose one of {names}");
+        if (NamesNode(parsed))
+            throw CommandException.Usage("unknown-node", $"--node {name}: unknown node. Choose one of {names}");
+        var deploymentNames = string.Join(", ", deployments.Select(d => d.Name));
+        throw CommandException.Usage("unknown-node", $"{name}: unknown node or deployment. Choose one of {deploymentNames}, {names}");
+    }
+
+    /// <summary>Like <see cref="Read"/>, but leaves out the deployments whose platform does not support the operation.</summary>
+    /// <exception cref="CommandException">No chosen deployment supports the operation.</exception>
+    public IReadOnlyList<(RunningDeployment Deployment, IReadOnlyList<RunningNode> Nodes)> ReadSupported(
+        ParseResult parsed, DeployedStack stack, DayTwoOperation operation)
+    {
+        var chosen = Read(parsed, stack);
+        var supported = chosen.Where(c => PlatformSupport.IsSupported(operation, c.Deployment, out _)).ToList();
+        if (supported.Count == 0)
+            PlatformSupport.Require(operation, chosen.Select(c => c.Deployment));
+        return supported;
     }
 
     /// <summary>Returns the chosen node, or the only one.</summary>
     /// <exception cref="CommandException">The choice is ambiguous, or no chosen deployment supports the operation.</exception>
     public (RunningDeployment Deployment, RunningNode Node) ReadOne(ParseResult parsed, DeployedStack stack, DayTwoOperation operation)
     {
-        var chosen = Read(parsed, stack);
-        // Do not ask for a node if the operation would then be refused.
-        if (chosen.All(c => !PlatformSupport.IsSupported(operation, c.Deployment, out _)))
-            PlatformSupport.Require(operation, chosen.Select(c => c.Deployment));
+        var chosen = ReadSupported(parsed, stack, operation);
         if (chosen is [var (deployment, nodes)] && nodes is [var node])
             return (deployment, node);
         var names = string.Join(", ", chosen.SelectMany(c => c.Nodes).Select(n => n.Name));
         throw CommandException.Usage("missing-option", $"--node is missing: choose one of {names}");
+    }
+
+    private (string? Deployment, string? Node) ReadNames(ParseResult parsed, DeployedStack stack)
+    {
+        var (deployment, node) = (parsed.GetValue(_deployment), parsed.GetValue(_node));
+        if (parsed.GetValue(_name) is not { } name)
+            return (deployment, node);
+        var isDeployment = stack.Deployments.Any(d => d.Name == name) || stack.Unreachable.ContainsKey(name);
+        var (option, value) = isDeployment ? (_deployment, deployment) : (_node, node);
+        if (value is not null && value != name)
+            throw CommandException.Usage("conflicting-options", $"{name} and {option.Name} {value} contradict each other. Leave one out");
+        return isDeployment ? (name, node) : (deployment, name);
     }
 }

@@ -60,15 +60,10 @@ internal class NodeMaintenance(RunningDeployment deployment, TimeProvider time)
     public virtual Task<string?> RestartAsync(RunningNode node, DataWait wait, TimeSpan timeout, CancellationToken stop) =>
         wait.StartAsync(node, node.Control!.Restart, timeout, stop);
 
-    /// <summary>Copies the log's last lines to standard output. Returns an exit code.</summary>
-    /// <param name="output">Opens standard output, for a platform that has no log command.</param>
-    public virtual Task<int> CopyLogAsync(RunningNode node, int lines, bool follow, Func<Stream> output, CancellationToken stop)
-    {
-        var request = ProcessRequest.Of(node.Control!.Log!)
-            .WithVariable("LINES", lines.ToString(CultureInfo.InvariantCulture))
-            .WithVariable("FOLLOW", follow ? "yes" : "");
-        return ProcessRunner.RunInForegroundAsync(request, stop);
-    }
+    /// <summary>Reports the log's last lines. With <paramref name="follow"/>, it then reports new lines until the log ends.</summary>
+    /// <exception cref="CommandException">The log cannot be read.</exception>
+    public virtual Task ReadLogAsync(RunningNode node, int lines, bool follow, Action<LogLine> onLine, CancellationToken stop) =>
+        LogProcess.ReadAsync(node.Name, LogCommandOf(node, lines, follow), onLine, stop);
 
     /// <summary>Returns the damage in the node's data files, or else why the node does not serve or could not be inspected.</summary>
     public virtual async Task<(string? Damage, string? Problem)> InspectDamageAsync(RunningNode node, TimeSpan timeout, CancellationToken stop)
@@ -80,4 +75,8 @@ internal class NodeMaintenance(RunningDeployment deployment, TimeProvider time)
     /// <summary>Starts a damaged node with the data that is still readable. Returns why that failed, or null.</summary>
     public virtual Task<string?> AcceptLossAsync(RunningNode node, TimeSpan timeout, CancellationToken stop) =>
         Shell.RunAsync(node.Control!.AcceptLoss!, timeout, stop);
+
+    protected virtual ProcessRequest LogCommandOf(RunningNode node, int lines, bool follow) => ProcessRequest.Of(node.Control!.Log!)
+        .WithVariable("LINES", lines.ToString(CultureInfo.InvariantCulture))
+        .WithVariable("FOLLOW", follow ? "yes" : "");
 }

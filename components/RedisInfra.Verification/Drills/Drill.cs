@@ -67,6 +67,7 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         foreach (var shard in target.Shards)
             await pause.WaitAsync(context.Shape, shard.Primary, cancellation);
         var before = await CountAsync(cancellation);
+        await using var note = await LogNote.BeginAsync(context.Nodes, context.Deployment.DataNodes, $"the {WireName.Of(kind)} drill");
         await using var application = await DrillApplication.StartAsync(context, shards, target.Shards, time);
         var disturbed = _script.DisturbedNodes(context.Deployment, target).ToList();
         await using var path = new PathWatch(context, HasRealClock ? context.Deployment.Nodes.Except(disturbed) : []);

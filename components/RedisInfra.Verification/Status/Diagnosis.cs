@@ -2,12 +2,13 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.RegularExpressions;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
 /// <summary>Finds the causes of failures in the servers' replies and in the nodes' logs. Sends no extra queries to a healthy deployment.</summary>
-internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeReading> readings)
+internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyList<NodeReading> readings)
 {
     /// <summary>The code of a problem that neither waiting nor a restart solves.</summary>
     public const string ExpiredCertificate = "[certificate-expired]";
@@ -168,6 +169,7 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
     {
         var prefix = $"{node.Name}: ";
         return Enumerable.Reverse((await ReadLogAsync(node)).Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            .Select(line => ScriptTime().Replace(line, ""))
             .TakeWhile(line => line.StartsWith(prefix, StringComparison.Ordinal))
             .FirstOrDefault(line => !line.Contains("[dns-outage", StringComparison.Ordinal))?[prefix.Length..];
     }
@@ -179,4 +181,8 @@ internal sealed class Diagnosis(VerificationContext context, IReadOnlyList<NodeR
         using var timeout = new CancellationTokenSource(s_logTimeout, context.Time);
         return await logs.ReadLogAsync(node, LogLines, timeout.Token);
     }
+
+    // A node that still runs the scripts of an earlier release logs no time.
+    [GeneratedRegex(@"^\d\d \w{3} \d{4} [\d:.]+ ")]
+    private static partial Regex ScriptTime();
 }

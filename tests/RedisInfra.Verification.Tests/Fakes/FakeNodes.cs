@@ -4,8 +4,8 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>
-/// Nodes with scripted replies. A reply's key is "node COMMAND ARGUMENTS", "* COMMAND ARGUMENTS" for any other node, or "node COMMAND" for any
-/// arguments.
+/// Nodes with scripted replies. A reply's key is "node COMMAND ARGUMENTS", "* COMMAND ARGUMENTS" for any other node, or "node COMMAND" and
+/// "* COMMAND" for any arguments.
 /// </summary>
 internal sealed class FakeNodes : IRedisNodes
 {
@@ -14,6 +14,7 @@ internal sealed class FakeNodes : IRedisNodes
         [$"* MEMORY USAGE {UnfinishedLoad.Key}"] = "",
         ["* INFO persistence replication"] = "",
         [$"* GET {UnfinishedLoad.Key}"] = "",
+        ["* EVAL_RO"] = "",
     };
 
     public FakeNodes Answer(string question, object answer)
@@ -53,7 +54,7 @@ internal sealed class FakeNodes : IRedisNodes
     private Task<T> AnswerAsync<T>(RunningNode node, string[] command)
     {
         var words = string.Join(' ', command);
-        var answer = new[] { node.Name, $"{node.Name} {words}", $"* {words}", $"{node.Name} {command[0]}" }
+        var answer = new[] { node.Name, $"{node.Name} {words}", $"* {words}", $"{node.Name} {command[0]}", $"* {command[0]}" }
             .Select(q => _answers.GetValueOrDefault(q)).FirstOrDefault(a => a is not null);
         return answer switch
         {

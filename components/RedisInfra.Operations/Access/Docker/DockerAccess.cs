@@ -117,6 +117,15 @@ internal sealed class DockerAccess(string docker, string stack, string deploymen
         return new(texts);
     }
 
+    public override NodeMaintenance MaintenanceOf(RunningDeployment running, TimeProvider time) => new ContainerMaintenance(this, running, time);
+
+    /// <summary>Returns the command that prints a node's last lines, each after the time at which the daemon received it.</summary>
+    public ProcessRequest LogCommandOf(string node, int lines, bool follow)
+    {
+        string[] following = follow ? ["--follow"] : [];
+        return CommandOf(["logs", "--timestamps", "--tail", lines.ToString(CultureInfo.InvariantCulture), .. following, $"{stack}-{node}"]);
+    }
+
     private string NameOf(long generation) => string.Create(CultureInfo.InvariantCulture, $"{RecordPrefix}{generation}");
 
     private long? GenerationOf(string volume)
@@ -128,6 +137,7 @@ internal sealed class DockerAccess(string docker, string stack, string deploymen
 
     private static string[] Lines(string output) => output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    private Task<CapturedProcess> RunAsync(string[] arguments) =>
-        ProcessRunner.CaptureAsync(ProcessRequest.Of($"exec {docker} {string.Join(' ', arguments.Select(ShellWord.Of))}"));
+    private Task<CapturedProcess> RunAsync(string[] arguments) => ProcessRunner.CaptureAsync(CommandOf(arguments));
+
+    private ProcessRequest CommandOf(string[] arguments) => ProcessRequest.Of($"exec {docker} {string.Join(' ', arguments.Select(ShellWord.Of))}");
 }

@@ -52,25 +52,8 @@ internal sealed class PodMaintenance(KubernetesAccess access, RunningDeployment 
         return await wait.StartAsync(node, node.Control!.Revive, timeout, stop);
     }
 
-    // For a container that waits for its restart, the kubelet returns the log of the last one.
-    public override async Task<int> CopyLogAsync(RunningNode node, int lines, bool follow, Func<Stream> output, CancellationToken stop)
-    {
-        var pod = await access.Pods.FindAsync(node.Name, stop);
-        var hasNotStarted = pod?.Status?.Phase is null or "Pending";
-        if (hasNotStarted && PodState.HasProblem(pod, out var problem))
-            throw CommandException.Failed($"{node.Name}: has no log, because {problem}");
-        try
-        {
-            await using var to = output();
-            await access.Pods.CopyLogAsync(node.Name, to, lines, follow, previous: false, stop);
-        }
-        catch (OperationCanceledException) when (follow)
-        {
-            // Ctrl-C is the normal way to stop following a log.
-        }
-
-        return ExitCodes.Done;
-    }
+    public override Task ReadLogAsync(RunningNode node, int lines, bool follow, Action<LogLine> onLine, CancellationToken stop) =>
+        new PodLog(access.Pods, node.Name, lines, onLine).ReadAsync(follow, stop);
 
     public override async Task<(string? Damage, string? Problem)> InspectDamageAsync(RunningNode node, TimeSpan timeout, CancellationToken stop)
     {

@@ -1,0 +1,32 @@
+using System.Text.RegularExpressions;
+
+namespace RedisInfra.Operations;
+
+/// <summary>A log line, without its time and the other fields that come before the message.</summary>
+/// <param name="Role">The letter that a server logs after its process ID. Null for any other line.</param>
+internal sealed partial record LogEntry(DateTimeOffset At, char? Role, string Message, ContainerExit? Exit)
+{
+    public bool IsOfPrimary => Role == 'M';
+
+    public bool IsOfReplica => Role == 'S';
+
+    /// <summary>Whether the server's main process wrote the line, and neither a child process nor a script.</summary>
+    public bool IsOfServer => Role is 'M' or 'S' or 'X';
+
+    public static LogEntry Of(LogLine line)
+    {
+        var fields = Fields().Match(line.Text);
+        char? role = fields.Groups["role"].Value is [var letter] ? letter : null;
+        return new(line.At, role, line.Exit?.ToString() ?? line.Text[fields.Length..], line.Exit);
+    }
+
+    /// <summary>Returns whether the server logged one of these phrases. A crash report's dump of a command does not count.</summary>
+    public bool Says(params string[] phrases) =>
+        Role is not null && Array.Exists(phrases, phrase => Message.Contains(phrase, StringComparison.Ordinal));
+
+    /// <summary>Returns whether a node script logged the line with this code.</summary>
+    public bool HasCode(string code) => Role is null && Message.EndsWith($"[{code}]", StringComparison.Ordinal);
+
+    [GeneratedRegex(@"^(\d+:(?<role>[A-Z]) \d\d \w{3} \d{4} [\d:.]+ . |(\d\d \w{3} \d{4} [\d:.]+ )?[\w-]+: )", RegexOptions.ExplicitCapture)]
+    private static partial Regex Fields();
+}

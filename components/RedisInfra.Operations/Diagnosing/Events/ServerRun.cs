@@ -1,0 +1,72 @@
+using RedisInfra.Topology;
+
+namespace RedisInfra.Operations;
+
+/// <summary>The part of a node's log from one start of its server to the next.</summary>
+internal sealed class ServerRun
+{
+    private readonly List<LogEntry> _entries = [];
+
+    private ServerRun(RunningNode node, LogEntry? start, ServerRun? previous) => (Node, Start, Previous) = (node, start, previous);
+
+    public RunningNode Node { get; }
+
+    /// <summary>Null if the start is before the lines that were read.</summary>
+    public LogEntry? Start { get; }
+
+    public ServerRun? Previous { get; }
+
+    public ServerRun? Next { get; private set; }
+
+    public IReadOnlyList<LogEntry> Entries => _entries;
+
+    /// <summary>The kubelet's report of the container's exit, if any.</summary>
+    public LogEntry? Exit => _entries.Find(entry => entry.Exit is not null);
+
+    /// <summary>Whether the server found the files of an earlier server.</summary>
+    public bool HasLoadedFiles => _entries
+        .TakeWhile(entry => !entry.Says("Ready to accept connections"))
+        .Any(entry => entry.Says("DB loaded from", "Node configuration loaded"));
+
+    public static IEnumerable<ServerRun> Split(RunningNode node, IEnumerable<LogLine> log)
+    {
+        var runs = new List<ServerRun>();
+        foreach (var entry in log.OrderBy(line => line.At).Select(LogEntry.Of))
+        {
+            var isStart = entry.Says(" is starting oO0OoO0OoO0Oo");
+            var isFirstTrace = runs.Count == 0 && (entry.IsOfServer || entry.Exit is not null);
+            if (isStart || isFirstTrace)
+            {
+                var run = new ServerRun(node, isStart ? entry : null, runs.LastOrDefault());
+                run.Previous?.Next = run;
+                runs.Add(run);
+            }
+
+            runs.LastOrDefault()?._entries.Add(entry);
+        }
+
+        return runs;
+    }
+
+    /// <summary>Returns why the server ended, or null if the log does not show that it has.</summary>
+    public Explanation? ExplainEnd()
+    {
+        var oomKill = Exit is { Exit.IsOomKill: true } ? Exit : _entries.Find(entry => entry.HasCode("killed"));
+        var crash = _entries.Find(entry => entry.Says("Out Of Memory allocating", "ASSERTION FAILED", "crashed by signal"));
+        return Explanation.From(EventCause.OomKill, oomKill)
+            ?? Explanation.From(EventCause.Crash, crash)
+            ?? Explanation.From(EventCause.Rollout, _entries.Find(entry => entry.Says("is now ready to exit")))
+            ?? Explanation.From(EventCause.Crash, Exit)
+            ?? (Next is null ? null : new(EventCause.Crash, "the server ended without logging a shutdown"));
+    }
+
+    /// <summary>Lists the first line that the server logged in each new role.</summary>
+    public IEnumerable<LogEntry> RoleChanges()
+    {
+        var lines = _entries.FindAll(entry => entry.IsOfPrimary || entry.IsOfReplica);
+        return lines.Skip(1).Where((entry, index) => entry.Role != lines[index].Role);
+    }
+
+    /// <summary>Returns the last line up to that time that shows the server's role.</summary>
+    public LogEntry? LastRoleAt(DateTimeOffset at) => _entries.FindLast(entry => entry.IsOfServer && entry.At <= at);
+}
