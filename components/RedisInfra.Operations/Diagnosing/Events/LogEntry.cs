@@ -6,6 +6,11 @@ namespace RedisInfra.Operations;
 /// <param name="Role">The letter that a server logs after its process ID. Null for any other line.</param>
 internal sealed partial record LogEntry(DateTimeOffset At, char? Role, string Message, ContainerExit? Exit)
 {
+    /// <summary>The ID of the server's process that wrote the line. Empty for any other line.</summary>
+    public string Process { get; init; } = "";
+
+    public bool IsStart => Says(" is starting oO0OoO0OoO0Oo");
+
     public bool IsOfPrimary => Role == 'M';
 
     public bool IsOfReplica => Role == 'S';
@@ -17,7 +22,10 @@ internal sealed partial record LogEntry(DateTimeOffset At, char? Role, string Me
     {
         var fields = Fields().Match(line.Text);
         char? role = fields.Groups["role"].Value is [var letter] ? letter : null;
-        return new(line.At, role, line.Exit?.ToString() ?? line.Text[fields.Length..], line.Exit);
+        return new(line.At, role, line.Exit?.ToString() ?? line.Text[fields.Length..], line.Exit)
+        {
+            Process = fields.Groups["process"].Value,
+        };
     }
 
     /// <summary>Returns whether the server logged one of these phrases. A crash report's dump of a command does not count.</summary>
@@ -27,6 +35,9 @@ internal sealed partial record LogEntry(DateTimeOffset At, char? Role, string Me
     /// <summary>Returns whether a node script logged the line with this code.</summary>
     public bool HasCode(string code) => Role is null && Message.EndsWith($"[{code}]", StringComparison.Ordinal);
 
-    [GeneratedRegex(@"^(\d+:(?<role>[A-Z]) \d\d \w{3} \d{4} [\d:.]+ . |(\d\d \w{3} \d{4} [\d:.]+ )?[\w-]+: )", RegexOptions.ExplicitCapture)]
+    // Valkey puts <lua> before what a script logs.
+    [GeneratedRegex(
+        @"^((?<process>\d+):(?<role>[A-Z]) \d\d \w{3} \d{4} [\d:.]+ . (<lua> )?|(\d\d \w{3} \d{4} [\d:.]+ )?[\w-]+: )",
+        RegexOptions.ExplicitCapture)]
     private static partial Regex Fields();
 }

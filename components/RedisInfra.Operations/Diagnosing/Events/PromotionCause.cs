@@ -54,7 +54,8 @@ internal sealed class PromotionCause(IReadOnlyList<ServerRun> runs, ServerRun pr
 
         // A server that crashed shortly before may have started again as the primary.
         var hasJustStarted = primary?.Start is { } start && at - start.At <= s_failoverTime;
-        var earlierEnd = hasJustStarted && primary!.Previous?.LastRoleAt(at) is { IsOfPrimary: true } ? primary.Previous.ExplainEnd() : null;
+        var earlier = hasJustStarted ? primary!.Previous : null;
+        var earlierEnd = earlier?.LastRoleAt(at) is { IsOfPrimary: true } ? earlier.ExplainEnd() : null;
         var keptRunning = primary?.Entries.Any(entry => entry.IsOfServer && entry.At > at) == true;
         var end = keptRunning ? null : primary?.ExplainEnd();
         if (end is not null)
@@ -65,13 +66,15 @@ internal sealed class PromotionCause(IReadOnlyList<ServerRun> runs, ServerRun pr
         if (refusal is not null)
             return earlierEnd is null ? Explanation.From(EventCause.Crash, refusal) : Of(primary!, earlierEnd);
 
-        var slowScript = Find(Peers, s_failoverTime, entry => entry.Says("Slow script detected"));
         var detection = Find(Sentinels, s_failoverTime, entry => entry.Says("+odown "))
             ?? Find([promoted], s_failoverTime, entry => entry.Says("Start of election delayed"));
         if (detection is null)
             return null;
-        if (slowScript is not null)
-            return Explanation.From(EventCause.Unresponsive, slowScript);
+        if (Find(Peers, s_failoverTime, entry => entry.Says("Slow script detected")) is { } slowScript)
+        {
+            var script = slowScript.Message.Split("Script name is: ")[^1].TrimEnd('.');
+            return new(EventCause.Unresponsive, $"the script {script} blocked the primary");
+        }
 
         // A primary that has logged nothing since may be blocked, frozen, or on a lost host.
         return keptRunning

@@ -31,13 +31,12 @@ internal sealed class ServerRun
     public static IEnumerable<ServerRun> Split(RunningNode node, IEnumerable<LogLine> log)
     {
         var runs = new List<ServerRun>();
-        foreach (var entry in log.OrderBy(line => line.At).Select(LogEntry.Of))
+        foreach (var entry in WithoutEarlyWarnings(log.OrderBy(line => line.At).Select(LogEntry.Of)))
         {
-            var isStart = entry.Says(" is starting oO0OoO0OoO0Oo");
             var isFirstTrace = runs.Count == 0 && (entry.IsOfServer || entry.Exit is not null);
-            if (isStart || isFirstTrace)
+            if (entry.IsStart || isFirstTrace)
             {
-                var run = new ServerRun(node, isStart ? entry : null, runs.LastOrDefault());
+                var run = new ServerRun(node, entry.IsStart ? entry : null, runs.LastOrDefault());
                 run.Previous?.Next = run;
                 runs.Add(run);
             }
@@ -69,4 +68,18 @@ internal sealed class ServerRun
 
     /// <summary>Returns the last line up to that time that shows the server's role.</summary>
     public LogEntry? LastRoleAt(DateTimeOffset at) => _entries.FindLast(entry => entry.IsOfServer && entry.At <= at);
+
+    // A server may log warnings before it announces its start. They would pass for the lines of an earlier server.
+    private static List<LogEntry> WithoutEarlyWarnings(IEnumerable<LogEntry> entries)
+    {
+        var kept = new List<LogEntry>();
+        foreach (var entry in entries)
+        {
+            while (entry.IsStart && kept is [.., var last] && last.Process == entry.Process)
+                kept.RemoveAt(kept.Count - 1);
+            kept.Add(entry);
+        }
+
+        return kept;
+    }
 }
