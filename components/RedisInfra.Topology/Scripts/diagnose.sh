@@ -16,6 +16,8 @@ overflow=none
 
 # Valkey writes PRIMARY where Redis writes MASTER.
 while IFS= read -r line || [ -n "$line" ]; do
+  # Drop the time from the scripts' lines, which would push their codes out of a shortened quote.
+  case $line in [0-3][0-9]' '???' '????' '??:??:*) line=${line#* * * * } ;; esac
   case $line in
     '' | *masterauth* | *auth-pass* | *sentinel-pass*) continue ;; # a configuration error quotes its line
     *'REPLICA sync started'* | *'Non blocking connect'* | *'replied to PING'*) continue ;;

@@ -45,6 +45,8 @@ IN_POD=${TEND-} SAVES_ON_STOP=${SAVES_ON_STOP:-${KEEPS_DATA-}}
 . "$SCRIPTS/ready.sh"
 [ "${1-}" != ready ] || [ -z "${IN_POD-}" ] || ! is_still_ready || exit 0
 . "$SCRIPTS/all.sh"
+# These verbs and their children write to the node's log. The others answer a caller, which needs no time.
+case ${1-} in start | run | supervise | protect) export LOG_TIME=yes ;; esac
 
 case ${1-} in
   start)

@@ -27,6 +27,10 @@ public sealed class OutputsAfterDrillsTests
         await project.Succeeds("failover", "--node", "cache-node-1", "--yes");
         MessageAssert.Contains("[fixed-address]", (await project.Succeeds("verify")).ToString());
         MessageAssert.Contains("READONLY", await WriteToFirstNodeAsync(project));
+
+        var log = (await project.Succeeds("logs", "cache", "--lines", "1000")).Output;
+        Assert.Matches(@"(?ms)^cache-node-1 +\| [^\n]* the graceful drill begins$.* the graceful drill has ended$", log);
+        Assert.DoesNotContain("other-node-0", log, StringComparison.Ordinal);
     }
 
     private static Task<string> WriteToFirstNodeAsync(TestProject project) =>

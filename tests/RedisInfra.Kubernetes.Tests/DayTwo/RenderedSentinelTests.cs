@@ -23,6 +23,7 @@ public sealed class RenderedSentinelTests
             var primary = Assert.Single(await clone.PrimariesAsync());
             await Only_the_stacks_own_deployment_is_used(data, clone);
             Assert.Contains("Ready to accept connections", await clone.RunAsync("connect", "logs", "--node", primary, "--lines", "500"));
+            Assert.Matches(@"(?m)^data-node-1 +\| \d\d \w{3} \d{4} [\d:.]+ data-node-1: starting as", await clone.RunAsync("connect", "logs", "data", "--lines", "500"));
             await clone.CommitAsync();
             await clone.RunAsync("drift", "verify", "--proof", "proof.json");
             var proof = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(clone.Root, "proof.json")))!;

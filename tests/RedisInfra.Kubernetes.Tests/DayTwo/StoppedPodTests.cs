@@ -47,7 +47,7 @@ public sealed class StoppedPodTests
             await ns.UntilAsync(() => FieldAsync(".status.containerStatuses[0].state.waiting.reason"), reason => reason == "CrashLoopBackOff");
 
             await clone.AssertExitsAsync("connect", ["status"], 1, "[container-stopped]", "code 7");
-            Assert.Contains("cannot start", await clone.RunAsync("connect", "logs"));
+            Assert.Matches("(?s)cannot start.*code 7", await clone.RunAsync("connect", "logs"));
             await clone.AssertExitsAsync("restart", ["restart"], 1, "[deployment-unhealthy]");
             await clone.AssertExitsAsync("repair", ["repair"], 1, $"{Pod}: ", "--accept-loss");
             var uid = await FieldAsync(".metadata.uid");

@@ -27,6 +27,7 @@ public sealed class DiagnoseTests
     [InlineData("memory.replicaBuffer ... [replica-buffer-overflow]", Ready, Overflow, ReplicaLost)]
     [InlineData("[replica-buffer-overflow]", Ready, Overflow, ReplicaLost, ReplicaSynced, Overflow, ReplicaLost, ReplicaSynced)]
     [InlineData("unknown directive ... [last-log-lines]", "n: starting as primary", "*** FATAL CONFIG FILE ERROR ***", "unknown directive")]
+    [InlineData("ends with: n: starting as primary [last-log-lines]", "01 Jan 2027 09:05:01.250 n: starting as primary")]
     public async Task A_cause_is_named_under_every_shell(string expected, params string[] log)
     {
         foreach (var shell in (IEnumerable<string>)Functions.Shells)

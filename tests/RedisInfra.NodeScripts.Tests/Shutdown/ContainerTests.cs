@@ -25,6 +25,7 @@ public sealed class ContainerTests
 
         Assert.Equal(0, first.ExitCode);
         Assert.True(lab.First.HasLogged(Codes.Switchover), lab.Logs());
+        Assert.Matches(@"(?m)^\d\d \w{3} \d{4} [\d:.]{8,12} \S+: switching over to ", lab.Logs());
         Assert.Equal(("master", "20"), (lab.Nodes[1].Role, lab.Nodes[1].Ask("DBSIZE")));
     }
 

@@ -41,6 +41,9 @@ internal sealed class StubApiServer : IDisposable
     /// <summary>If set, the answer to a request for a pod's log.</summary>
     public string? PodLog { get; set; }
 
+    /// <summary>If set, the answer to a request for the log of a pod's previous container.</summary>
+    public string? PreviousPodLog { get; set; }
+
     public string Authority => _certificate.ExportCertificatePem();
 
     /// <summary>The header lines of all requests.</summary>
@@ -75,6 +78,8 @@ internal sealed class StubApiServer : IDisposable
                     Received.Enqueue(line);
                     if (line.Contains("/log?", StringComparison.Ordinal))
                         body = PodLog ?? body;
+                    if (line.Contains("previous=true", StringComparison.Ordinal))
+                        body = PreviousPodLog ?? body;
                     if (line.Split(": ") is ["Content-Length", var digits])
                         length = int.Parse(digits, CultureInfo.InvariantCulture);
                 }

@@ -15,6 +15,7 @@ public sealed class DockerDayTwoTests
 
         await project.Succeeds("status");
         await project.Succeeds("logs", "--node", "cache-node-0");
+        Assert.Matches(@"(?m)^cache-node-1 \| \d\d \w{3} \d{4} [\d:.]+ cache-node-1: starting as", await project.Output("logs", "cache", "--lines", "500"));
         await DayTwoSteps.BackUpAndRestore(project);
         await project.Succeeds("restart", "--node", "cache-node-1");
         await project.Succeeds("drift");

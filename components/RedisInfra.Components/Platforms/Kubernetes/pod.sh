@@ -12,7 +12,7 @@ set -- functions
 . "$SCRIPTS/dns.sh"
 # shellcheck source-path=SCRIPTDIR source=passwords.sh
 . "$SCRIPTS/passwords.sh"
-LOG_PREFIX=$POD_NAME
+LOG_PREFIX=$POD_NAME LOG_TIME=yes
 check_facts "$CONFIG/node.env"
 # The node's own copy stays as it was at the start. monitor.sh reads a raised maxclients from here.
 export LATEST_CONF="$CONFIG/redis.conf"
@@ -41,7 +41,7 @@ relay_log() {
   while IFS= read -r line; do
     case $line in
       *"$END_OF_LOG") return ;;
-      "$POD_NAME: "*) printf '%s\n' "${line#*: }" >"$NODE_HOME/last-message" || : ;;
+      *"$POD_NAME: "*) printf '%s\n' "${line#*: }" >"$NODE_HOME/last-message" || : ;;
     esac
     printf '%s\n' "$line" >&2
   done

@@ -10,8 +10,15 @@ MAX_REQUEST_TIMEOUT=15
 # The timeout of uutils notices the end of its command up to 100 ms late. Ubuntu, which uses it, keeps GNU's under another name.
 if command -v gnutimeout >/dev/null; then TIMEOUT=gnutimeout; else TIMEOUT=timeout; fi
 
-# log TEXT...: logs a line to standard error, prefixed with LOG_PREFIX.
-log() { printf '%s: %s\n' "$LOG_PREFIX" "$*" >&2; }
+# log TEXT...: logs a line to standard error, prefixed with LOG_PREFIX. If LOG_TIME is set, the time comes first.
+log() { printf '%s%s: %s\n' "${LOG_TIME:+$(log_time) }" "$LOG_PREFIX" "$*" >&2; }
+
+# log_time: prints the local time in the format of the server's log. Some builds of busybox have no %N.
+log_time() {
+  local time
+  time=$(LC_ALL=C date '+%d %b %Y %H:%M:%S.%N')
+  case $time in *.[0-9]????????) echo "${time%??????}" ;; *) echo "${time%.*}" ;; esac
+}
 
 # ticks: sets TICKS to a monotonic time in hundredths of a second, without starting a process. The time of day is only a fallback, because a clock correction
 # would end a wait at once, or never.

@@ -73,7 +73,7 @@ stop() {
 stop_from_hook() {
   local file="$1" HAS_GRACE_PERIOD=yes
   # The kubelet discards a hook's own output.
-  if [ -w "$file" ]; then exec 2>>"$file"; else file=/dev/null; fi
+  if [ -w "$file" ]; then exec 2>>"$file" && export LOG_TIME=yes; else file=/dev/null; fi
   prepare_stop || return 1
   report_unreplicated_writes
   [ "$(how_to_shut_down)" != SAVE ] || call "$ME" CONFIG SET shutdown-on-sigterm save >/dev/null || :
