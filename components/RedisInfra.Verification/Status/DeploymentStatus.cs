@@ -19,6 +19,9 @@ public sealed record DeploymentStatus
     /// <summary>The number of failovers since the deployment was created, as counted by its sentinels; null without sentinels.</summary>
     public long? Failovers { get; init; }
 
+    /// <summary>When a replica was last promoted; null if that never happened, or if it is unknown.</summary>
+    public DateTimeOffset? LastFailover { get; init; }
+
     /// <summary>When the last good backup was taken; null if there is none, or if that is unknown.</summary>
     public DateTimeOffset? LastBackup { get; init; }
 

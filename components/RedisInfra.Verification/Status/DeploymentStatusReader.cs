@@ -94,26 +94,36 @@ internal static class DeploymentStatusReader
         return (await NodeReading.OfAllAsync(context), protection); // the roles may have changed during the wait
     }
 
-    private static NodeStatus StatusOf(NodeReading reading) => reading switch
+    private static NodeStatus StatusOf(NodeReading reading)
     {
-        { Info: null } => new() { Name = reading.Node.Name },
-        { Node.Kind: NodeKind.Data } => OfDataNode(reading.Node, reading.Info),
-        _ => new() { Name = reading.Node.Name, Role = NodeRole.Sentinel, Clients = reading.Info.Number("connected_clients") },
-    };
+        var status = new NodeStatus { Name = reading.Node.Name, Address = reading.Node.Address.ToString() };
+        if (reading.Info is not { } info)
+            return status;
 
-    private static NodeStatus OfDataNode(RunningNode node, InfoReply info)
+        // Valkey also reports a `redis_version`, for old clients.
+        var (server, version) = info["valkey_version"] is { Length: > 0 } valkey ? ("Valkey", valkey) : ("Redis", info["redis_version"]);
+        status = status with
+        {
+            Server = server,
+            Version = version is "" ? null : version,
+            UptimeSeconds = info.Number("uptime_in_seconds"),
+            Clients = info.Number("connected_clients"),
+        };
+        return reading.Node.Kind == NodeKind.Data ? WithData(status, reading.Node, info) : status with { Role = NodeRole.Sentinel };
+    }
+
+    private static NodeStatus WithData(NodeStatus status, RunningNode node, InfoReply info)
     {
         var replication = ReplicationInfo.Of(info);
         var (hits, misses) = (info.Number("keyspace_hits") ?? 0, info.Number("keyspace_misses") ?? 0);
-        return new()
+        return status with
         {
-            Name = node.Name,
             Role = replication.IsPrimary ? NodeRole.Primary : NodeRole.Replica,
             Linked = replication.IsPrimary ? null : replication.LinkUp,
             Offset = replication.Offset,
             Memory = info.Number("used_memory"),
             MaxMemory = info.Number("maxmemory") is > 0 and var limit ? limit : null,
-            Clients = info.Number("connected_clients"),
+            Keys = KeyCount.Of(node, info).Keys,
             CommandsPerSecond = info.Number("instantaneous_ops_per_sec"),
             HitRate = hits + misses == 0 ? null : (double)hits / (hits + misses),
             Saved = info.Number("rdb_last_save_time") is { } saved ? DateTimeOffset.FromUnixTimeSeconds(saved) : null,

@@ -15,6 +15,21 @@ public sealed record NodeStatus
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Zone { get; init; }
 
+    /// <summary>The host and port at which clients and peers reach the node.</summary>
+    public string? Address { get; init; }
+
+    /// <summary>The server's product: <c>Redis</c> or <c>Valkey</c>.</summary>
+    public string? Server { get; init; }
+
+    /// <summary>The server's version, such as <c>8.8.0</c>.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>How long the server's process has run.</summary>
+    public long? UptimeSeconds { get; init; }
+
+    /// <summary>The number of keys in all databases.</summary>
+    public long? Keys { get; init; }
+
     /// <summary>For a replica, whether its link to the primary is up.</summary>
     public bool? Linked { get; init; }
 
