@@ -1,5 +1,5 @@
 using System.CommandLine;
-using System.CommandLine.Parsing;
+using System.CommandLine.Help;
 using RedisInfra.Backups;
 using RedisInfra.Cli.Commands;
 using RedisInfra.Topology;
@@ -10,38 +10,14 @@ namespace RedisInfra.Cli;
 /// <summary>Defines the CLI's commands, and runs the one that the arguments name.</summary>
 internal static class App
 {
-    public static RootCommand Create(Services services) => new("Deploy Redis (standalone, replication, sentinel or cluster) and test its failover")
+    public static RootCommand Create(Services services)
     {
-        UpCommand.Create(services),
-        PreviewCommand.Create(services),
-        PromoteCommand.Create(services),
-        RotateCommand.Create(services),
-        DestroyCommand.Create(services),
-        StatusCommand.Create(services),
-        DriftCommand.Create(services),
-        OutputsCommand.Create(services),
-        VerifyCommand.Create(services),
-        RenderCommand.Create(services),
-        MonitorCommand.Create(services),
-        ImageCommand.Create(services),
-        BackupCommand.Create(services),
-        BackupsCommand.Create(services),
-        RestoreCommand.Create(services),
-        ImportCommand.Create(services),
-        CompareCommand.Create(services),
-        FailoverCommand.Create(services),
-        RepairCommand.Create(services),
-        RestartCommand.Create(services),
-        LogsCommand.Create(services),
-        ConnectCommand.Create(services),
-        StacksCommand.Create(services),
-        InitCommand.Create(services),
-        ConfigCommand.Create(services),
-        ExplainCommand.Create(services),
-        SchemaCommand.Create(services),
-        DoctorCommand.Create(services),
-        CompletionCommand.Create(services),
-    };
+        var root = new RootCommand("Deploy Redis (standalone, replication, sentinel or cluster) and test its failover");
+        foreach (var entry in CommandCatalog.Entries)
+            root.Subcommands.Add(entry.Create(services));
+        root.Options.OfType<HelpOption>().Single().Action = new HelpOptionAction(services.Terminal);
+        return root;
+    }
 
     /// <summary>Runs one command. Turns every exception into an error message and an exit code.</summary>
     public static async Task<int> RunAsync(string[] args, Services services, CancellationToken stop)
@@ -49,14 +25,14 @@ internal static class App
         var terminal = services.Terminal;
         try
         {
-            var parsed = Create(services).Parse(args);
+            var parsed = Create(services).Parse(args is [] ? ["help"] : args);
             if (parsed.Errors.Count > 0)
             {
                 foreach (var error in UsageErrors.Of(parsed))
                     terminal.Fail(error);
                 terminal.Error.WriteLine(parsed.CommandResult.Command is RootCommand
                     ? "usage: redisinfra COMMAND; redisinfra --help lists the commands"
-                    : $"usage: redisinfra {NameOf(parsed.CommandResult)} --help lists its arguments and options");
+                    : $"usage: redisinfra {CommandCatalog.PathOf(parsed.CommandResult.Command)} --help lists its arguments and options");
                 return ExitCodes.Usage;
             }
 
@@ -68,9 +44,6 @@ internal static class App
             return ReportError(e, services, stop);
         }
     }
-
-    private static string NameOf(CommandResult command) =>
-        command.Parent is CommandResult { Command: not RootCommand } parent ? $"{NameOf(parent)} {command.Command.Name}" : command.Command.Name;
 
     private static int ReportError(Exception e, Services services, CancellationToken stop)
     {

@@ -18,10 +18,13 @@ internal static class UsageErrors
             yield break;
         }
 
-        foreach (var (token, before) in unknown.Zip(unknown.Prepend("")))
+        // An unknown option that the parser took for an argument has its own error, and its value is the first unknown token.
+        var misread = parsed.Tokens.Select(token => token.Value)
+            .LastOrDefault(token => IsOption(token) && parsed.Errors.Any(e => e.Message == UnknownOption(token, parsed.CommandResult)));
+        foreach (var (token, before) in unknown.Zip(unknown.Prepend(misread ?? "")))
         {
             if (IsOption(token))
-                yield return $"{token}: {NameSuggestions.Message("option", token.Split('=', ':')[0], OptionsOf(parsed.CommandResult))}";
+                yield return UnknownOption(token, parsed.CommandResult);
             else if (!IsOption(before)) // otherwise it is the unknown option's value
                 yield return $"{token}: {NameSuggestions.Message("argument", token, [])}";
         }
@@ -31,6 +34,9 @@ internal static class UsageErrors
         foreach (var error in parsed.Errors.Where(e => !unknown.Any(token => e.Message.Contains($"'{token}'", StringComparison.Ordinal))))
             yield return error.Message;
     }
+
+    public static string UnknownOption(string token, CommandResult command) =>
+        $"{token}: {NameSuggestions.Message("option", token.Split('=', ':')[0], OptionsOf(command))}";
 
     private static bool IsOption(string token) => token.StartsWith('-');
 

@@ -59,8 +59,7 @@ internal sealed class PlanImpact(Plan plan, StackState state, StackFile file, IR
             DeletesData = now is not null && DeletesDataOf(now),
         };
 
-        // Filter by type, because certificates are named after their nodes too.
-        var nodeChanges = plan.Changes.Where(o => o.Resource.ShortType is "Command" or "Container");
+        var nodeChanges = plan.Changes.Where(o => PlanOutline.IsProcess(o.Resource));
         return analyzer.Analyze(nodeChanges.Select(o => new NodeOperation(o.Resource.Name, KindOf(o.Kind))));
     }
 

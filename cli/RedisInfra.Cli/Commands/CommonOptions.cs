@@ -6,11 +6,13 @@ namespace RedisInfra.Cli.Commands;
 /// <summary>The options that select the project and the stack, and override settings.</summary>
 internal sealed class CommonOptions
 {
+    public const string DefaultStack = "local";
+
     private readonly Option<string> _stack = new("--stack", "-s")
     {
         Description = "The stack to use, configured in Pulumi.NAME.yaml",
         HelpName = "NAME",
-        DefaultValueFactory = _ => "local",
+        DefaultValueFactory = _ => DefaultStack,
     };
 
     private readonly Option<string[]> _config = new("--config", "-c")

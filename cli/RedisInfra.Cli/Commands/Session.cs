@@ -33,7 +33,7 @@ internal sealed class Session : EngineSession
     public override bool HasTerminal => Services.Terminal.Interactive;
 
     /// <summary>Creates the progress view. It writes to standard error if standard output is reserved for JSON.</summary>
-    public override IRunView CreateView(bool json) => (json, Services.Terminal.Interactive) switch
+    public override ITerminalView CreateView(bool json) => (json, Services.Terminal.Interactive) switch
     {
         (true, _) => new PlainView(Services.Terminal.Error, Services.Time),
         (_, true) => new LiveView(Console, Services.Time),

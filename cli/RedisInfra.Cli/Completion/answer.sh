@@ -109,7 +109,7 @@ case $(row "${last:-none}" "$values") in
   '')
     case $now,$command,$place in
       -*) row "${command:-redisinfra}" "$options" | tr ' ' '\n' ;;
-      *,,*) first "$options" | sed '/\//d; /^redisinfra$/d' ;;
+      *,,* | *,help,0) first "$options" | sed '/\//d; /^redisinfra$/d' ;;
       *,config,0) first "$options" | sed -n 's,^config/,,p' ;;
       *,config/*,0) paths '' '' ;;
       *,config/set,1)
@@ -118,6 +118,7 @@ case $(row "${last:-none}" "$values") in
           deployments.*) row "${last#deployments.*.}" "$settings" ;;
           *) row "$last" "$keys" ;;
         esac | tr ' ' '\n' ;;
+      *,status,0 | *,diagnose,0 | *,logs,0) deployments ;;
       *,explain,0) paths '' - ;;
       *,completion,0) printf '%s\n' bash zsh fish pwsh ;;
     esac ;;

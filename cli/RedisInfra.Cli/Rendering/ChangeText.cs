@@ -11,7 +11,7 @@ internal static class ChangeText
         {
             console.WriteLine();
             console.Write(new Text($"{impact.Deployment}\n"));
-            console.Write(FactGrid.Of(ChangeImpactText.Facts(impact)));
+            console.Write(new PageWidth(FactGrid.Of(ChangeImpactText.Facts(impact))));
         }
     }
 }

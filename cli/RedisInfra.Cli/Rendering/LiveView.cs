@@ -1,3 +1,4 @@
+using RedisInfra.Cli.Changes;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
 using Spectre.Console;
@@ -5,19 +6,21 @@ using Spectre.Console;
 namespace RedisInfra.Cli.Rendering;
 
 /// <summary>The progress view for terminals: a live status line, with finished operations printed above it.</summary>
-internal sealed class LiveView(IAnsiConsole console, TimeProvider time) : IRunView
+internal sealed class LiveView(IAnsiConsole console, TimeProvider time) : ITerminalView
 {
     /// <summary>The most resources that the status line names. More would make it unreadable.</summary>
     private const int MaxNamedResources = 4;
     private static readonly TimeSpan s_tick = TimeSpan.FromMilliseconds(200);
 
-    private readonly Dictionary<ResourceKey, long> _running = [];
+    private readonly Dictionary<ResourceKey, (string Name, long Began)> _running = [];
     private readonly Lock _drawing = new();
     private string _title = "";
     private string _progress = "";
     private long _began;
     private int _done;
     private StatusContext? _status;
+
+    public PlanOutline Outline { get; set; } = PlanOutline.AllResources;
 
     public async Task<T> WhileAsync<T>(string title, Func<Task<T>> work)
     {
@@ -46,7 +49,7 @@ internal sealed class LiveView(IAnsiConsole console, TimeProvider time) : IRunVi
     public void Started(Operation operation)
     {
         lock (_drawing)
-            _running[operation.Resource] = time.GetTimestamp();
+            _running[operation.Resource] = (Outline.ActivityOf(operation), time.GetTimestamp());
         Draw();
     }
 
@@ -58,10 +61,11 @@ internal sealed class LiveView(IAnsiConsole console, TimeProvider time) : IRunVi
             _done++;
         }
 
-        var what = Markup.Escape($"{operation.Resource} ({DisplayText.Of(elapsed)})");
-        Write(failed
-            ? $"[red]failed to {DisplayText.Of(operation.Kind)}[/] {what}"
-            : $"[{DisplayText.Colour(operation.Kind)}]{DisplayText.Done(operation.Kind)}[/] {what}");
+        string Timed(string label) => Markup.Escape($"{label} ({DisplayText.Of(elapsed)})");
+        if (failed)
+            Write($"[red]failed to {DisplayText.Of(operation.Kind)}[/] {Timed(operation.Resource.ToString())}");
+        else if (!Outline.IsRoutine(operation))
+            Write($"[{DisplayText.Colour(operation.Kind)}]{DisplayText.Done(operation.Kind)}[/] {Timed(Outline.LabelOf(operation))}");
         Draw();
     }
 
@@ -77,9 +81,9 @@ internal sealed class LiveView(IAnsiConsole console, TimeProvider time) : IRunVi
     {
         lock (_drawing)
         {
-            var oldest = _running.OrderBy(r => r.Value).Take(MaxNamedResources)
-                .Select(r => $"{r.Key.Name} {DisplayText.Of(time.GetElapsedTime(r.Value))}");
-            var more = _running.Count > MaxNamedResources ? $", and {_running.Count - MaxNamedResources} more" : "";
+            var activities = _running.Values.OrderBy(r => r.Began).DistinctBy(r => r.Name, StringComparer.Ordinal).ToList();
+            var oldest = activities.Take(MaxNamedResources).Select(r => $"{r.Name} {DisplayText.Of(time.GetElapsedTime(r.Began))}");
+            var more = activities.Count > MaxNamedResources ? $", and {activities.Count - MaxNamedResources} more" : "";
             var now = _running.Count == 0 ? _progress : $"{_done} done, now {string.Join(", ", oldest)}{more}";
             var text = $"{_title} {DisplayText.Of(time.GetElapsedTime(_began))}{(now.Length == 0 ? "" : ": ")}{now}";
             _status?.Status(Markup.Escape(text));

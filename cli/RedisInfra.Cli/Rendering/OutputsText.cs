@@ -29,7 +29,8 @@ internal static class OutputsText
     public static void Write(IAnsiConsole console, JsonObject outputs)
     {
         var table = new Table().Border(TableBorder.None)
-            .AddColumns("Deployment", "Topology", "Platform", "Endpoints");
+            .AddColumns(new TableColumn("Deployment").NoWrap(), new TableColumn("Topology").NoWrap(), new TableColumn("Platform").NoWrap())
+            .AddColumn("Endpoints");
         foreach (var (name, node) in outputs["deployments"] as JsonObject ?? [])
         {
             var endpoints = (node!["endpoints"] as JsonObject ?? [])
@@ -38,7 +39,7 @@ internal static class OutputsText
             table.AddRow(Cell(name), Cell((string?)node["topology"]), Cell((string?)node["platform"]), Cell(string.Join(", ", endpoints)));
         }
 
-        console.Write(table);
+        console.Write(new PageWidth(table));
         if ((string?)outputs["dashboard"] is { } dashboard)
             console.Write(new Text($"Dashboard: {dashboard}\n"));
     }

@@ -1,9 +1,10 @@
+using RedisInfra.Cli.Changes;
 using RedisInfra.Engine.Core;
 
 namespace RedisInfra.Cli.Rendering;
 
 /// <summary>The progress view for pipes and logs: one line per event.</summary>
-internal sealed class PlainView(TextWriter output, TimeProvider time) : IRunView
+internal sealed class PlainView(TextWriter output, TimeProvider time) : ITerminalView
 {
     private readonly Lock _writing = new();
     private readonly List<Operation> _running = [];
@@ -14,6 +15,8 @@ internal sealed class PlainView(TextWriter output, TimeProvider time) : IRunView
 
     /// <summary>Whether each step's output is wrapped in a collapsible GitHub Actions group.</summary>
     public bool Folds { get; init; }
+
+    public PlanOutline Outline { get; set; } = PlanOutline.AllResources;
 
     public async Task<T> WhileAsync<T>(string title, Func<Task<T>> work)
     {
@@ -51,8 +54,10 @@ internal sealed class PlainView(TextWriter output, TimeProvider time) : IRunView
             ReportRunning();
         }
 
-        var outcome = failed ? $"failed to {DisplayText.Of(operation.Kind)}" : DisplayText.Done(operation.Kind);
-        Print($"{outcome} {operation.Resource} ({DisplayText.Of(elapsed)})");
+        if (failed)
+            Print($"failed to {DisplayText.Of(operation.Kind)} {operation.Resource} ({DisplayText.Of(elapsed)})");
+        else if (!Outline.IsRoutine(operation))
+            Print($"{DisplayText.Done(operation.Kind)} {Outline.LabelOf(operation)} ({DisplayText.Of(elapsed)})");
     }
 
     public void Print(string line)
@@ -66,5 +71,5 @@ internal sealed class PlainView(TextWriter output, TimeProvider time) : IRunView
         }
     }
 
-    private void ReportRunning() => Progress(string.Join(", ", _running.Select(operation => operation.Resource.Name)));
+    private void ReportRunning() => Progress(string.Join(", ", _running.Select(Outline.ActivityOf).Distinct(StringComparer.Ordinal)));
 }

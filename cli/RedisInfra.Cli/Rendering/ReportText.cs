@@ -6,69 +6,71 @@ namespace RedisInfra.Cli.Rendering;
 /// <summary>Prints a verification report on the terminal.</summary>
 internal static class ReportText
 {
-    // These measurements fit a terminal of 120 columns. The report files have more.
+    // These measurements usually fit 100 columns. The report files have more.
     private static readonly DrillNumber[] s_numbers =
     [
         DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.ServerGap, DrillNumber.ReadGap, DrillNumber.Redundancy,
         DrillNumber.TotalLost,
     ];
 
+    /// <summary>The measurements that are left out, in this order, if the table is too wide.</summary>
+    private static readonly DrillNumber[] s_optional = [DrillNumber.Promote, DrillNumber.Detect, DrillNumber.ReadGap];
+
     public static void Write(IAnsiConsole console, VerificationReport report)
     {
         if (report.Stack is not null)
             console.WriteLine(DisplayText.TitleOf(report));
-        console.Write(ChecksAndDrills(report));
-        if (report.Deployments.Values.Any(d => !d.Workloads.IsEmpty))
-            console.Write(Workloads(report));
+        console.Write(ChecksAndDrills(report, PageWidth.Of(console)).Draw());
+        console.Write(Workloads(report).Draw());
         foreach (var (name, deployment) in report.Deployments)
             WriteDetails(console, name, deployment);
         foreach (var (name, deployment) in report.Deployments)
             WriteMessageGaps(console, name, deployment);
     }
 
-    private static Table ChecksAndDrills(VerificationReport report)
+    private static CompactTable ChecksAndDrills(VerificationReport report, int width)
     {
-        var table = new Table().Border(TableBorder.None).AddColumns("Deployment", "Verified", "Status");
+        var rows = report.Deployments.SelectMany(deployment => RowsOf(deployment.Key, deployment.Value)).ToList();
+        var table = new CompactTable();
+        table.AddText("Deployment", rows.Select(row => row.Deployment));
+        table.AddText("Verified", rows.Select(row => row.Verified));
+        table.AddText("Status", rows.Select(row => row.Status));
         foreach (var number in s_numbers)
-            table.AddColumn(new TableColumn(number.Title).RightAligned());
-        foreach (var (name, deployment) in report.Deployments)
-        {
-            table.AddRow([new Text(name), new Text(Checks(deployment)), Status(Worst(deployment.Checks.Select(c => c.Status)))]);
-            foreach (var drill in deployment.Drills)
-                AddDrill(table, name, drill);
-            foreach (var drill in DrillSummary.Of(deployment).Where(s => s.IsRepeated))
-            {
-                table.AddRow([new Text(name), new Text($"{drill.Name} median"), PassedCount(drill), .. Numbers(n => drill.Of(n)?.Median)]);
-                table.AddRow([new Text(name), new Text($"{drill.Name} max"), PassedCount(drill), .. Numbers(n => drill.Of(n)?.Max)]);
-            }
-        }
+            table.AddNumbers(number.Title, rows.Select(row => row.CellOf(number)));
 
+        // A column with a limit stays, because that limit may be why a drill failed.
+        var drills = report.Deployments.Values.SelectMany(deployment => deployment.Drills).ToList();
+        table.Fit(width, s_optional.Where(number => drills.TrueForAll(drill => number.LimitIn(drill) is null)).Select(number => number.Title));
         return table;
     }
 
-    private static void AddDrill(Table table, string deployment, DrillResult drill)
+    private static IEnumerable<Row> RowsOf(string name, DeploymentReport deployment)
     {
-        var status = drill.Inconclusive is true ? new Markup("[yellow]inconclusive[/]") : Status(drill.Status);
-        table.AddRow([new Text(deployment), new Text(drill.Name), status, .. Numbers(n => n.Of(drill))]);
-        if (drill.Limits is { IsEmpty: false })
-            table.AddRow([Text.Empty, Text.Empty, new Text("limit"), .. Numbers(n => n.LimitIn(drill))]);
-    }
-
-    private static Table Workloads(VerificationReport report)
-    {
-        var numbers = DisplayText.MeasuredBy(report.Deployments.Values.SelectMany(d => d.Workloads));
-        var table = new Table().Border(TableBorder.None).AddColumns("Deployment", "Workload", "Status");
-        foreach (var number in numbers)
-            table.AddColumn(new TableColumn(number.Title).RightAligned());
-        foreach (var (name, deployment) in report.Deployments)
+        yield return new(name, Checks(deployment), Status(Worst(deployment.Checks.Select(c => c.Status))), Value: null);
+        foreach (var drill in deployment.Drills)
         {
-            foreach (var workload in deployment.Workloads)
-            {
-                var values = numbers.Select(n => new Text(DisplayText.Of(n, workload)));
-                table.AddRow([new Text(name), new Text(workload.Name), Status(workload.Status), .. values]);
-            }
+            var status = drill.Inconclusive is true ? new("inconclusive", "yellow") : Status(drill.Status);
+            yield return new(name, drill.Name, status, number => number.Of(drill));
+            if (drill.Limits is { IsEmpty: false })
+                yield return new("", "", "limit", number => number.LimitIn(drill));
         }
 
+        foreach (var drill in DrillSummary.Of(deployment).Where(s => s.IsRepeated))
+        {
+            yield return new(name, $"{drill.Name} median", PassedCount(drill), number => drill.Of(number)?.Median);
+            yield return new(name, $"{drill.Name} max", PassedCount(drill), number => drill.Of(number)?.Max);
+        }
+    }
+
+    private static CompactTable Workloads(VerificationReport report)
+    {
+        var rows = report.Deployments.SelectMany(d => d.Value.Workloads.Select(workload => (Deployment: d.Key, Workload: workload))).ToList();
+        var table = new CompactTable();
+        table.AddText("Deployment", rows.Select(row => new TableCell(row.Deployment)));
+        table.AddText("Workload", rows.Select(row => new TableCell(row.Workload.Name)));
+        table.AddText("Status", rows.Select(row => Status(row.Workload.Status)));
+        foreach (var number in WorkloadNumber.All)
+            table.AddNumbers(number.Title, rows.Select(row => new TableCell(DisplayText.Of(number, row.Workload))));
         return table;
     }
 
@@ -110,17 +112,21 @@ internal static class ReportText
         return $"{passed} of {applicable} checks";
     }
 
-    private static IEnumerable<Text> Numbers(Func<DrillNumber, double?> value) => s_numbers.Select(n => new Text(DisplayText.Of(n, value(n))));
-
-    private static Text PassedCount(DrillSummary drill) => new($"{drill.Count(VerificationStatus.Passed)} of {drill.Runs.Length}");
+    private static TableCell PassedCount(DrillSummary drill) => new($"{drill.Count(VerificationStatus.Passed)} of {drill.Runs.Length}");
 
     private static VerificationStatus Worst(IEnumerable<VerificationStatus> all) =>
         all.Contains(VerificationStatus.Failed) ? VerificationStatus.Failed : VerificationStatus.Passed;
 
-    private static Markup Status(VerificationStatus status) => status switch
+    private static TableCell Status(VerificationStatus status) => status switch
     {
-        VerificationStatus.Passed => new("[green]passed[/]"),
-        VerificationStatus.Failed => new("[red]failed[/]"),
-        _ => new("[grey]not applicable[/]"),
+        VerificationStatus.Passed => new("passed", "green"),
+        VerificationStatus.Failed => new("failed", "red"),
+        _ => new("n/a", "grey"),
     };
+
+    /// <param name="Value">Reads a measurement. Null for the row of the checks, which has none.</param>
+    private sealed record Row(TableCell Deployment, TableCell Verified, TableCell Status, Func<DrillNumber, double?>? Value)
+    {
+        public TableCell CellOf(DrillNumber number) => Value is null ? "" : DisplayText.Of(number, Value(number));
+    }
 }

@@ -24,7 +24,8 @@ public sealed class CommandTests : IDisposable
         MessageAssert.Contains("created ... Command file", _rig.Out);
         Assert.Contains("primary 127.0.0.1:6379", _rig.Out, StringComparison.Ordinal);
         Assert.Matches(@"cache +1\D+1\D+passed", _rig.Out);
-        Assert.Matches("cache +crash +passed +- +- +200 ms +- +- +- +0", _rig.Out);
+        Assert.Matches("cache +crash +passed +200 ms +0\n", _rig.Out);
+        Assert.Contains("redisinfra connect --deployment cache\n", _rig.Out, StringComparison.Ordinal);
         Assert.DoesNotContain('\u001b', _rig.Out);
         Assert.Equal("", _rig.Error);
     }
@@ -38,6 +39,8 @@ public sealed class CommandTests : IDisposable
         Assert.Equal(0, await _rig.RunAsync("up"));
         Assert.Contains("Plan: 2 unchanged", _rig.Out, StringComparison.Ordinal);
         Assert.Contains("1 of 1 checks", _rig.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("Write gap", _rig.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("redisinfra connect", _rig.Out, StringComparison.Ordinal);
         Assert.Empty(_rig.DrillsRun);
     }
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
-using Spectre.Console;
 
 namespace RedisInfra.Cli.Tests.Commands;
 
@@ -17,15 +16,19 @@ public sealed class StatusCommandTests : IDisposable
         Name = "sessions",
         Topology = "sentinel",
         Failovers = 3,
+        LastFailover = s_now.AddMinutes(-90),
         Nodes =
         [
-            new()
+            Running("sessions-node-0", NodeRole.Primary, 6380) with
             {
-                Name = "sessions-node-0", Role = NodeRole.Primary, Memory = 55 << 20, MaxMemory = 64 << 20, Clients = 1234, CommandsPerSecond = 98765, HitRate = 0.987, Saved = s_now.AddMinutes(-12),
+                Keys = 52_000, Memory = 55 << 20, MaxMemory = 64 << 20, Clients = 1234, CommandsPerSecond = 98765, HitRate = 0.987, Saved = s_now.AddMinutes(-12),
             },
-            new() { Name = "sessions-node-1", Role = NodeRole.Replica, Linked = true, Behind = 4096, Memory = 1 << 20, MaxMemory = 64 << 20, Clients = 5, CommandsPerSecond = 0, Saved = s_now },
-            new() { Name = "sessions-node-2" },
-            new() { Name = "sessions-sentinel-0", Role = NodeRole.Sentinel, Clients = 7 },
+            Running("sessions-node-1", NodeRole.Replica, 6381) with
+            {
+                Keys = 51_990, Linked = true, Behind = 4096, Memory = 1 << 20, MaxMemory = 64 << 20, CommandsPerSecond = 0, Saved = s_now, UptimeSeconds = 42,
+            },
+            new() { Name = "sessions-node-2", Address = "10.0.0.1:6382" },
+            Running("sessions-sentinel-0", NodeRole.Sentinel, 26379),
         ],
         Problems = ["sessions-node-2: can't be reached (it is down)"],
     };
@@ -34,18 +37,44 @@ public sealed class StatusCommandTests : IDisposable
 
     public void Dispose() => _rig.Dispose();
 
-    [Fact]
-    public void The_status_table_fits_80_columns()
+    [Theory]
+    [InlineData(100, "status.verified.txt")]
+    [InlineData(80, "status-narrow.verified.txt")]
+    public void The_status_fits_the_terminal(int width, string snapshot)
     {
-        using var text = new StringWriter { NewLine = "\n" };
-        var console = AnsiConsole.Create(new() { Out = new AnsiConsoleOutput(text), Ansi = AnsiSupport.No, ColorSystem = ColorSystemSupport.NoColors });
-        console.Profile.Width = 80;
-        console.Write(StatusText.Of([s_sessions], s_now));
-        var lines = text.ToString().Split('\n');
-        Snapshot.Matches(string.Join('\n', lines.Select(line => line.TrimEnd())), "status.verified.txt");
-        MessageAssert.Contains("sessions-node-0 ... primary ... 86 % ... 64Mi ... 1,234 ... 98,765 ... 99 % ... 12", lines[1].TrimEnd());
-        Assert.All(lines, line => Assert.True(line.TrimEnd().Length <= 80, line));
-        Assert.Matches(@"^sessions-node-2 +\w\D+$", lines[3]);
+        var text = Draw(s_sessions, width);
+        Snapshot.Matches(text, snapshot);
+        MessageAssert.Contains("sessions-node-0 ... primary ... 52,000 ... 86% ... 64Mi ... 1,234 ... 98,765 ... 3d", text);
+        Assert.Contains("10.0.0.1:6382", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Long_host_names_and_mixed_versions_are_listed_below_the_table()
+    {
+        static NodeStatus InPod(NodeStatus node) => node with
+        {
+            Address = node.Role == NodeRole.Sentinel
+                ? $"{node.Name}.sessions-sentinels.shop-production.svc.cluster.local:26379"
+                : $"{node.Name}.sessions-nodes.shop-production.svc.cluster.local:6379",
+            Version = node.Role == NodeRole.Replica ? "8.8.1" : node.Version,
+            Zone = "swedencentral-1",
+        };
+
+        Snapshot.Matches(Draw(s_sessions with { Nodes = [.. s_sessions.Nodes.Select(InPod)] }, 100), "status-kubernetes.verified.txt");
+    }
+
+    [Fact]
+    public void Empty_columns_are_left_out() =>
+        Assert.Matches("^Node +Role +Address\n", Draw(s_sessions with { Nodes = [s_sessions.Nodes[2]] }, 100));
+
+    [Fact]
+    public async Task A_name_selects_one_deployment()
+    {
+        await _rig.RunAsync("up", "--skip-drills");
+        Assert.Equal(await ReadAsync("status", "cache"), await ReadAsync("status", "--deployment", "cache"));
+
+        Assert.Equal(2, await _rig.RunAsync("status", "cach"));
+        MessageAssert.Contains("cach: ... `cache` ... [unknown-deployment]", _rig.Error);
     }
 
     [Fact]
@@ -70,5 +99,31 @@ public sealed class StatusCommandTests : IDisposable
     {
         Assert.Equal(2, await _rig.RunAsync("status", "--watch"));
         MessageAssert.Verify("--watch: ", _rig.Error);
+    }
+
+    private static NodeStatus Running(string name, NodeRole role, int port) => new()
+    {
+        Name = name,
+        Role = role,
+        Address = $"10.0.0.1:{port}",
+        Server = "Redis",
+        Version = "8.8.0",
+        UptimeSeconds = 300_000,
+        Clients = 7,
+    };
+
+    private static string Draw(DeploymentStatus status, int width)
+    {
+        using var output = new StringWriter { NewLine = "\n" };
+        var console = new Terminal(output, output, () => null, Interactive: false, Colour: false).Ansi();
+        console.Profile.Width = width;
+        console.Write(StatusText.Of([status], s_now, width));
+        return output.ToString();
+    }
+
+    private async Task<string> ReadAsync(params string[] arguments)
+    {
+        Assert.Equal(0, await _rig.RunAsync(arguments));
+        return _rig.Out;
     }
 }

@@ -14,6 +14,9 @@ public sealed class UsageErrorTests : IDisposable
     [InlineData("up --yess", "error: --yess: ... `--yes`")]
     [InlineData("up --stak dev", "error: --stak: ... `--stack`")]
     [InlineData("verify --repet=3", "error: --repet=3: ... `--repeat`")]
+    [InlineData("status --stak dev", "error: --stak: ... `--stack`")]
+    [InlineData("status --jsn", "error: --jsn: ... `--json`")]
+    [InlineData("status cache --deployment events", "error: --deployment events: ... cache")]
     [InlineData("--hepl", "error: --hepl: ... `--help`")]
     [InlineData("outputs everything", "error: everything: ")]
     public async Task An_unknown_command_or_option_gets_a_suggestion(string line, string facts)

@@ -40,6 +40,8 @@ public sealed class CompletionTests : IDisposable
         { "config set defaults.memory.policy no", "noeviction" },
         { "config set --stack dev deployments.", "deployments.other." },
         { "explain topology.q", "topology.quorum" },
+        { "status ", "cache events" },
+        { "help pre", "preview" },
         { "completion z", "zsh" },
         { "render --out ", "" },
     };

@@ -69,14 +69,14 @@ public sealed class ReportTests
     }
 
     [Fact]
-    public void The_console_table_fits_120_columns()
+    public void The_console_table_fits_100_columns()
     {
         using var output = new StringWriter();
         var console = new Terminal(output, output, () => null, Interactive: false, Colour: false).Ansi();
-        console.Profile.Width = 120;
         ReportText.Write(console, SampleReport.Bad);
         var lines = output.ToString().Split(Environment.NewLine);
         Assert.Equal(1 + 1 + 6 + 2 + 1 + 3, lines.TakeWhile(l => !l.StartsWith("failed:", StringComparison.Ordinal)).Count()); // no row is broken
+        Assert.All(lines.TakeWhile(l => !l.StartsWith("failed:", StringComparison.Ordinal)), line => Assert.True(line.Length <= 100, line));
         Assert.Contains(lines, l => l.Contains("crash median", StringComparison.Ordinal) && l.Contains("2,550 ms", StringComparison.Ordinal));
         Assert.Contains(lines, l => l.Contains("crash max", StringComparison.Ordinal) && l.Contains("9,000 ms", StringComparison.Ordinal));
         MessageAssert.Contains("message gap ... crash 655 ms", output.ToString());

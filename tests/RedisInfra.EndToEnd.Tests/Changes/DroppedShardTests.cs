@@ -38,7 +38,7 @@ public sealed class DroppedShardTests
             string? line;
             do
                 line = await run.StandardOutput.ReadLineAsync();
-            while (line is not null && !MessageAssert.Has("updated ... Command cache-shard-0-0", line));
+            while (line is not null && !MessageAssert.Has("updated cache-shard-0-0", line));
             Assert.NotNull(line);
 
             await Eventually.TrueAsync(() => File.Exists(project.DeploymentPath("cache", "cache-shard-3-0/enlisted")));

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace RedisInfra.EndToEnd.Tests;
 
 /// <summary>The life cycle of a stack with all four topologies on the local platform.</summary>
@@ -14,6 +16,9 @@ public sealed class FourTopologiesTests
         Assert.True(first.ExitCode == 0, first.ToString());
         Assert.Equal(Servers, project.Servers().Count());
         await AssertNoSecretIsVisible(project, first);
+        MessageAssert.Contains("create ... deployment cache: cache-node-0", first.Output);
+        Assert.DoesNotMatch("cache-scripts|Redis cache", first.Output);
+        await AssertStatusDescribesOneDeployment(project);
 
         var second = await project.Run("up", "--json");
         Assert.True(second.ExitCode == 0, second.ToString());
@@ -23,9 +28,20 @@ public sealed class FourTopologiesTests
         await AssertCrashedNodesAreRestarted(project);
         await AssertDeploymentsGrowAndShrink(project);
 
-        var destroyed = await project.Run("destroy", "--yes");
+        var destroyed = await project.Run("destroy", "--yes", "--show-resources");
         Assert.True(destroyed.ExitCode == 0, destroyed.ToString());
+        Assert.Contains("deleted Command cache-scripts", destroyed.Output, StringComparison.Ordinal);
         await project.LeavesNoProcess();
+    }
+
+    private static async Task AssertStatusDescribesOneDeployment(TestProject project)
+    {
+        var status = JsonNode.Parse((await project.Run("status", "cache", "--json")).Output)!;
+        var node = Assert.Single(status["deployments"]!.AsArray())!["nodes"]![0]!;
+        Assert.Matches(@"^127\.0\.0\.1:\d+$", (string?)node["address"]);
+        Assert.Matches(@"^\d+\.\d+\.\d+$", (string?)node["version"]);
+        Assert.NotNull(node["keys"]);
+        Assert.NotNull(node["uptimeSeconds"]);
     }
 
     private static async Task AssertNoSecretIsVisible(TestProject project, ProcessResult up)

@@ -49,7 +49,7 @@ public sealed class WindowsTests : IDisposable
         Assert.Contains(manifests, text => text.Contains("kind: Secret", StringComparison.Ordinal));
         Assert.DoesNotContain(manifests, text => text.Contains('\r', StringComparison.Ordinal));
 
-        Assert.Contains("create  Container sessions-sentinel-2", await cli.RunAsync("preview", "--stack", "dev"));
+        Assert.Contains("create  Container sessions-sentinel-2", await cli.RunAsync("preview", "--stack", "dev", "--show-resources"));
         // This stack needs the Pulumi CLI, which is not installed under Wine.
         Assert.Contains("winget install Pulumi.Pulumi [pulumi-not-found]", (await cli.TryAsync("preview", "--stack", "staging")).Error);
 

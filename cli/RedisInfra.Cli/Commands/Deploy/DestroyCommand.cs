@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine;
 using RedisInfra.Engine.Core;
@@ -15,19 +16,23 @@ internal static class DestroyCommand
         var common = new CommonOptions();
         var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for confirmation" };
         var data = DeleteDataOption.Create();
-        var command = new Command("destroy", "Delete everything that `up` created. Docker volumes that hold data are kept unless you pass --delete-data") { yes, data };
+        var showResources = ShowResourcesOption.Create();
+        var command = new Command("destroy", "Delete everything that `up` created. Docker volumes that hold data are kept unless you pass --delete-data")
+        {
+            yes, data, showResources,
+        };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
             var session = common.Open(parsed, services);
             return await PulumiDelegation.ForDestroyAsync(session, parsed, stop) is { } pulumi
                 ? await pulumi.DestroyAsync(parsed.GetValue(yes), stop)
-                : await RunAsync(session, parsed.GetValue(yes), parsed.GetValue(data), stop);
+                : await RunAsync(session, parsed.GetValue(yes), parsed.GetValue(data), parsed.GetValue(showResources), stop);
         });
         return command;
     }
 
-    private static async Task<int> RunAsync(Session session, bool yes, bool deleteData, CancellationToken stop)
+    private static async Task<int> RunAsync(Session session, bool yes, bool deleteData, bool showResources, CancellationToken stop)
     {
         var loaded = session.ReadStateOfKnownStack();
         if (loaded.Generation == 0)
@@ -51,7 +56,8 @@ internal static class DestroyCommand
         engine.DeletesData = deleteData;
         await engine.CheckReachableAsync(store.State);
         var plan = engine.PlanDestroy(store.State);
-        PlanText.Write(session.Console, plan);
+        var outline = showResources ? PlanOutline.AllResources : PlanOutline.Of(plan, session.Targets(store.State), planned: []);
+        PlanText.Write(session.Console, plan, outline);
         if (!yes && !session.Services.Terminal.ConfirmOrProceed(plan.LosesData ? "This deletes data. Continue?" : "Continue?"))
             return ExitCodes.Failed;
         if (plan.Count(OperationKind.Keep) > 0 && !yes && session.Services.Terminal.AskYesNo(DeleteDataOption.Question))
@@ -64,6 +70,7 @@ internal static class DestroyCommand
         store.SetCounts(KeyRecords.Write(KeyRecords.Read(store.State).Without(plan)));
         var began = session.Services.Time.GetTimestamp();
         var view = session.CreateView(json: false);
+        view.Outline = outline;
         var outcome = await view.WhileAsync("destroying", () => engine.DestroyAsync(store, view, stop));
         view.Print(DisplayText.Summary(outcome, session.Services.Time.GetElapsedTime(began)));
         if (outcome.Count(OperationKind.Keep) > 0)

@@ -18,7 +18,11 @@ internal static class PreviewCommand
         var plan = new Option<string?>("--plan") { Description = "Save the plan for `up --plan`", HelpName = "FILE" };
         var detailed = new Option<bool>("--detailed-exitcode") { Description = "Exit 3 if there are changes, and 0 if there are none" };
         var data = DeleteDataOption.Create();
-        var command = new Command("preview", "Show what `up` would change and how that affects nodes and clients. Nothing is changed") { json, markdown, plan, detailed, data };
+        var showResources = ShowResourcesOption.Create();
+        var command = new Command("preview", "Show what `up` would change and how that affects nodes and clients. Nothing is changed")
+        {
+            json, markdown, plan, detailed, data, showResources,
+        };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
@@ -36,7 +40,7 @@ internal static class PreviewCommand
 
             var preview = PulumiDelegation.For(session, parsed) is { } pulumi
                 ? await pulumi.PreviewAsync(parsed.GetValue(json), stop)
-                : await PreviewEmbeddedAsync(session, parsed.GetValue(json), parsed.GetValue(data), stop);
+                : await PreviewEmbeddedAsync(session, parsed.GetValue(json), parsed.GetValue(data), parsed.GetValue(showResources), stop);
             foreach (var file in files)
                 await file.WriteAsync(preview, stop);
             return preview.Plan.Changes.Any() && parsed.GetValue(detailed) ? ExitCodes.Differs : ExitCodes.Done;
@@ -44,7 +48,7 @@ internal static class PreviewCommand
         return command;
     }
 
-    private static async Task<Preview> PreviewEmbeddedAsync(Session session, bool json, bool deletesData, CancellationToken stop)
+    private static async Task<Preview> PreviewEmbeddedAsync(Session session, bool json, bool deletesData, bool showResources, CancellationToken stop)
     {
         var (file, config) = session.Configure();
         var state = session.ReadStateOfKnownStack().State;
@@ -67,7 +71,8 @@ internal static class PreviewCommand
         }
         else
         {
-            PlanText.Write(session.Console, plan);
+            var outline = showResources ? PlanOutline.AllResources : PlanOutline.Of(plan, session.Targets(state), config.Deployments);
+            PlanText.Write(session.Console, plan, outline);
             ChangeText.Write(session.Console, preview.Deployments);
         }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Cli.Changes;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine;
 using RedisInfra.Engine.Core;
@@ -15,9 +16,17 @@ internal sealed class TerminalUpdate : EmbeddedUpdate
 {
     private readonly Session _session;
     private readonly UpOptions _options;
+    private readonly ITerminalView _view;
+    private HashSet<string> _earlierDeployments = [];
+    private string? _newDeployment;
 
     public TerminalUpdate(Session session, UpOptions options, CancellationToken stop)
-        : base(session, session.CreateView(options.Json), options, stop) => (_session, _options) = (session, options);
+        : this(session, session.CreateView(options.Json), options, stop)
+    {
+    }
+
+    private TerminalUpdate(Session session, ITerminalView view, UpOptions options, CancellationToken stop)
+        : base(session, view, options, stop) => (_session, _view, _options) = (session, view, options);
 
     protected override void CheckPlan(Plan plan, StackFile file) => _options.SavedPlan?.Check(_session.Stack, plan, file);
 
@@ -27,7 +36,11 @@ internal sealed class TerminalUpdate : EmbeddedUpdate
         if (!_options.Json)
         {
             var impacts = await _session.AnalyzeAsync(plan, file, config, state, drills);
-            PlanText.Write(_session.Console, plan);
+            var running = _session.Targets(state);
+            _earlierDeployments = [.. running.Select(deployment => deployment.Name)];
+            if (!_options.ShowResources)
+                _view.Outline = PlanOutline.Of(plan, running, config.Deployments);
+            PlanText.Write(_session.Console, plan, _view.Outline);
             ChangeText.Write(_session.Console, impacts);
         }
 
@@ -42,8 +55,11 @@ internal sealed class TerminalUpdate : EmbeddedUpdate
 
     protected override void PrintOutputs(StackOutputs outputs)
     {
-        if (!_options.Json)
-            OutputsText.Write(_session.Console, outputs.Masked);
+        if (_options.Json)
+            return;
+        OutputsText.Write(_session.Console, outputs.Masked);
+        var deployments = (outputs.Masked["deployments"] as JsonObject ?? []).Select(deployment => deployment.Key);
+        _newDeployment = deployments.FirstOrDefault(name => !_earlierDeployments.Contains(name));
     }
 
     protected override void ReportFailures(Outcome outcome)
@@ -69,6 +85,8 @@ internal sealed class TerminalUpdate : EmbeddedUpdate
             await reportFile.WriteAsync(report, Stop);
         if (canaryNodes.Count > 0)
             PrintCanaryNote(canaryNodes);
+        else if (report.Passed && _newDeployment is { } deployment)
+            PrintConnectionHint(deployment);
     }
 
     /// <summary>Asks the user before a deployment loses its data. Returns whether the update may continue.</summary>
@@ -99,6 +117,15 @@ internal sealed class TerminalUpdate : EmbeddedUpdate
         var names = string.Join(" and ", nodes);
         var verb = nodes.Count == 1 ? "is" : "are";
         View.Print($"{names} {verb} changed; the other nodes are not. Run `up` to continue, or revert the settings and run `up` to roll back");
+    }
+
+    private void PrintConnectionHint(string deployment)
+    {
+        var stack = _session.Stack == CommonOptions.DefaultStack ? "" : $"--stack {_session.Stack} ";
+        View.Print("");
+        View.Print("To open redis-cli, or to get the connection settings for your application, run:");
+        View.Print($"  redisinfra connect {stack}--deployment {deployment}");
+        View.Print($"  redisinfra outputs {stack}--deployment {deployment} --format dotenv --show-secrets");
     }
 
     private void PrintJson(Outcome outcome, VerificationReport? report)

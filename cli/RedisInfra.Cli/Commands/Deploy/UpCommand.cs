@@ -16,10 +16,11 @@ internal static class UpCommand
         var acceptLoss = new Option<bool>("--accept-loss") { Description = "Accept the current key count after an earlier run reported lost keys" };
         var canary = new Option<bool>("--canary") { Description = "Change one data node (a replica if there is one), then stop and run the checks" };
         var savedPlan = new Option<string?>("--plan") { Description = "Apply exactly the plan saved by `preview --plan`. Fail if anything has changed since", HelpName = "FILE" };
+        var showResources = ShowResourcesOption.Create();
         var reports = new ReportOptions();
         var command = new Command("up", "Deploy the stack: show the changes, apply them and verify the result")
         {
-            yes, skipDrills, json, data, acceptLoss, canary, savedPlan,
+            yes, skipDrills, json, data, acceptLoss, canary, savedPlan, showResources,
         };
         var proof = new ProofOption();
         reports.AddTo(command);
@@ -43,6 +44,7 @@ internal static class UpCommand
                 DeleteData = parsed.GetValue(data),
                 AcceptLoss = parsed.GetValue(acceptLoss),
                 DrillsWholeStack = proof.IsGiven(parsed.CommandResult),
+                ShowResources = parsed.GetValue(showResources),
                 Canary = parsed.GetValue(canary),
                 SavedPlan = parsed.GetValue(savedPlan) is { } path ? PlanFile.Read(Path.GetFullPath(path, services.WorkingDirectory)) : null,
                 Reports = reports.Open(parsed, services, await proof.OpenAsync(parsed, session)),

@@ -12,6 +12,8 @@ internal sealed record UpOptions : EmbeddedUpdateOptions
 
     public bool Json { get; init; }
 
+    public bool ShowResources { get; init; }
+
     /// <summary>The saved plan from <c>--plan</c>, or null if any plan may be applied.</summary>
     public PlanFile? SavedPlan { get; init; }
 

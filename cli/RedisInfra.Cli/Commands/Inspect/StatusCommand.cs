@@ -32,11 +32,13 @@ internal static class StatusCommand
             if (result.GetValue(watch) && (result.GetValue(json) || !services.Terminal.Interactive))
                 result.AddError("--watch: needs a terminal. Remove it when you use --json or redirect input or output");
         });
+        var choice = new DeploymentChoice();
+        choice.AddTo(command);
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
             var (session, stack) = await common.FindAsync(parsed, services, stop);
-            return await RunAsync(session, stack, parsed.GetValue(watch), parsed.GetValue(json), stop);
+            return await RunAsync(session, choice.Narrow(parsed, stack), parsed.GetValue(watch), parsed.GetValue(json), stop);
         });
         return command;
     }
@@ -80,5 +82,5 @@ internal static class StatusCommand
     }
 
     private static Spectre.Console.Rendering.IRenderable Draw(Session session, DeploymentStatus[] found) =>
-        StatusText.Of(found, session.Services.Time.GetUtcNow());
+        StatusText.Of(found, session.Services.Time.GetUtcNow(), PageWidth.Of(session.Console));
 }

@@ -15,7 +15,8 @@ namespace RedisInfra.Cli.Commands;
 /// <param name="reason">Why only Pulumi can deploy the stack.</param>
 internal sealed class PulumiDelegation(Session session, ParseResult parsed, string reason)
 {
-    private static readonly ImmutableArray<string> s_common = ["--stack", "--config", "--cwd"];
+    // Pulumi always lists the resources.
+    private static readonly ImmutableArray<string> s_common = ["--stack", "--config", "--cwd", ShowResourcesOption.Name];
 
     private string Command => parsed.CommandResult.Command.Name;
 

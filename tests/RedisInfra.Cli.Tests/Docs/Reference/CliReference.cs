@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Commands;
 
 namespace RedisInfra.Cli.Tests.Docs;
 
@@ -16,6 +17,7 @@ internal static class CliReference
 
         var page = new ReferencePage("CLI reference", "the commands in cli/RedisInfra.Cli");
         page.Add("Commands use the stack `local` unless you pass `--stack NAME`. For tab completion in bash, run `source <(./redisinfra completion bash)`.");
+        page.AddTable(["Task", "Commands"], CommandCatalog.Groups.Select(Row));
         page.Add("## Exit codes");
         page.AddTable(["Exit code", "Meaning"],
         [
@@ -40,12 +42,16 @@ internal static class CliReference
             .ToLookup(option => shared.Exists(other => other.Name == option.Name && other.Description == option.Description));
         page.Add($"## {parent}{command.Name}");
         page.Add($"{command.Description}.");
+        page.Add($"```sh\n{string.Join('\n', CommandCatalog.ExamplesOf(parent + command.Name))}\n```");
         page.AddTable(s_header, command.Arguments.Select(argument => new[] { $"`{argument.Name.ToUpperInvariant()}`", argument.Description ?? "" }).Concat(options[false].Select(Row)));
         if (options[true].Any())
             page.Add($"[Shared options](#shared-options): {string.Join(", ", options[true].Select(option => $"`{option.Name}`"))}.");
         foreach (var below in command.Subcommands)
             AddCommand(page, below, $"{command.Name} ", shared);
     }
+
+    private static string[] Row(CommandGroup group) =>
+        [group.Title, string.Join(", ", group.Commands.Select(entry => $"[`{entry.Name}`](#{entry.Name})"))];
 
     private static string[] Row(Option option)
     {
