@@ -137,8 +137,18 @@ public abstract record NodePlatform : RedisPlatform
     };
 
     internal override IEnumerable<SettingAdvice> AllAdvice(RedisTopology topology, RedisSettings settings) =>
-        Advise(topology, settings).Concat(new FastFailover(settings, topology.Shape(settings)).Advise())
-            .Concat(SettingsRules.Advise(topology, settings));
+        base.AllAdvice(topology, settings)
+            .Concat(new FastFailover(settings, topology.Shape(settings)).Advise())
+            .Concat(SettingsRules.Advise(topology, settings))
+            .Concat(AdviseOnThresholds(topology, settings));
+
+    // Which alerts a deployment has depends neither on its nodes' addresses nor on the date of its certificates.
+    private IEnumerable<SettingAdvice> AdviseOnThresholds(RedisTopology topology, RedisSettings settings)
+    {
+        var plan = PlanWithoutNodes("deployment", topology, topology.Shape(settings));
+        var hasOwnCertificates = settings.Tls is { Enabled: true, Issuer: TlsIssuer.SelfSigned or TlsIssuer.Files };
+        return ThresholdAdvice.Of(Watch("stack", plan, settings) with { CertificatesEnd = hasOwnCertificates ? DateTimeOffset.UnixEpoch : null });
+    }
 
     private RunningNode RunningNodeOf(RedisPlan plan, NodePlan node) =>
         RunningNode.Of(node, ControlOf(plan, node)) with { Data = node.Kind == NodeKind.Data ? DataOf(plan, node) : null };

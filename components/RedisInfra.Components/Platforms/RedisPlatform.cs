@@ -26,7 +26,7 @@ public abstract record RedisPlatform
 
     /// <summary>Returns <see cref="Advise"/>, and the advice that all platforms of this family share.</summary>
     internal virtual IEnumerable<SettingAdvice> AllAdvice(RedisTopology topology, RedisSettings settings) =>
-        Advise(topology, settings);
+        Advise(topology, settings).Concat(ThresholdAdvice.WithoutMonitoring(settings.Monitoring));
 
     /// <summary>Registers the deployment's resources under its component.</summary>
     internal abstract PlatformDeployment Deploy(PlatformRequest request);
@@ -238,6 +238,16 @@ public abstract record RedisPlatform
 
     /// <summary>The namespace in which commands find a deployment without an engine's state. Null if the platform cannot describe its deployments.</summary>
     internal virtual string? LookupNamespace => null;
+
+    private protected static RedisPlan PlanWithoutNodes(string name, RedisTopology topology, ExpectedShape shape) => new()
+    {
+        Deployment = name,
+        Topology = topology.Kind,
+        Shape = shape,
+        Nodes = [],
+        Endpoints = ImmutableSortedDictionary<string, ImmutableArray<NodeAddress>>.Empty,
+        Facts = "",
+    };
 
     /// <summary>Describes a deployment for its alerts.</summary>
     internal virtual WatchedDeployment Watch(string stack, RedisPlan plan, RedisSettings settings) => new(stack, plan, settings);

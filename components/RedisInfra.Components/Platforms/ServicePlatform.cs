@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
 using Pulumi;
 using RedisInfra.Topology;
@@ -18,15 +17,8 @@ public abstract record ServicePlatform : RedisPlatform
     public override RedisPlan Plan(string name, RedisArgs args)
     {
         var asked = args.Topology.Shape(args.Settings);
-        return new()
-        {
-            Deployment = name,
-            Topology = args.Topology.Kind,
-            Shape = asked with { Failover = asked.ReplicasPerPrimary > 0 ? FailoverMode.Service : FailoverMode.None },
-            Nodes = [],
-            Endpoints = ImmutableSortedDictionary<string, ImmutableArray<NodeAddress>>.Empty,
-            Facts = "",
-        };
+        var failover = asked.ReplicasPerPrimary > 0 ? FailoverMode.Service : FailoverMode.None;
+        return PlanWithoutNodes(name, args.Topology, asked with { Failover = failover });
     }
 
     /// <summary>Registers the resources that create the service. Give each resource the child options from the request.</summary>

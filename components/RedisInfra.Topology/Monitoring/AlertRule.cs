@@ -13,4 +13,11 @@ internal sealed record AlertRule(
 
     /// <summary>Whether the alert applies to a deployment. Default: it applies to all deployments.</summary>
     public Func<WatchedDeployment, bool> Applies { get; init; } = _ => true;
+
+    /// <summary>Keeps a threshold within the range that the deployment's other settings allow. Default: any threshold is allowed.</summary>
+    public Func<WatchedDeployment, int, int> Limit { get; init; } = (_, threshold) => threshold;
+
+    /// <summary>Returns the threshold that the alert uses for a deployment.</summary>
+    public int ThresholdFor(WatchedDeployment deployment) =>
+        Limit(deployment, deployment.Settings.Monitoring.Alerts.Thresholds.GetValueOrDefault(Name, Threshold));
 }

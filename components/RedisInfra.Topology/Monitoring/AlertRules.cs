@@ -117,17 +117,21 @@ public static class AlertRules
             Expression: MaxMemoryUsageAbove,
             Summary: "{{ $labels.node }} uses {{ humanize $value }} % of maxmemory")
         {
-            Applies = d => !d.Settings.Memory.IsCache,
+            Applies = d => !d.Settings.Memory.EvictsAnyKey || d.HasThreshold("RedisMemoryHigh"),
             Threshold = 80,
         },
         new(
             "RedisMemoryFull", Critical, Minutes: 5,
             Expression: MaxMemoryUsageAbove,
-            Summary: "{{ $labels.node }} uses {{ humanize $value }} % of maxmemory and will reject writes when it is full")
+            Summary: "{{ $labels.node }} uses {{ humanize $value }} % of maxmemory, and will reject writes when it is full and has no key to evict")
         {
-            Applies = d => !d.Settings.Memory.IsCache,
+            Applies = d => !d.Settings.Memory.EvictsAnyKey || d.HasThreshold("RedisMemoryFull"),
             Threshold = 90,
         },
+        new(
+            "RedisWritesRejected", Critical, Minutes: 2,
+            Expression: RejectedWritesAbove,
+            Summary: "{{ $labels.node }} rejects writes with {{ $labels.err }}"),
         new(
             "RedisMemoryLimit", Critical, Minutes: 5,
             Expression: HeadroomUsageAbove,
@@ -148,7 +152,7 @@ public static class AlertRules
             Expression: HitRateBelow,
             Summary: "{{ $labels.node }} has a hit rate of {{ humanize $value }} %")
         {
-            Applies = d => d.Settings.Memory.IsCache,
+            Applies = d => d.Settings.Memory.IsCache || d.HasThreshold("RedisHitRateLow"),
             Threshold = 80,
         },
         new(
@@ -157,10 +161,11 @@ public static class AlertRules
             Summary: "{{ $labels.node }} is rejecting connections because it has too many clients"),
         new(
             "RedisClientsMany", Warning, Minutes: 5,
-            Expression: (d, threshold) => $"{d["redis_connected_clients"]} > {Math.Min(threshold, MaxClients(d) * 8 / 10)}",
+            Expression: (d, threshold) => $"{d["redis_connected_clients"]} > {threshold}",
             Summary: "{{ $labels.node }} has {{ humanize $value }} clients and will reject connections beyond `maxclients`")
         {
             Threshold = 8000,
+            Limit = LimitToMaxClients,
         },
         new(
             "RedisClientsBlocked", Warning, Minutes: 5,
@@ -177,6 +182,13 @@ public static class AlertRules
             Threshold = 100,
         },
         new(
+            "RedisMainThreadSaturated", Warning, Minutes: 5,
+            Expression: MainThreadUsageAbove,
+            Summary: "the main thread of {{ $labels.node }} uses {{ humanize $value }} % of a core, so commands wait for their turn")
+        {
+            Threshold = 90,
+        },
+        new(
             "RedisSlowLogGrows", Warning, Minutes: 0,
             Expression: (d, threshold) => $"delta({d.Over("redis_slowlog_length", "10m")}) > {threshold}",
             Summary: "{{ $labels.node }} has logged {{ printf \"%.0f\" $value }} slow commands in ten minutes")
@@ -189,6 +201,13 @@ public static class AlertRules
             Summary: "{{ humanize $value }} % of the commands on {{ $labels.node }} fail")
         {
             Threshold = 1,
+        },
+        new(
+            "RedisLoginsFailed", Warning, Minutes: 5,
+            Expression: FailedLoginsAbove,
+            Summary: "{{ $labels.node }} has refused {{ printf \"%.0f\" $value }} logins with a wrong user or password in five minutes")
+        {
+            Threshold = 10,
         },
         new(
             "RedisSaveFailed", Critical, Minutes: 1,
@@ -211,6 +230,7 @@ public static class AlertRules
         {
             Applies = d => d.Settings.Persistence.Snapshots,
             Threshold = 60,
+            Limit = LimitToSavePoints,
         },
         new(
             "RedisForkSlow", Info, Minutes: 0,
@@ -275,7 +295,39 @@ public static class AlertRules
     {
         var used = d["redis_memory_used_bytes"];
         var counted = $"{used} - {d["redis_mem_not_counted_for_eviction_bytes"]} or {used}";
-        return $"100 * ({counted}) / ({d["redis_memory_max_bytes"]} > 0) > {threshold}";
+        var usage = $"100 * ({counted}) / ({d["redis_memory_max_bytes"]} > 0)";
+        if (d.Settings.Memory is not { IsCache: true, EvictsAnyKey: false })
+            return $"{usage} > {threshold}";
+
+        // A volatile-* cache is healthy while it is full of keys that it can evict. So only the share of keys without a TTL counts.
+        var keys = $"sum by (node) ({d["redis_db_keys"]})";
+        var keysWithoutTtl = $"{keys} - sum by (node) ({d["redis_db_keys_expiring"]})";
+        return $"{usage} > on (node) group_left () {threshold} * {keys} / (({keysWithoutTtl}) > 0)";
+    }
+
+    // Every switchover causes a burst of READONLY or NOREPLICAS, so those count only while each scrape finds more of them.
+    private static string RejectedWritesAbove(WatchedDeployment d, int threshold)
+    {
+        const string OfRoleChange = "NOREPLICAS|READONLY";
+        return $"increase({Errors(d, $"OOM|MISCONF|{OfRoleChange}")}[5m]) > {threshold} unless irate({Errors(d, OfRoleChange)}[5m]) == 0";
+    }
+
+    // NOAUTH is left out, because healthy clients and probes cause it before they log in.
+    private static string FailedLoginsAbove(WatchedDeployment d, int threshold)
+    {
+        var failedLogins = $"increase({Errors(d, "WRONGPASS")}[5m]) > {threshold}";
+        // A replica pauses between failed syncs by logging in with a wrong user. RedisReplicaUnlinked reports that.
+        var replicaWasUnlinked = $"min_over_time({d.Over("redis_master_link_up", "5m")}) == 0";
+        return d.Replicas > 0 ? $"{failedLogins} unless on () {replicaWasUnlinked}" : failedLogins;
+    }
+
+    private static string Errors(WatchedDeployment d, string codes) => d["redis_errors_total", $"err=~\"{codes}\""];
+
+    private static string MainThreadUsageAbove(WatchedDeployment d, int threshold)
+    {
+        var user = Rate(d, "redis_cpu_user_main_thread_seconds_total", "5m");
+        var system = Rate(d, "redis_cpu_sys_main_thread_seconds_total", "5m");
+        return $"100 * ({user} + {system}) > {threshold} {UnlessLoading(d)}";
     }
 
     private static string Rate(WatchedDeployment d, string metric, string time) => $"rate({d.Over(metric, time)})";
@@ -342,11 +394,14 @@ public static class AlertRules
     private static string SnapshotOlderThan(WatchedDeployment d, int threshold)
     {
         var ageInMinutes = $"(time() - {d["redis_rdb_last_save_timestamp_seconds"]}) / 60";
-        // By design, changes stay unsaved until they are both old enough and numerous enough for a save point.
-        var allowedMinutes = Math.Max(threshold, SavePoints(d).Max(point => point.Seconds) / 60);
+        // By design, changes stay unsaved until they are numerous enough for a save point.
         var allowedChanges = SavePoints(d).Min(point => point.Changes) - 1;
-        return $"{ageInMinutes} > {allowedMinutes} and {d["redis_rdb_changes_since_last_save"]} > {allowedChanges}";
+        return $"{ageInMinutes} > {threshold} and {d["redis_rdb_changes_since_last_save"]} > {allowedChanges}";
     }
+
+    // A snapshot is not late before the longest interval of the save points has passed.
+    private static int LimitToSavePoints(WatchedDeployment d, int minutes) =>
+        int.CreateSaturating(Math.Max(minutes, SavePoints(d).Max(point => point.Seconds) / 60));
 
     private static string KeysAfterRestartBelow(WatchedDeployment d, int threshold)
     {
@@ -355,6 +410,13 @@ public static class AlertRules
         var keysBefore = $"min by (node) (sum by (node, instance) (last_over_time({d.Over("redis_db_keys", "1h")} offset 10m)))";
         var restartedAndLoaded = $"{d["redis_uptime_in_seconds"]} < 600 {UnlessLoading(d)}";
         return $"100 * ({keys}) / ({keysBefore} > 100) < {threshold} and on (node) ({restartedAndLoaded})";
+    }
+
+    // A node never has more clients than maxclients, so a higher threshold would silence the alert.
+    private static int LimitToMaxClients(WatchedDeployment d, int clients)
+    {
+        var isUsable = d.HasThreshold("RedisClientsMany") && clients < MaxClients(d);
+        return isUsable ? clients : (int)Math.Min(clients, MaxClients(d) * 8 / 10);
     }
 
     private static long MaxClients(WatchedDeployment d)

@@ -8,8 +8,6 @@ namespace RedisInfra.Topology;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PrometheusRules
 {
-    private const string Runbooks = "docs/runbooks.md";
-
     /// <summary>Returns the name of the deployment's rule group.</summary>
     public static string GroupOf(WatchedDeployment deployment) => $"redis {deployment.Plan.Deployment}";
 
@@ -17,15 +15,17 @@ public static class PrometheusRules
     public static IEnumerable<PrometheusAlert> Of(WatchedDeployment deployment) =>
         AlertRules.Of(deployment).Select(rule => ToAlert(rule, deployment));
 
+    internal static string RunbookOf(AlertRule rule) => $"docs/runbooks.md#{rule.Name.ToLowerInvariant()}";
+
     private static PrometheusAlert ToAlert(AlertRule rule, WatchedDeployment deployment)
     {
-        var threshold = deployment.Settings.Monitoring.Alerts.Thresholds.GetValueOrDefault(rule.Name, rule.Threshold);
+        var threshold = rule.ThresholdFor(deployment);
         var duration = string.Create(CultureInfo.InvariantCulture, $"{rule.Minutes * 60}s");
         // The rule sets the stack and deployment labels itself, because aggregations such as count() drop them.
         var labels = Map(("stack", deployment.Stack), ("deployment", deployment.Plan.Deployment), ("severity", WireName.Of(rule.Severity)));
         var annotations = Map(
             ("summary", $"Redis {deployment.Stack}/{deployment.Plan.Deployment}: {rule.Summary}"),
-            ("runbook", $"{Runbooks}#{rule.Name.ToLowerInvariant()}"));
+            ("runbook", RunbookOf(rule)));
         return new PrometheusAlert(rule.Name, rule.Expression(deployment, threshold), duration, labels, annotations);
     }
 

@@ -37,6 +37,9 @@ public sealed record WatchedDeployment(string Stack, RedisPlan Plan, RedisSettin
 
     internal bool HasPersistence => Settings.Persistence.Mode != PersistenceMode.None;
 
+    /// <summary>Returns whether the user has set a threshold for an alert.</summary>
+    internal bool HasThreshold(string alert) => Settings.Monitoring.Alerts.Thresholds.ContainsKey(alert);
+
     /// <summary>Returns the PromQL selector for a metric of this deployment, such as <c>metric{stack="dev",deployment="cache"}</c>.</summary>
     /// <param name="extraMatchers">Further label matchers, such as <c>role="master"</c>.</param>
     internal string this[string metric, string extraMatchers = ""]

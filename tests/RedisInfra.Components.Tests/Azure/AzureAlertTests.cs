@@ -66,14 +66,32 @@ public sealed class AzureAlertTests
         Assert.Empty(await AlertsAsync(managed, new() { Enabled = false }));
     }
 
-    private static async Task<List<ImmutableDictionary<string, object>>> AlertsAsync(bool managed, AlertSettings? alerts = null)
+    [Theory]
+    [InlineData(EvictionPolicy.VolatileLru, null, "memory memory-full")]
+    [InlineData(EvictionPolicy.AllKeysLru, null, "")]
+    [InlineData(EvictionPolicy.AllKeysLru, "RedisMemoryHigh", "memory")]
+    public async Task Memory_alerts_are_left_out_only_if_any_key_can_be_evicted_and_no_threshold_is_set(
+        EvictionPolicy policy, string? withThreshold, string expected)
+    {
+        var settings = withThreshold is null ? null : new AlertSettings { Thresholds = new AlertSettings().Thresholds.Add(withThreshold, 70) };
+        var names = (await AlertsAsync(managed: true, settings, policy)).Select(alert => (string)Criterion(alert)["name"]);
+        var ofMemory = names.Where(name => name.StartsWith("memory", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+        Assert.Equal(expected, string.Join(' ', ofMemory));
+    }
+
+    private static async Task<List<ImmutableDictionary<string, object>>> AlertsAsync(
+        bool managed, AlertSettings? alerts = null, EvictionPolicy policy = EvictionPolicy.NoEviction)
     {
         AzurePlatform platform = managed
             ? Managed with { Geo = new() { Group = "orders", Members = [OtherDatabase] } }
             : Cache with { Geo = new() { Secondary = OtherCache, Location = "northeurope", Sku = "Premium_P1" } };
         var deployed = await AzureDeployed.Of(
             Replicated,
-            WithoutPersistence with { Monitoring = new() { Enabled = true, Alerts = alerts ?? new() } },
+            WithoutPersistence with
+            {
+                Memory = WithoutPersistence.Memory with { Policy = policy },
+                Monitoring = new() { Enabled = true, Alerts = alerts ?? new() },
+            },
             platform);
         return [.. deployed.Mocks.OfType("monitor:MetricAlert").Select(r => r.Inputs)];
     }

@@ -15,6 +15,7 @@ public sealed class AlertTests
     private static readonly RedisSettings s_store = new() { Monitoring = new() { Enabled = true }, Persistence = new() { Mode = PersistenceMode.Both } };
     private static readonly RedisSettings s_backedUp = s_store with { Backup = new() { Schedule = "*/5 * * * *", To = new() { Pvc = "backups" } } };
     private static readonly RedisSettings s_cache = s_store with { Memory = new() { Policy = EvictionPolicy.AllKeysLru } };
+    private static readonly RedisSettings s_volatile = s_store with { Memory = new() { Policy = EvictionPolicy.VolatileLru } };
 
     /// <summary>Each alert with a failure that must trigger it. Most failures begin after twenty minutes (40 samples).</summary>
     private static readonly ImmutableArray<(string Alert, Action<Series> Inject)> s_sentinelFailures =
@@ -44,6 +45,11 @@ public sealed class AlertTests
         ("RedisProtectionOff", s => s.Set("redis_commands_total", Second, "_", Series.Heartbeat)), // a loop of an earlier release
         ("RedisMemoryHigh", s => s.Set("redis_memory_used_bytes", First, "10000000x40 51000000")),
         ("RedisMemoryFull", s => s.Set("redis_memory_used_bytes", First, "10000000x40 55000000")),
+        ("RedisWritesRejected", s => s.SetErrors(First, "OOM", "_x40 3 4 4")),
+        ("RedisWritesRejected", s => s.SetErrors(First, "NOREPLICAS", "_x40 1+50")),
+        ("RedisWritesRejected", s => s.SetErrors(Second, "READONLY", "_x40 1+50")), // a client that missed a failover
+        ("RedisMainThreadSaturated", s => s.Set("redis_cpu_user_main_thread_seconds_total", First, "0+12x40 480+20")),
+        ("RedisLoginsFailed", s => s.SetErrors(First, "WRONGPASS", "1x40 1+5")),
         ("RedisMemoryLimit", s => s.Set("redis_memory_used_rss_bytes", First, "10000000x40 130000000")),
         ("RedisConnectionsRejected", s => s.Set("redis_rejected_connections_total", First, "0x40 0+1")),
         ("RedisClientsMany", s => s.Set("redis_connected_clients", First, "20x40 9000")),
@@ -204,6 +210,56 @@ public sealed class AlertTests
             .Set("redis_master_link_up", Replica, "1x40 0x7 1")
             .Set("redis_db_keys", Replica, "1000x40 0x7 1000", "db=\"db0\"");
         Promtool.AssertAccepts(RulesOf(plan, s_store), [Test(series, alert: null)]);
+    }
+
+    [Fact, Runs(Tier.Ci, "promtool")]
+    public void A_full_volatile_cache_raises_the_memory_alerts_only_if_its_keys_have_no_TTL()
+    {
+        var plan = Samples.Plan(new StandaloneTopology(), s_volatile);
+        Series Full() => new Series(plan).Set("redis_memory_used_bytes", First, "60000000");
+        Series WithoutTtls() => Full().Set("redis_db_keys_expiring", First, "950x40 10", "db=\"db0\"");
+        Promtool.AssertAccepts(
+            RulesOf(plan, s_volatile),
+            [Test(Full(), alert: null), Test(WithoutTtls(), "RedisMemoryHigh"), Test(WithoutTtls(), "RedisMemoryFull")]);
+    }
+
+    [Fact, Runs(Tier.Ci, "promtool")]
+    public void The_errors_of_checks_drills_and_sync_pauses_raise_no_alert_of_their_own()
+    {
+        var plan = Samples.Plan(s_sentinel, s_store);
+        var drilled = new Series(plan)
+            .SetErrors(First, "READONLY", "0x40 900 2000 2000 2000 2900")
+            .SetErrors(First, "NOREPLICAS", "0x40 900 2000")
+            .SetErrors(First, "WRONGPASS", "0+1")
+            .SetErrors(First, "NOAUTH", "0+100");
+        Promtool.AssertAccepts(RulesOf(plan, s_store, only: "RedisWritesRejected"), [Test(drilled, alert: null)]);
+
+        var pausing = new Series(plan)
+            .Set("redis_master_link_up", Second, "1x40 0x40 1")
+            .SetErrors(First, "WRONGPASS", "0x40 0+30x40 1200");
+        Promtool.AssertAccepts(RulesOf(plan, s_store, only: "RedisLoginsFailed"), [Test(drilled, alert: null), Test(pausing, alert: null)]);
+    }
+
+    [Theory]
+    [InlineData(EvictionPolicy.AllKeysLru, "RedisMemoryHigh", 65, true)]
+    [InlineData(EvictionPolicy.VolatileLru, "RedisMemoryFull", 65, true)]
+    [InlineData(EvictionPolicy.NoEviction, "RedisHitRateLow", 65, true)]
+    [InlineData(EvictionPolicy.NoEviction, "RedisClientsMany", 9500, true)]
+    [InlineData(EvictionPolicy.NoEviction, "RedisClientsMany", 10_000, false)]
+    [InlineData(EvictionPolicy.NoEviction, "RedisSaveLate", 7, false)]
+    [InlineData(EvictionPolicy.NoEviction, "RedisEvictionsRise", 65, false)]
+    [InlineData(EvictionPolicy.NoEviction, "RedisNodeDown", 65, false)]
+    public void A_stated_threshold_is_applied_or_causes_a_warning(EvictionPolicy policy, string alert, int threshold, bool isApplied)
+    {
+        var monitoring = new MonitoringSettings { Enabled = true, Alerts = new() { Thresholds = new AlertSettings().Thresholds.Add(alert, threshold) } };
+        var settings = s_store with { Memory = new() { Policy = policy }, Monitoring = monitoring };
+        var deployment = new WatchedDeployment("dev", Samples.Plan(s_sentinel, settings), settings);
+
+        var expression = PrometheusRules.Of(deployment).SingleOrDefault(rule => rule.Alert == alert)?.Expr ?? "";
+        Assert.Equal(isApplied, expression.Contains($" {threshold}", StringComparison.Ordinal));
+        string[] warnings = isApplied ? [] : [$"monitoring.alerts.thresholds.{alert}"];
+        Assert.Equal(warnings, ThresholdAdvice.Of(deployment).Select(advice => advice.Path));
+        Assert.Single(ThresholdAdvice.WithoutMonitoring(monitoring with { Enabled = false }));
     }
 
     [Fact, Runs("promtool")]

@@ -88,6 +88,9 @@ internal sealed class Series
         return Set("redis_connected_slave_lag_seconds", node, values, $"slave_ip=\"{replica.Host}\",slave_port=\"{replica.Port}\"");
     }
 
+    /// <summary>Sets a node's count of the error replies with one code, such as <c>OOM</c>.</summary>
+    public Series SetErrors(string node, string code, string values) => Set("redis_errors_total", node, values, $"err=\"{code}\"");
+
     public JsonArray ToJson() => new([.. _values.Select(s => new JsonObject { ["series"] = s.Key, ["values"] = s.Value })]);
 
     private void AddDataNode(NodePlan node)
@@ -114,6 +117,9 @@ internal sealed class Series
         // A follower's lag is no fault of the deployment.
         Set("redis_connected_slave_lag_seconds", node.Name, "50", "slave_ip=\"10.9.9.9\",slave_port=\"0\"");
         Set("redis_db_keys", node.Name, "1000", "db=\"db0\"");
+        Set("redis_db_keys_expiring", node.Name, "950", "db=\"db0\"");
+        Set("redis_cpu_user_main_thread_seconds_total", node.Name, "0+12");
+        Set("redis_cpu_sys_main_thread_seconds_total", node.Name, "0+9");
         foreach (var (metric, values) in new[]
         {
             ("redis_commands_total", "0+1000"), ("redis_commands_duration_seconds_total", "0+0.1"),

@@ -13,6 +13,12 @@ public sealed record AlertSettings
     public ImmutableArray<string> Off { get; init; } = [];
 
     /// <summary>Threshold overrides by alert name, in each alert's unit. Default: the thresholds in docs/reference/alerts.md.</summary>
+    /// <remarks>
+    /// <para>
+    /// A threshold also turns on the memory alerts of an <c>allkeys-*</c> cache, and <c>RedisHitRateLow</c> with <c>noeviction</c>. A threshold that cannot be
+    /// applied causes a warning.
+    /// </para>
+    /// </remarks>
     /// <example>{ "RedisMemoryHigh": 70 }</example>
     public ImmutableSortedDictionary<string, int> Thresholds { get; init; } = ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
 }

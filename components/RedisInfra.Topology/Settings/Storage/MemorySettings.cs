@@ -55,6 +55,7 @@ public sealed record MemorySettings
     /// With any other policy, the deployment is treated as a cache. A <c>cluster</c> that is a cache prefers availability: it keeps serving the slots that
     /// it still has, and it promotes even a stale replica.
     /// </para>
+    /// <para>A <c>volatile-*</c> policy evicts only keys that have a TTL. A node that is full of other keys rejects writes.</para>
     /// </remarks>
     public EvictionPolicy Policy { get; init; } = EvictionPolicy.NoEviction;
 

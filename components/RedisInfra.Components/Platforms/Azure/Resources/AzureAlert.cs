@@ -64,7 +64,7 @@ internal readonly record struct AzureAlert(
             SplitBy = type == AzureMetric.Cache ? "ShardId" : "InstanceId",
         },
         new("load", new(type, $"{prefix}serverLoad"), "Maximum", "GreaterThan", Threshold: 80, Severity: 2,
-            "Server load is high on at least one shard. Look for hot keys, then scale up or add shards."),
+            "Server load is high on at least one shard. Look for hot keys, then scale up or add shards.") { Rule = "RedisMainThreadSaturated" },
         new("clients", new(type, $"{prefix}connectedclients"), "Maximum", "GreaterThan", Threshold: clients, Severity: 2,
             "Connections are near the limit. Reuse connections, or scale up.") { Rule = "RedisClientsMany" },
     ];
