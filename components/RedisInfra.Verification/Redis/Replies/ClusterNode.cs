@@ -10,6 +10,12 @@ internal sealed record ClusterNode
 
     public required string Address { get; init; }
 
+    /// <summary>The <c>HOST:PORT</c> that the node announces. Unlike <see cref="Address"/>, it has the node's hostname if there is one.</summary>
+    public string AnnouncedAddress { get; init; } = "";
+
+    /// <summary>Whether the reporting node has a cluster bus connection to this node.</summary>
+    public bool IsConnected { get; init; }
+
     public required ImmutableArray<string> Flags { get; init; }
 
     /// <summary>The ID of a replica's primary; null for a primary.</summary>
@@ -38,12 +44,21 @@ internal sealed record ClusterNode
     {
         Id = parts[0],
         Address = parts[1].Split('@')[0],
+        AnnouncedAddress = ParseAnnouncedAddress(parts[1]),
+        IsConnected = parts[7] is "connected",
         Flags = [.. parts[2].Split(',')],
         PrimaryId = parts[3] is "-" ? null : parts[3],
         Epoch = long.Parse(parts[6], CultureInfo.InvariantCulture),
         MovesSlots = parts.Skip(8).Any(s => s.StartsWith('[')),
         Slots = [.. parts.Skip(8).Where(s => s.Length > 0 && char.IsAsciiDigit(s[0])).Select(ParseSlots)],
     };
+
+    private static string ParseAnnouncedAddress(string text)
+    {
+        var address = text.Split('@')[0];
+        var port = address.Split(':')[^1];
+        return text.Split(',') is [_, { Length: > 0 } hostname, ..] ? $"{hostname}:{port}" : address;
+    }
 
     private static SlotRange ParseSlots(string text)
     {
