@@ -67,7 +67,7 @@ internal sealed class ReadWriteCheck() : Check("read-write")
         if (context.Deployment.Service is not null)
             return new(problems, warning, WasReadBack: true);
 
-        var info = InfoReply.Parse(await context.Nodes.TextAsync(shard.Primary, Login.Operator, "INFO", "memory", "errorstats"));
+        var info = InfoReply.Parse(await context.Nodes.TextAsync(shard.Primary, Login.Operator, "INFO", "memory", "errorstats", "keyspace"));
         warning ??= WriteHealth.FindMemoryProblems(shard.Primary, info).FirstOrDefault();
         // Its short TTL can make the test key the first that a volatile policy evicts.
         var wasEvicted = isGone && KeyCount.Of(shard.Primary, info).Evicts;

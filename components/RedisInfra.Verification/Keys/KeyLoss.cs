@@ -48,7 +48,7 @@ public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
         if (!now.HasAllPrimaries)
         {
             var primaries = now.Shards.Count(s => s.Value.IsPrimary);
-            return new(Name, VerificationStatus.Failed, $"{primaries} of {now.Planned} shards have a primary, so the keys cannot be counted [no-primary]");
+            return new(Name, VerificationStatus.Failed, $"{primaries} of {now.Planned} shards have a primary that answers, so the keys cannot be counted [no-primary]");
         }
 
         if (FindLosses(before, recorded).FirstOrDefault() is not { } loss)

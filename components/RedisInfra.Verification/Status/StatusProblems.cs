@@ -17,7 +17,8 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
     public async Task<ImmutableArray<string>> OfNodesAsync()
     {
         var (unavailable, links, cluster) = (_diagnosis.OfUnavailableNodesAsync(), _diagnosis.OfBrokenLinksAsync(), OfClusterAsync());
-        return [.. await unavailable, .. OfShards(), .. await links, .. await cluster];
+        var shards = Task.WhenAll(readings.Where(r => r.Node.Kind == NodeKind.Data).GroupBy(r => r.Node.Shard).Select(OfShardAsync));
+        return [.. await unavailable, .. (await shards).OfType<string>(), .. OfDisconnectedReplicas(), .. await links, .. await cluster];
     }
 
     /// <summary>Finds the reasons why running nodes would reject connections or writes, or fail to persist them.</summary>
@@ -105,43 +106,56 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
             yield return $"{reading.Node.Name} is the primary, but applications write to the planned primary. Run the update to switch back [wrong-primary]";
     }
 
-    private IEnumerable<string> OfShards()
+    private async Task<string?> OfShardAsync(IGrouping<int?, NodeReading> shard)
     {
-        foreach (var shard in readings.Where(r => r.Node.Kind == NodeKind.Data).GroupBy(r => r.Node.Shard))
+        var where = shard.Key is { } number ? string.Create(CultureInfo.InvariantCulture, $" in shard {number}") : "";
+        var primaries = shard.Where(r => r.Replication?.IsPrimary == true).ToList();
+        if (primaries.Count == 0)
+            return await OfMissingPrimaryAsync([.. shard], where);
+        if (primaries.Count > 1)
         {
-            var where = shard.Key is { } number ? string.Create(CultureInfo.InvariantCulture, $" in shard {number}") : "";
-            var primaries = shard.Where(r => r.Replication?.IsPrimary == true).ToList();
-            var linked = shard.Count(r => r.Replication?.LinkUp == true);
-            if (primaries.Count == 0)
-            {
-                var remedy = shard.Any(r => r.IsReplica)
-                    ? ". Start the primary again or, if it is lost for good, run `redisinfra failover`"
-                    : "";
-                yield return $"no primary{where}{remedy} [no-primary]";
-            }
-            else if (primaries.Count > 1)
-            {
-                var names = string.Join(", ", primaries.Select(r => r.Node.Name));
-                var remedy = context.Shape.Failover == FailoverMode.Manual
-                    ? "Their writes cannot be merged. The update keeps the node that `redisinfra failover` promoted, "
-                        + "and saves a copy of the other's data. First read"
-                    : "If that lasts, see";
-                yield return string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{primaries.Count} primaries{where}: {names}. {remedy} docs/runbooks.md#redistwoprimaries [two-primaries]");
-            }
-            else
-            {
-                var connected = primaries[0].Replication!.PlannedReplicas(context.Deployment).Length;
-                if (connected < linked)
-                {
-                    yield return string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"only {connected} of {linked} linked replicas replicate from {primaries[0].Node.Name}. Run the update [replica-count]");
-                }
-            }
+            var names = string.Join(", ", primaries.Select(r => r.Node.Name));
+            var remedy = context.Shape.Failover == FailoverMode.Manual
+                ? "Their writes cannot be merged. The update keeps the node that `redisinfra failover` promoted, "
+                    + "and saves a copy of the other's data. First read"
+                : "If that lasts, see";
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"{primaries.Count} primaries{where}: {names}. {remedy} docs/runbooks.md#redistwoprimaries [two-primaries]");
         }
 
+        var linked = shard.Count(r => r.Replication?.LinkUp == true);
+        var connected = primaries[0].Replication!.PlannedReplicas(context.Deployment).Length;
+        if (connected >= linked)
+            return null;
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"only {connected} of {linked} linked replicas replicate from {primaries[0].Node.Name}. Run the update [replica-count]");
+    }
+
+    private async Task<string> OfMissingPrimaryAsync(List<NodeReading> shard, string where)
+    {
+        var known = await SilentPrimary.ReadAsync(context.Deployment, context.Nodes, shard);
+        if (known.Confirmed is { } primary)
+        {
+            return $"{primary.Name} does not report its state, but {known.DescribeWitnesses()}. "
+                + "It may still serve its connected clients, so do not replace it yet [primary-unreachable]";
+        }
+
+        if (known.Refusing is { } running)
+            return $"the primary{where} is unknown, because {running.Name} runs but does not report its role [role-unknown]";
+        if (shard.Exists(r => r.IsReplica))
+            return $"no primary{where}. Start the primary again or, if it is lost for good, run `redisinfra failover` [no-primary]";
+
+        // Voters that answer without confirming a primary have lost it too.
+        var isAnyNodeAnswering = readings.Any(r => r.Info is not null);
+        return known.IsInconclusive && !isAnyNodeAnswering
+            ? $"the primary{where} is unknown, because no node answers from here [role-unknown]"
+            : $"no primary{where} [no-primary]";
+    }
+
+    private IEnumerable<string> OfDisconnectedReplicas()
+    {
         foreach (var reading in readings.Where(r => r.Replication is { IsPrimary: false, LinkUp: false }))
         {
             var syncing = reading.Info!["master_sync_in_progress"] is "1" ? ", and a full sync is in progress" : "";

@@ -11,10 +11,13 @@ internal static class WriteHealth
 
     private const double FullShare = 0.98;
 
+    /// <summary>A <c>volatile-*</c> policy has little left to evict once no more than this share of the keys has a TTL.</summary>
+    private const double LowTtlShare = 0.1;
+
     private static readonly Dictionary<string, string> s_remedies = new(StringComparer.Ordinal)
     {
         ["MISCONF"] = "Free disk space, or fix the error in the node's log",
-        ["OOM"] = "Raise memory.limit, delete keys, or set an eviction policy in memory.policy",
+        ["OOM"] = "Raise memory.limit, or delete keys",
         ["NOREPLICAS"] = "Start its replicas, or repair their links",
     };
 
@@ -31,7 +34,7 @@ internal static class WriteHealth
         catch (RedisNodeException e)
         {
             // Report only the errors that reject writes. Other errors concern the probe script itself.
-            if (s_remedies.TryGetValue(e.Reason.Split(' ')[0], out var remedy))
+            if (RemedyFor(e.Reason.Split(' ')[0], info) is { } remedy)
                 return [$"{primary.Name} rejects writes: \"{e.Reason}\". {remedy} [writes-rejected]"];
         }
 
@@ -52,11 +55,31 @@ internal static class WriteHealth
         var limit = info.Number("maxmemory");
         var rejected = InfoReply.ParseNested(info["errorstat_OOM"]).Number("count");
         var isFull = limit > 0 && used >= limit * FullShare;
-        if (info["maxmemory_policy"] is "noeviction" && isFull && rejected > 0)
+        if (isFull && rejected > 0 && CannotEvict(primary, info))
         {
             yield return string.Create(
                 CultureInfo.InvariantCulture,
-                $"{primary.Name} uses {used} of its {limit} bytes and has rejected {rejected} writes with OOM. {s_remedies["OOM"]} [writes-rejected]");
+                $"{primary.Name} uses {used} of its {limit} bytes and has rejected {rejected} writes with OOM. {RemedyFor("OOM", info)} [writes-rejected]");
         }
     }
+
+    // The error count is never reset, so it alone would also report a cache that has keys to evict again.
+    private static bool CannotEvict(RunningNode primary, InfoReply info)
+    {
+        if (!EvictsOnlyKeysWithTtl(info))
+            return info["maxmemory_policy"] is "noeviction";
+        var count = KeyCount.Of(primary, info);
+        return count.Expiring <= count.Keys * LowTtlShare;
+    }
+
+    private static bool EvictsOnlyKeysWithTtl(InfoReply info) => info["maxmemory_policy"].StartsWith("volatile-", StringComparison.Ordinal);
+
+    private static string? RemedyFor(string errorCode, InfoReply info) => errorCode switch
+    {
+        "OOM" when info["maxmemory_policy"] is "noeviction" => "Raise memory.limit, delete keys, or set an eviction policy in memory.policy",
+        "OOM" when EvictsOnlyKeysWithTtl(info) =>
+            $"Its policy {info["maxmemory_policy"]} evicts only keys that have a TTL. Give keys a TTL, delete keys, raise memory.limit, "
+            + "or set memory.policy to allkeys-lru if any key may be evicted",
+        _ => s_remedies.GetValueOrDefault(errorCode),
+    };
 }

@@ -64,11 +64,21 @@ public sealed class FailoverStepTests
     public void A_promotion_that_loses_reachable_data_or_cannot_work_is_refused(string nodes, int? wanted, string code) =>
         Assert.Equal(code, Assert.Throws<CommandException>(() => Decide(nodes, wanted)).Code);
 
-    private static FailoverStep? Decide(string nodes, int? wanted)
+    [Fact]
+    public void A_silent_primary_that_runs_or_that_other_nodes_reach_is_not_replaced()
+    {
+        var primary = ReadingOf("silent", 0).Node;
+        string RefusalFor(SilentPrimary silent) => Assert.Throws<CommandException>(() => Decide("silent linked", wanted: null, silent)).Code;
+
+        Assert.Equal("primary-running", RefusalFor(new() { Confirmed = primary, Witnesses = ["node-1"] }));
+        Assert.Equal("peer-overloaded", RefusalFor(new() { Refusing = primary }));
+    }
+
+    private static FailoverStep? Decide(string nodes, int? wanted, SilentPrimary? silent = null)
     {
         var members = nodes.Split(' ').Select(ReadingOf).ToList();
         var shape = new ExpectedShape { Failover = FailoverMode.Manual, Primaries = 1, ReplicasPerPrimary = members.Count - 1 };
-        var shard = new ShardState(members, members.Find(member => member.Replication is { IsPrimary: true }));
+        var shard = new ShardState(members, members.Find(member => member.Replication is { IsPrimary: true })) { Silent = silent ?? new() };
         return FailoverStep.Decide(shape, shard, wanted is { } index ? members[index].Node : null);
     }
 

@@ -38,12 +38,81 @@ public sealed class StatusTests
     public async Task A_node_that_hovers_at_maxmemory_is_reported_although_a_small_write_passes()
     {
         const string Full = "used_memory:995\r\nmaxmemory:1000\r\nmaxmemory_policy:noeviction\r\nerrorstat_OOM:count=7\r\n";
-        var nodes = Healthy().Answer("d-0 INFO", Deployments.PrimaryInfo + Full).Answer("d-0 INFO memory errorstats", Full);
+        var nodes = Healthy().Answer("d-0 INFO", Deployments.PrimaryInfo + Full).Answer("d-0 INFO memory errorstats keyspace", Full);
         var status = await ReadAsync(Deployments.Standalone, nodes);
         MessageAssert.Contains("d-0 ... 995 ... 1000 ... 7 ... [writes-rejected]", Assert.Single(status.Problems));
         Assert.Equal(status.Problems[0], Assert.Single(status.ServiceProblems));
         var finding = await new ReadWriteCheck().RunOnceAsync(Deployments.Context(Deployments.Standalone, nodes));
         Assert.Equal((true, status.Problems[0]), (finding.IsHealthy, finding.Warning));
+    }
+
+    [Theory]
+    [InlineData("volatile-lru", 0, true)]
+    [InlineData("volatile-lru", 90, false)]
+    [InlineData("allkeys-lru", 0, false)]
+    public async Task A_full_cache_that_has_rejected_writes_is_reported_while_it_has_nothing_to_evict(string policy, int withTtl, bool isReported)
+    {
+        var full = $"used_memory:995 maxmemory:1000 maxmemory_policy:{policy} errorstat_OOM:count=7 db0:keys=100,expires={withTtl} ";
+        var nodes = Healthy().Answer("d-0 INFO", Deployments.PrimaryInfo + full.Replace(" ", "\r\n", StringComparison.Ordinal));
+        var problems = (await ReadAsync(Deployments.Standalone, nodes)).Problems;
+        Assert.Equal(isReported, problems.Any(problem => MessageAssert.Has($"d-0 ... {policy} ... TTL ... [writes-rejected]", problem)));
+    }
+
+    [Theory]
+    [InlineData("noeviction", "memory.policy", true)]
+    [InlineData("volatile-lru", "TTL", true)]
+    [InlineData("allkeys-lru", "memory.policy", false)]
+    public async Task The_remedy_for_OOM_depends_on_the_live_policy(string policy, string remedy, bool isAdvised)
+    {
+        var nodes = Healthy()
+            .Answer("d-0 INFO", $"{Deployments.PrimaryInfo}maxmemory_policy:{policy}\r\n")
+            .Refuse($"d-0 EVAL {WriteHealth.Probe} 0", "OOM command not allowed");
+        Assert.Equal(isAdvised, (await ProblemAsync(Deployments.Standalone, nodes)).Contains(remedy, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("replica", "master_last_io_seconds_ago:9", "d-0 ... d-1 ... [primary-unreachable]")]
+    [InlineData("replica", "master_last_io_seconds_ago:40", "redisinfra failover ... [no-primary]")]
+    [InlineData("orphan", "", "redisinfra failover ... [no-primary]")]
+    public async Task A_silent_primary_is_lost_only_if_its_replica_does_not_hear_it_either(string replica, string fields, string expected) =>
+        MessageAssert.Contains(
+            expected,
+            await PrimaryProblemAsync(Deployments.Replication, Healthy().Lose("d-0").Answer("d-1 INFO", RecordedReplies.Info(replica, fields))));
+
+    [Theory]
+    [InlineData("master", "d-0 ... s-0, s-1, s-2 ... [primary-unreachable]")]
+    [InlineData("master,disconnected", "[no-primary]")]
+    [InlineData("s_down,master", "[no-primary]")]
+    public async Task A_silent_primary_is_lost_only_if_the_sentinels_do_not_reach_it_either(string flags, string expected)
+    {
+        var view = RecordedReplies.Pairs("sentinel-master", ("flags", flags));
+        var nodes = Healthy().Lose("d-0").Lose("d-1").Answer("* SENTINEL MASTER mymaster", view);
+        MessageAssert.Contains(expected, await PrimaryProblemAsync(Deployments.Sentinel, nodes));
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1:7000@17000 master - 0 1 1 connected", "d-0 ... d-2 ... [primary-unreachable]")]
+    [InlineData("10.0.0.9:7000@17000,127.0.0.1 master - 0 1 1 connected", "d-0 ... d-2 ... [primary-unreachable]")]
+    [InlineData("127.0.0.1:7000@17000 master - 0 1 1 disconnected", "[no-primary]")]
+    [InlineData("127.0.0.1:7000@17000 master,fail? - 0 1 1 connected", "[no-primary]")]
+    public async Task A_silent_primary_is_lost_only_if_the_cluster_does_not_reach_it_either(string line, string expected)
+    {
+        var nodes = Healthy().Lose("d-0").Lose("d-1").Lose("d-3").Answer("d-2 CLUSTER NODES", $"aaa {line} 0-8191");
+        MessageAssert.Contains(expected, await PrimaryProblemAsync(s_cluster, nodes));
+    }
+
+    [Fact]
+    public async Task Without_a_witness_the_role_of_a_node_that_refuses_or_closes_connections_is_unknown()
+    {
+        var refusing = Healthy()
+            .Answer("d-0 INFO", new RedisNodeException("d-0", "can't be reached", refused: false))
+            .Answer("d-0 stranger PING", "-BUSY Redis is busy running a script")
+            .Answer("d-1 INFO", RecordedReplies.Info("orphan"));
+        MessageAssert.Contains("d-0 ... [role-unknown]", await PrimaryProblemAsync(Deployments.Replication, refusing));
+
+        var closing = Healthy().Answer("d-0", new RedisNodeException("d-0", "can't be reached", refused: false, new IOException("closed")));
+        MessageAssert.Contains("[role-unknown]", await PrimaryProblemAsync(Deployments.Standalone, closing));
+        MessageAssert.Contains("[no-primary]", await PrimaryProblemAsync(Deployments.Standalone, Healthy().Lose("d-0")));
     }
 
     [Fact]
@@ -146,6 +215,13 @@ public sealed class StatusTests
 
     private static Task<DeploymentStatus> ReadAsync(RunningDeployment deployment, FakeNodes nodes) =>
         DeploymentStatusReader.ReadAsync(Deployments.Context(deployment, nodes));
+
+    private static async Task<string> PrimaryProblemAsync(RunningDeployment deployment, FakeNodes nodes)
+    {
+        string[] codes = ["[no-primary]", "[primary-unreachable]", "[role-unknown]"];
+        var problems = (await ReadAsync(deployment, nodes)).Problems;
+        return Assert.Single(problems, problem => codes.Any(code => problem.EndsWith(code, StringComparison.Ordinal)));
+    }
 
     private static async Task<string> ProblemAsync(RunningDeployment deployment, FakeNodes nodes) =>
         Assert.Single((await ReadAsync(deployment, nodes)).Problems);

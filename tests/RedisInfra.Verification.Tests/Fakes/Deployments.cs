@@ -77,7 +77,7 @@ internal static class Deployments
         .Answer("* INFO replication", ReplicaInfo)
         .Answer("d-0 INFO replication", PrimaryInfo)
         .Answer("d-2 INFO replication", PrimaryInfo)
-        .Answer("* INFO memory errorstats", "used_memory:1\r\n")
+        .Answer("* INFO memory errorstats keyspace", "used_memory:1\r\n")
         .Answer("* INFO server", "run_id:first\r\n")
         .Answer("* INFO all", $"run_id:first\r\n{ReplicaInfo}")
         .Answer("d-0 INFO all", $"run_id:first\r\n{PrimaryInfo}")

@@ -8,7 +8,7 @@ public sealed class OutagesOnRealServers(OutagesOnRealServers.Fixture fixture) :
     [Theory, Runs(Needs.Redis)]
     [InlineData("maxmemory", "1", "OOM ... [writes-rejected]")]
     [InlineData("min-replicas-to-write", "1", "NOREPLICAS ... [writes-rejected]")]
-    [InlineData("maxclients", "1", "max number of clients ... [maxclients]")]
+    [InlineData("maxclients", "1", "max number of clients ... [maxclients] ... [role-unknown]")]
     public async Task A_limit_that_turns_applications_away_is_quoted(string directive, string value, string expected)
     {
         var deployment = await fixture.RunningAsync();

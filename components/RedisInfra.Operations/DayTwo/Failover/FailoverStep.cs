@@ -66,6 +66,7 @@ internal sealed record FailoverStep(ShardState Shard, IReadOnlyList<NodeReading>
     private static List<NodeReading> FindCandidates(ShardState shard, NodeReading? named)
     {
         RequireComparable(shard);
+        RequirePrimaryIsLost(shard.Silent);
         var replicas = shard.Replicas.ToList();
         if (replicas.Count == 0)
         {
@@ -96,6 +97,23 @@ internal sealed record FailoverStep(ShardState Shard, IReadOnlyList<NodeReading>
                 throw CommandException.Failed("peer-overloaded", $"{name}: runs, but does not say what data it has: {failure.Reason}");
             if (member.IsLoading)
                 throw CommandException.Failed("replica-behind", $"{name}: is loading its data. Try again when it has finished");
+        }
+    }
+
+    private static void RequirePrimaryIsLost(SilentPrimary silent)
+    {
+        if (silent.Refusing is { } running)
+        {
+            throw CommandException.Failed(
+                "peer-overloaded", $"{running.Name}: runs, but does not say what data it has. Run `redisinfra status` to see why");
+        }
+
+        if (silent.Confirmed is { } primary)
+        {
+            throw CommandException.Failed(
+                "primary-running",
+                $"{primary.Name}: does not answer from here, but {silent.DescribeWitnesses()}. Run `redisinfra status` to see why. "
+                + "If it has only just stopped, run this command again");
         }
     }
 

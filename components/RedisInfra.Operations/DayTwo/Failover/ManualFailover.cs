@@ -64,20 +64,40 @@ internal sealed class ManualFailover(RunningDeployment deployment, RunningNode? 
     }
 
     // A primary that has only just fallen silent may answer again, or the voters may be about to replace it.
-    private Task<ShardState> ReadSettledAsync(int? shard, RedisNodes connections, CancellationToken stop)
+    private async Task<ShardState> ReadSettledAsync(int? shard, RedisNodes connections, CancellationToken stop)
     {
         var wait = TimeSpan.FromTicks(Math.Min(FailoverTimes.AfterCrash(deployment.Shape).Ticks, s_longestWait.Ticks));
 
-        // A link to a lost host stays up for a minute. A live primary pings its replicas every ten seconds.
         bool IsLongOrphaned(NodeReading replica) =>
-            ShardState.DisconnectedFor(replica) > wait || replica.Info!.Number("master_last_io_seconds_ago") > s_longestWait.TotalSeconds;
+            ShardState.DisconnectedFor(replica) > wait
+            || replica.Info!.Number("master_last_io_seconds_ago") > SilentPrimary.LongestSilence.TotalSeconds;
         bool IsSettled(ShardState state)
         {
             var witnesses = state.Replicas.Where(ShardState.HasSynchronized).ToList();
             return state.Primary is not null || (witnesses.Count > 0 && witnesses.TrueForAll(IsLongOrphaned));
         }
 
-        return Polling.UntilAsync(() => ShardState.ReadAsync(deployment, shard, connections), IsSettled, wait, s_pause, time, stop);
+        static bool MayHaveJustStopped(ShardState state) => state.Silent is { Confirmed: not null, Refusing: null };
+        Task<ShardState> ReadAsync() => ShardState.ReadAsync(deployment, shard, connections);
+
+        var settled = await WithSilentPrimaryAsync(await Polling.UntilAsync(ReadAsync, IsSettled, wait, s_pause, time, stop));
+        if (!MayHaveJustStopped(settled))
+            return settled;
+
+        // The other nodes take some time to notice a lost host. A primary that they still reach after that is alive.
+        return await Polling.UntilAsync(
+            async () => await WithSilentPrimaryAsync(await ReadAsync()),
+            state => !MayHaveJustStopped(state), SilentPrimary.LongestSilence, s_pause, time, stop);
+    }
+
+    private async Task<ShardState> WithSilentPrimaryAsync(ShardState state)
+    {
+        if (state.Primary is not null)
+            return state;
+
+        // New connections start with a short timeout. That of the polling connections has doubled with each attempt.
+        using var connections = new RedisNodes(deployment, time);
+        return state with { Silent = await SilentPrimary.ReadAsync(deployment, connections, state.Members) };
     }
 
     private async Task RequireSentinelAsync(RedisNodes connections)

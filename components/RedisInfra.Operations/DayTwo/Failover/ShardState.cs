@@ -7,6 +7,9 @@ namespace RedisInfra.Operations;
 /// <param name="Primary">Null if no node answers as the shard's primary.</param>
 internal sealed record ShardState(IReadOnlyList<NodeReading> Members, NodeReading? Primary)
 {
+    /// <summary>What is known of the nodes that do not answer. Default: nothing.</summary>
+    public SilentPrimary Silent { get; init; } = new();
+
     public IEnumerable<NodeReading> Replicas => Members.Where(member => member.IsReplica);
 
     public IEnumerable<string> SilentNodes => Members.Where(member => member.Info is null).Select(member => member.Node.Name);
