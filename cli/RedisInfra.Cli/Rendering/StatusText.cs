@@ -125,16 +125,16 @@ internal static class StatusText
         var (role, _) => new(WireName.Of(role.Value)),
     };
 
-    private static TableCell Behind(NodeStatus node) => node.Behind is { } bytes ? FormatBytes(bytes) : "";
+    private static TableCell Behind(NodeStatus node) => node.Behind is { } bytes ? Figures.Bytes(bytes) : "";
 
     private static TableCell Memory(NodeStatus node)
     {
         if (node.Memory is not { } used)
             return "";
         if (node.MaxMemory is not { } limit)
-            return FormatBytes(used);
+            return Figures.Bytes(used);
         var colour = (double)used / limit > NearlyFull ? "yellow" : "default";
-        return new(string.Create(CultureInfo.InvariantCulture, $"{100.0 * used / limit:0}% of {FormatBytes(limit)}"), colour);
+        return new(string.Create(CultureInfo.InvariantCulture, $"{100.0 * used / limit:0}% of {Figures.Bytes(limit)}"), colour);
     }
 
     private static TableCell Hits(NodeStatus node) => node.HitRate is { } rate ? string.Create(CultureInfo.InvariantCulture, $"{100 * rate:0}%") : "";
@@ -156,12 +156,4 @@ internal static class StatusText
     }
 
     private static TableCell Number(long? value) => value?.ToString("#,0", CultureInfo.InvariantCulture);
-
-    private static string FormatBytes(long bytes) => bytes switch
-    {
-        >= 1L << 30 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (double)(1L << 30):0.#}Gi"),
-        >= 1L << 20 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (double)(1L << 20):0}Mi"),
-        >= 1L << 10 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (double)(1L << 10):0}Ki"),
-        _ => bytes.ToString(CultureInfo.InvariantCulture),
-    };
 }

@@ -88,8 +88,7 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
         {
             var info = reading.Info!;
             var limit = info.Number("maxclients");
-            var connections = info.Number("connected_clients") + (info.Number("connected_slaves") ?? 0) + (info.Number("cluster_connections") ?? 0);
-            if (connections >= limit)
+            if (ConnectionCount.Of(info) >= limit)
             {
                 yield return string.Create(
                     CultureInfo.InvariantCulture,

@@ -26,7 +26,8 @@ internal static class CommandCatalog
         new("Inspect and troubleshoot",
         [
             new(StatusCommand.Create, "Show the nodes' health", "status", "status sessions --json"),
-            new(LogsCommand.Create, "Print the nodes' logs", "logs --node cache-node-0"),
+            new(DiagnoseCommand.Create, "Find out why Redis is slow, full or failing", "diagnose", "diagnose sessions --html diagnosis.html"),
+            new(LogsCommand.Create, "Print the nodes' logs", "logs sessions", "logs sessions-node-0 --follow"),
             new(DriftCommand.Create, "Show what has changed since the last `up`", "drift --stack staging"),
             new(MonitorCommand.Create, "Write Prometheus alerts and a Grafana dashboard", "monitor --out monitoring"),
         ]),

@@ -1,10 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Engine.Verifying;
-using RedisInfra.Stacks;
 using RedisInfra.Verification;
 using Spectre.Console;
 
@@ -14,12 +11,6 @@ namespace RedisInfra.Cli.Commands;
 internal static class StatusCommand
 {
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(2);
-
-    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
-    {
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    };
 
     public static Command Create(Services services)
     {
@@ -45,10 +36,9 @@ internal static class StatusCommand
 
     private static async Task<int> RunAsync(Session session, DeployedStack stack, bool watch, bool json, CancellationToken stop)
     {
-        var recorded = await KeyRecords.ReadAsync(session.FoundState, stack.Deployments);
-        var reader = new StatusReader(session.Services.Status, session.Services.Verification);
-        var backups = new BackupStatusReader(session, stack);
-        async Task<DeploymentStatus[]> ReadAsync() => await backups.AddToAsync(await reader.ReadAsync(stack, recorded), stop);
+        var status = await StackStatus.OpenAsync(session, stack);
+        var failovers = new LastFailoverReader(stack, session.Services.Time);
+        async Task<DeploymentStatus[]> ReadAsync() => await failovers.AddToAsync(await status.ReadAsync(stop), stop);
 
         var found = await ReadAsync();
         if (json)
@@ -57,7 +47,7 @@ internal static class StatusCommand
             {
                 ["schema"] = 1,
                 ["stack"] = session.Stack,
-                ["deployments"] = JsonSerializer.SerializeToNode(found, s_json),
+                ["deployments"] = JsonSerializer.SerializeToNode(found, StackStatus.Json),
             }));
         }
         else if (watch)
