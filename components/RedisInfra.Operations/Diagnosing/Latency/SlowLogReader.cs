@@ -27,7 +27,7 @@ internal static class SlowLogReader
     private static SlowLogEntry EntryOf(RedisResult[] fields) => new(
         Seconds: (long)fields[1],
         Microseconds: (long)fields[2],
-        Arguments: (byte[][]?)Array.Find(fields, field => field.Resp2Type == ResultType.Array) ?? [],
+        Arguments: [.. ItemsOf(fields.First(field => field.Resp2Type == ResultType.Array)).Select(word => (byte[]?)word ?? [])],
         Address: TextOf(fields.ElementAtOrDefault(4)),
         ClientName: TextOf(fields.ElementAtOrDefault(5)));
 
