@@ -12,6 +12,7 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
     private const int MinSampleOfDatabase = 500;
     private const int MaxSuspects = 100;
     private const int BusyOperationsPerSecond = 200;
+    private const int RoundTripProbes = 3;
 
     // The sample explains the node's memory if it falls short by less than both of these.
     private const long MinUnexplainedBytes = 8 * 1024 * 1024;
@@ -54,8 +55,8 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
         await CountElementsAsync(queries);
         var search = new HugeKeySearch(queries, _pace, hasTime: () => Elapsed < s_totalTime);
         var partial = Samples.Where(sample => !sample.IsComplete).ToList();
-        await SearchHintedAsync(search, partial);
-        await SearchUnhintedAsync(search, partial);
+        if (await SearchHintedAsync(search, partial))
+            await SearchUnhintedAsync(search, partial);
     }
 
     private static IEnumerable<DatabaseSample> DatabasesOf(InfoReply info)
@@ -76,9 +77,17 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
     {
         if (!IsBusy)
             return SamplingPace.Fast;
-        var before = Elapsed;
-        await queries.ScanAsync(KeyQueries.EndCursor, count: 1);
-        return Elapsed - before < s_longRoundTrip ? SamplingPace.Gentle : SamplingPace.Fast;
+
+        // One slow reply may only be a stall.
+        for (var probe = 0; probe < RoundTripProbes; probe++)
+        {
+            var before = Elapsed;
+            await queries.ScanAsync(KeyQueries.EndCursor, count: 1);
+            if (Elapsed - before < s_longRoundTrip)
+                return SamplingPace.Gentle;
+        }
+
+        return SamplingPace.Fast;
     }
 
     private async Task<byte[][]> SelectOwnAsync(KeyQueries queries, IReadOnlyList<string> suspects)
@@ -134,16 +143,22 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
         }
     }
 
-    private async Task SearchHintedAsync(HugeKeySearch search, List<DatabaseSample> samples)
+    /// <returns>False if a key that exists was not found in time.</returns>
+    private async Task<bool> SearchHintedAsync(HugeKeySearch search, List<DatabaseSample> samples)
     {
+        var hasFoundAll = true;
         var hints = samples.SelectMany(sample => HugeKeyHint.In(_info, sample.Database), (sample, hint) => (Sample: sample, Hint: hint));
         // The search for a rare type is the fastest.
         foreach (var (sample, hint) in hints.OrderBy(each => each.Hint.KeysOfType))
         {
             var hasEnded = await search.RunAsync(sample, hint);
-            if (!hasEnded && !sample.Measured.Any(hint.Matches))
-                Limits.Add($"{Node} has {hint}, whose name was not found in time; {UseBackup}.");
+            if (hasEnded || sample.Measured.Any(hint.Matches))
+                continue;
+            Limits.Add($"{Node} has {hint}, whose name was not found in time; {UseBackup}.");
+            hasFoundAll = false;
         }
+
+        return hasFoundAll;
     }
 
     private async Task SearchUnhintedAsync(HugeKeySearch search, List<DatabaseSample> samples)
