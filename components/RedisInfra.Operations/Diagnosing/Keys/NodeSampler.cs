@@ -107,7 +107,7 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
         var allKeys = Samples.Sum(sample => sample.Keys);
         foreach (var (index, sample) in Samples.Index())
         {
-            if (Elapsed >= s_totalTime)
+            if (index > 0 && Elapsed >= s_totalTime)
             {
                 Limits.Add($"The keys of {Samples.Count - index} databases on {Node} are left out, because the time ran out; {UseBackup}.");
                 return;
