@@ -42,6 +42,8 @@ public sealed class KeyReaderTests(KeyServer server) : IClassFixture<KeyServer>
         await server.RunAsync("DEBUG", "POPULATE", "100000", "item");
         await server.EvalAsync(HugeHash);
         await server.RunAsync("SETRANGE", "item:huge", "20000000", "x");
+        // The writes would make the node look busy, and a busy primary is searched only on evidence.
+        await server.RunAsync("CONFIG", "RESETSTAT");
 
         var profile = await SampleAsync(new());
         var hurried = await SampleAsync(new(step: TimeSpan.FromSeconds(1)), "report:all", "absent");
