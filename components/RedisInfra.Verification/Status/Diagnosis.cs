@@ -183,6 +183,6 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
     }
 
     // A node that still runs the scripts of an earlier release logs no time.
-    [GeneratedRegex(@"^\d\d \w{3} \d{4} [\d:.]+ ")]
+    [GeneratedRegex(@"^\d\d \w{3} \d{4} [\d:.]+ ", RegexOptions.None, matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex ScriptTime();
 }

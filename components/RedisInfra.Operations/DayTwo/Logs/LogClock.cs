@@ -45,10 +45,10 @@ internal sealed partial class LogClock(TimeZoneInfo zone)
         return new(_last, line);
     }
 
-    [GeneratedRegex(@"^(?<time>\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)) ", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(@"^(?<time>\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)) ", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex PlatformTime();
 
     // A server puts its process ID and its role first, and the node scripts do not.
-    [GeneratedRegex(@"^(\d+:[A-Z] )?(?<time>\d\d \w{3} 2\d{3} [\d:.]+) ", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(@"^(\d+:[A-Z] )?(?<time>\d\d \w{3} 2\d{3} [\d:.]+) ", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex NodeTime();
 }

@@ -38,6 +38,6 @@ internal sealed partial record LogEntry(DateTimeOffset At, char? Role, string Me
     // Valkey puts <lua> before what a script logs.
     [GeneratedRegex(
         @"^((?<process>\d+):(?<role>[A-Z]) \d\d \w{3} \d{4} [\d:.]+ . (<lua> )?|(\d\d \w{3} \d{4} [\d:.]+ )?[\w-]+: )",
-        RegexOptions.ExplicitCapture)]
+        RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex Fields();
 }
