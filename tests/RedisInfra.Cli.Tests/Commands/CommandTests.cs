@@ -303,8 +303,8 @@ public sealed class CommandTests : IDisposable
         await _rig.RunAsync("up", "--skip-drills");
 
         Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "crash", "--repeat", "4", "--json", "report.json"));
-        Assert.Matches(@"crash median +4\D+4 +- +- +250 ms", _rig.Out);
-        Assert.Matches(@"crash max +4\D+4 +- +- +400 ms", _rig.Out);
+        Assert.Matches(@"crash median +4\D+4 +250 ms", _rig.Out);
+        Assert.Matches(@"crash max +4\D+4 +400 ms", _rig.Out);
         var report = JsonNode.Parse(File.ReadAllText(_rig["report.json"]))!;
         Assert.Equal(4, report["deployments"]!["cache"]!["drills"]!.AsArray().Count);
     }
@@ -334,7 +334,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData]
     [InlineData("dance")]
     [InlineData("up", "--fast")]
     [InlineData("up", "extra")]

@@ -21,7 +21,7 @@ internal static class HelpText
 
     private static void WriteCommandList(IAnsiConsole console)
     {
-        WriteSection(console, "Usage", ["redisinfra COMMAND [options]"]);
+        WriteSection(console, "Usage", ["redisinfra COMMAND [OPTIONS]"]);
         var nameWidth = CommandCatalog.Entries.Max(entry => entry.Name.Length);
         foreach (var group in CommandCatalog.Groups)
             WriteSection(console, group.Title, [.. group.Commands.Select(entry => (entry.Name.PadRight(nameWidth), entry.Summary))]);
@@ -43,7 +43,7 @@ internal static class HelpText
     private static string UsageOf(string path, Command command)
     {
         var operands = command.Subcommands.Count > 0 ? ["COMMAND"] : command.Arguments.Select(UsageOf);
-        return string.Join(' ', ["redisinfra", path, .. operands, "[options]"]);
+        return string.Join(' ', ["redisinfra", path, .. operands, "[OPTIONS]"]);
     }
 
     private static string UsageOf(Argument argument)
