@@ -68,7 +68,7 @@ public sealed class FailoverStepTests
     public void A_silent_primary_that_runs_or_that_other_nodes_reach_is_not_replaced()
     {
         var primary = ReadingOf("silent", 0).Node;
-        string RefusalFor(SilentPrimary silent) => Assert.Throws<CommandException>(() => Decide("silent linked", wanted: null, silent)).Code;
+        string? RefusalFor(SilentPrimary silent) => Assert.Throws<CommandException>(() => Decide("silent linked", wanted: null, silent)).Code;
 
         Assert.Equal("primary-running", RefusalFor(new() { Confirmed = primary, Witnesses = ["node-1"] }));
         Assert.Equal("peer-overloaded", RefusalFor(new() { Refusing = primary }));
