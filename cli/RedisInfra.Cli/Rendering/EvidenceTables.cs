@@ -37,7 +37,7 @@ internal sealed class EvidenceTables(DeploymentEvidence evidence, int maxRows)
         new("Evicted/s", node => IfAny(node.EvictionsPerSecond), IsNumber: true),
         new("Busy", node => Share(node.BusyShare), IsNumber: true));
 
-    private EvidenceTable Events() => EvidenceTable.Of<NodeEvent>(
+    private EvidenceTable Events() => EvidenceTable.Of<LifecycleEvent>(
         "Role changes and restarts", [.. evidence.Events.Reverse()], maxRows,
         new("Time (UTC)", happened => Short(happened.At)),
         new("Node", happened => happened.Node),

@@ -11,7 +11,7 @@ internal sealed record DeploymentEvidence
     /// <summary>The data nodes that answered.</summary>
     public ImmutableArray<NodeActivity> Nodes { get; init; } = [];
 
-    public ImmutableArray<NodeEvent> Events { get; init; } = [];
+    public ImmutableArray<LifecycleEvent> Events { get; init; } = [];
 
     public ImmutableArray<SlowCommand> SlowCommands { get; init; } = [];
 

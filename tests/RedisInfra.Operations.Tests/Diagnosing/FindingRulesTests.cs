@@ -32,7 +32,7 @@ public sealed class FindingRulesTests
 
     private static readonly SlowCommand s_slow = new(s_now, "node-0", 30, "HGETALL", "cart:1", "web at 10.0.0.7");
 
-    private static readonly NodeEvent s_promotion = new(s_now, "node-1", NodeEventKind.Promoted, EventCause.Drill, "a line");
+    private static readonly LifecycleEvent s_promotion = new(s_now, "node-1", LifecycleEventKind.Promoted, EventCause.Drill, "a line");
 
     // A busy store that keeps its data without TTLs, on a host that sometimes holds up a command.
     private static readonly DeploymentEvidence s_healthy = new()
@@ -95,7 +95,7 @@ public sealed class FindingRulesTests
         ["an OOM kill"] = (
             s_healthy with { Events = [s_promotion with { Cause = EventCause.OomKill }] }, "Critical failed-over ... OOM kill"),
         ["a crash hours ago"] = (
-            s_healthy with { Events = [new(s_now.AddHours(-5), "node-0", NodeEventKind.Restarted, EventCause.Crash, "")] },
+            s_healthy with { Events = [new(s_now.AddHours(-5), "node-0", LifecycleEventKind.Restarted, EventCause.Crash, "")] },
             "Past node-restarted ... node-0"),
         ["an old password"] = (
             s_healthy with { Denials = [s_healthy.Denials[0] with { Count = 400 }] }, "Warning failed-logins ... 10.0.0.9"),

@@ -28,12 +28,12 @@ public sealed class EventAnalyzerTests
 
         var events = Analyze(lines.Select(line => line.Split(" | ", 2)).Select(fields => (fields[0], fields[1])));
 
-        string CausesOf(NodeEventKind kind) =>
+        string CausesOf(LifecycleEventKind kind) =>
             string.Join(' ', events.Where(each => each.Kind == kind && each.Cause != EventCause.Drill).Select(each => each.Cause));
-        Assert.Equal(promotions, CausesOf(NodeEventKind.Promoted));
-        Assert.Equal("Rollout Crash", CausesOf(NodeEventKind.Restarted));
+        Assert.Equal(promotions, CausesOf(LifecycleEventKind.Promoted));
+        Assert.Equal("Rollout Crash", CausesOf(LifecycleEventKind.Restarted));
         Assert.Equal(hasDrills ? EventCause.Drill : EventCause.Rollout, events[0].Cause);
-        Assert.Contains(events, each => each is { Kind: NodeEventKind.Demoted, Cause: EventCause.Rollout });
+        Assert.Contains(events, each => each is { Kind: LifecycleEventKind.Demoted, Cause: EventCause.Rollout });
     }
 
     // A line is "NODE SECOND ROLE MESSAGE". The role "-" stands for a node script that logs no time.
@@ -81,7 +81,7 @@ public sealed class EventAnalyzerTests
         Assert.Single(ofService.Limits);
     }
 
-    private static IReadOnlyList<NodeEvent> Analyze(IEnumerable<(string Node, string Line)> lines) => EventAnalyzer.Analyze(
+    private static IReadOnlyList<LifecycleEvent> Analyze(IEnumerable<(string Node, string Line)> lines) => EventAnalyzer.Analyze(
         from line in lines
         group line.Line by line.Node into log
         select (NodeOf(log.Key), (IReadOnlyList<LogLine>)[.. log.Select(new LogClock(TimeZoneInfo.Utc).Read)]));

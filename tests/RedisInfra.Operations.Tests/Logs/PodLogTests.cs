@@ -32,7 +32,7 @@ public sealed class PodLogTests
 
         var restart = Assert.Single(EventAnalyzer.Analyze([(node, await ReadAsync($"{state}, {Killed}", Start, Start))]));
 
-        Assert.Equal((NodeEventKind.Restarted, EventCause.OomKill), (restart.Kind, restart.Cause));
+        Assert.Equal((LifecycleEventKind.Restarted, EventCause.OomKill), (restart.Kind, restart.Cause));
     }
 
     private static async Task<List<LogLine>> ReadAsync(string status, string previous, string current)

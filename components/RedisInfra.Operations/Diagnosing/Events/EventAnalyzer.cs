@@ -15,12 +15,12 @@ internal sealed class EventAnalyzer
     private EventAnalyzer(List<ServerRun> runs) => (_runs, _activities) = (runs, new(runs.SelectMany(run => run.Entries)));
 
     /// <summary>Returns the events, oldest first.</summary>
-    public static ImmutableArray<NodeEvent> Analyze(IEnumerable<(RunningNode Node, IReadOnlyList<LogLine> Lines)> logs)
+    public static ImmutableArray<LifecycleEvent> Analyze(IEnumerable<(RunningNode Node, IReadOnlyList<LogLine> Lines)> logs)
     {
         var runs = logs.SelectMany(log => ServerRun.Split(log.Node, log.Lines)).ToList();
         var analyzer = new EventAnalyzer(runs);
         var promotions = runs.SelectMany(analyzer.PromotionsOf).OrderBy(promotion => promotion.Event.At).ToList();
-        IEnumerable<NodeEvent> events =
+        IEnumerable<LifecycleEvent> events =
         [
             .. runs.SelectMany(analyzer.RestartsOf),
             .. promotions.Select(promotion => promotion.Event),
@@ -29,7 +29,7 @@ internal sealed class EventAnalyzer
         return [.. events.OrderBy(each => each.At).Select(each => each with { Evidence = PrintableText.Of(each.Evidence) })];
     }
 
-    private IEnumerable<NodeEvent> RestartsOf(ServerRun run)
+    private IEnumerable<LifecycleEvent> RestartsOf(ServerRun run)
     {
         if (run.Start is { } start && (run.Previous?.ExplainEnd() ?? ExplainReplacement(run)) is { } cause)
             yield return RestartOf(run.Node, start.At, cause);
@@ -46,15 +46,15 @@ internal sealed class EventAnalyzer
         return isFirstContainer && run.HasLoadedFiles ? new(EventCause.Rollout, "the node was replaced, and kept its data") : null;
     }
 
-    private NodeEvent RestartOf(RunningNode node, DateTimeOffset at, Explanation fromLog)
+    private LifecycleEvent RestartOf(RunningNode node, DateTimeOffset at, Explanation fromLog)
     {
         // No drill causes an OOM kill, and the failover command restarts nothing.
         var drill = fromLog.Cause != EventCause.OomKill && _activities.Explain(at) is { Cause: EventCause.Drill } found ? found : null;
         var (cause, evidence) = drill ?? fromLog;
-        return new(at, node.Name, NodeEventKind.Restarted, cause, evidence);
+        return new(at, node.Name, LifecycleEventKind.Restarted, cause, evidence);
     }
 
-    private IEnumerable<(RunningNode Node, NodeEvent Event)> PromotionsOf(ServerRun run)
+    private IEnumerable<(RunningNode Node, LifecycleEvent Event)> PromotionsOf(ServerRun run)
     {
         foreach (var change in run.RoleChanges().Where(change => change.IsOfPrimary))
         {
@@ -62,12 +62,12 @@ internal sealed class EventAnalyzer
             if (promotion.IsNoFailover)
                 continue;
             var (cause, evidence) = _activities.Explain(change.At) ?? promotion.Explain();
-            yield return (run.Node, new(change.At, run.Node.Name, NodeEventKind.Promoted, cause, evidence));
+            yield return (run.Node, new(change.At, run.Node.Name, LifecycleEventKind.Promoted, cause, evidence));
         }
     }
 
     // A cluster node also turns into a replica when it starts, so only a change that follows a peer's promotion counts.
-    private static IEnumerable<NodeEvent> DemotionsOf(ServerRun run, List<(RunningNode Node, NodeEvent Event)> promotions)
+    private static IEnumerable<LifecycleEvent> DemotionsOf(ServerRun run, List<(RunningNode Node, LifecycleEvent Event)> promotions)
     {
         var roleSince = run.Start?.At ?? DateTimeOffset.MinValue;
         foreach (var change in run.RoleChanges())
@@ -76,7 +76,7 @@ internal sealed class EventAnalyzer
                 && promotion.Event.At > roleSince
                 && promotion.Event.At - change.At <= s_exchangeTime);
             if (change.IsOfReplica && successor.Event is { } promoted)
-                yield return promoted with { At = change.At, Node = run.Node.Name, Kind = NodeEventKind.Demoted };
+                yield return promoted with { At = change.At, Node = run.Node.Name, Kind = LifecycleEventKind.Demoted };
             roleSince = change.At;
         }
     }

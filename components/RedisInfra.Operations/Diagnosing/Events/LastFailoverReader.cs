@@ -23,7 +23,7 @@ internal sealed class LastFailoverReader(DeployedStack stack, TimeProvider time)
             return known.At;
 
         var history = await EventReader.ReadAsync(deployment, time, stop);
-        var at = history.Events.LastOrDefault(happened => happened.Kind is NodeEventKind.Promoted)?.At;
+        var at = history.Events.LastOrDefault(happened => happened.Kind is LifecycleEventKind.Promoted)?.At;
         _known[status.Name] = (primaries, at);
         return at;
     }

@@ -18,9 +18,9 @@ internal static class EventFindings
         select Describe(context, [.. same]);
 
     /// <param name="events">The events of one cause, oldest first.</param>
-    private static Finding Describe(FindingContext context, List<NodeEvent> events)
+    private static Finding Describe(FindingContext context, List<LifecycleEvent> events)
     {
-        var promotion = events.FindLast(happened => happened.Kind is NodeEventKind.Promoted);
+        var promotion = events.FindLast(happened => happened.Kind is LifecycleEventKind.Promoted);
         var main = promotion ?? events[^1];
         var isFresh = context.Now - events[^1].At <= s_justNow;
         var cause = main.Cause is EventCause.SlowCommand ? main.Evidence : EventText.Because(main.Cause);
@@ -33,7 +33,7 @@ internal static class EventFindings
         };
     }
 
-    private static string EvidenceOf(NodeEvent happened)
+    private static string EvidenceOf(LifecycleEvent happened)
     {
         var line = $"{Time(happened.At)}: {happened.Node} {EventText.Of(happened.Kind)}";
         return happened.Cause is EventCause.SlowCommand ? line : $"{line}: {happened.Evidence}";

@@ -5,10 +5,10 @@ internal static class EventText
 {
     public static bool IsPlanned(EventCause cause) => cause is EventCause.Drill or EventCause.Rollout or EventCause.Operator;
 
-    public static string Of(NodeEventKind kind) => kind switch
+    public static string Of(LifecycleEventKind kind) => kind switch
     {
-        NodeEventKind.Promoted => "was promoted",
-        NodeEventKind.Demoted => "became a replica",
+        LifecycleEventKind.Promoted => "was promoted",
+        LifecycleEventKind.Demoted => "became a replica",
         _ => "restarted",
     };
 

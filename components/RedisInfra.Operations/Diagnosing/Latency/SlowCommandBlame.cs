@@ -12,13 +12,13 @@ internal static class SlowCommandBlame
     private static readonly TimeSpan s_before = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_after = TimeSpan.FromSeconds(30);
 
-    public static ImmutableArray<NodeEvent> Apply(
-        RunningDeployment deployment, ImmutableArray<NodeEvent> events, ImmutableArray<SlowCommand> commands)
+    public static ImmutableArray<LifecycleEvent> Apply(
+        RunningDeployment deployment, ImmutableArray<LifecycleEvent> events, ImmutableArray<SlowCommand> commands)
     {
         var shards = deployment.Nodes.ToDictionary(node => node.Name, node => node.Shard, StringComparer.Ordinal);
         return [.. events.Select(WithCause)];
 
-        NodeEvent WithCause(NodeEvent happened)
+        LifecycleEvent WithCause(LifecycleEvent happened)
         {
             var isUnexplained = happened.Cause is EventCause.Unresponsive or EventCause.Unknown;
             var culprit = commands

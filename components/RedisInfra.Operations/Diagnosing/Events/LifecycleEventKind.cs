@@ -1,6 +1,6 @@
 namespace RedisInfra.Operations;
 
-internal enum NodeEventKind
+internal enum LifecycleEventKind
 {
     Restarted,
     Promoted,
