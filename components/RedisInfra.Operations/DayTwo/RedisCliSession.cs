@@ -53,7 +53,7 @@ internal sealed class RedisCliSession(RunningDeployment deployment, Func<Running
         return deployment.Nodes.FirstOrDefault(n => n.Name == primary)
             ?? throw CommandException.Failed(
                 "no-primary",
-                $"{deployment.Name}: no primary was found. List the nodes with `redisinfra status`, then pass --node NAME");
+                $"{deployment.Name}: no node answers as the primary. List the nodes with `redisinfra status`, then pass --node NAME");
     }
 
     private string? PasswordOf(string user)

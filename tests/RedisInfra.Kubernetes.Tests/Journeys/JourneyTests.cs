@@ -42,6 +42,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
             The_change_is_proven_and_promoted,
             Prod_restarts_with_more_memory,
             Prod_passes_the_drills,
+            The_diagnosis_tells_the_drills_from_incidents,
             Deleted_data_comes_back_from_a_backup,
             A_change_that_would_lose_data_and_a_deletion_are_refused,
         ];
@@ -117,6 +118,16 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
             Assert.InRange(writes.LongestGap.TotalMilliseconds, 0, limit);
             Assert.InRange(writes.Lost, 0, name == "graceful" ? 0 : RecentWrites);
         }
+    }
+
+    private async Task The_diagnosis_tells_the_drills_from_incidents()
+    {
+        var report = await _project.RunAsync("./redisinfra diagnose --stack prod --json");
+
+        var evidence = JsonNode.Parse(report)!["deployments"]![0]!;
+        var causes = evidence["events"]!.AsArray().Select(happened => (string?)happened!["cause"]).ToList();
+        Assert.True(causes.Contains("drill") && causes.TrueForAll(cause => cause is "drill" or "rollout"), report);
+        Assert.NotEmpty(evidence["keys"]!["largest"]!.AsArray());
     }
 
     private async Task Deleted_data_comes_back_from_a_backup()

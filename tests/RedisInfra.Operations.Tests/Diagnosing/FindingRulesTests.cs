@@ -87,6 +87,9 @@ public sealed class FindingRulesTests
                 SlowCommands = [s_slow with { Milliseconds = 900 }],
             },
             "Warning huge-key ... audit ... 80Mi"),
+        ["a huge key that the sample missed"] = (
+            s_healthy with { Keys = s_healthy.Keys! with { Unnamed = [new("node-0", 0, "hash", 1 << 20)] } },
+            "Warning huge-key ... node-0 ... hash"),
         ["repeated KEYS"] = (
             s_healthy with { SlowCommands = [.. Enumerable.Repeat(s_slow with { Command = "KEYS", Key = "*" }, 50)] },
             "Warning slow-command ... KEYS * from web"),

@@ -135,6 +135,7 @@ internal sealed class ManualFailover(RunningDeployment deployment, RunningNode? 
 
     private async Task<(RunningNode Node, string? Failure)> RunScriptAsync(FailoverStep step, RedisNodes connections, CancellationToken stop)
     {
+        await using var note = await LogNote.BeginAsync(connections, step.Nodes, LogNote.FailoverCommand);
         var timeout = TimeSpan.FromMinutes(3) + deployment.Shape.Handover;
         if (step.IsForced)
             return await ForcedPromotion.RunAsync(step.Nodes, new ShellCommands(time).For(deployment), timeout, stop);

@@ -16,6 +16,7 @@ internal static partial class FindingRules
         FindStatusProblems,
         LatencyFindings.FindSlowCommands,
         LoadFindings.FindHotKeys,
+        MemoryFindings.FindUnnamedHugeKeys,
         ClientFindings.FindMonitors,
         ClientFindings.FindChurn,
         LoadFindings.FindSaturatedNodes,

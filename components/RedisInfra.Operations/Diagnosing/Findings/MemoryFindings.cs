@@ -37,6 +37,18 @@ internal static class MemoryFindings
                 : context.Ask(key.Node, $"-n {key.Database} MEMORY USAGE {FindingContext.ArgumentOf(key.Key)}"),
         };
 
+    public static IEnumerable<Finding> FindUnnamedHugeKeys(FindingContext context) =>
+        from key in context.Evidence.Keys?.Unnamed ?? []
+        let isString = key.Type is "string"
+        where key.MinLength >= (isString ? HugeBytes : HugeElements)
+        let size = isString ? Bytes(key.MinLength) : $"{Number(key.MinLength)} elements"
+        select new Finding(Severity.Warning, "huge-key", $"{key.Node} has a {key.Type} of at least {size}")
+        {
+            Evidence = [$"the histogram of database {key.Database} shows it, but its name was not found in time"],
+            Advice = "A backup that is newer than the key has its name",
+            Next = $"redisinfra diagnose {context.Evidence.Status.Name} --stack {context.Stack} --exact",
+        };
+
     /// <summary>Finds keys without a TTL that fill a deployment, or else a node that has little room left.</summary>
     public static IEnumerable<Finding> FindFullNodes(FindingContext context)
     {

@@ -22,6 +22,8 @@ internal sealed record KeyProfile
     /// <summary>The largest keys that were found, largest first.</summary>
     public ImmutableArray<KeySize> Largest { get; init; } = [];
 
+    public ImmutableArray<UnnamedKey> Unnamed { get; init; } = [];
+
     /// <summary>The prefixes that take the most bytes, largest first.</summary>
     public ImmutableArray<PrefixUsage> Prefixes { get; init; } = [];
 

@@ -38,7 +38,8 @@ internal static class KeySampler
             }
         }
 
-        return profile.Build(results.SelectMany(result => result.Limits));
+        var unnamed = results.SelectMany(result => result.Sampler?.Unnamed ?? []);
+        return profile.Build(results.SelectMany(result => result.Limits)) with { Unnamed = [.. unnamed] };
 
         NodeReading ReadingOf(RunningNode node) =>
             readings.FirstOrDefault(reading => reading.Node.Name == node.Name) ?? new(node, Info: null, Failure: null);

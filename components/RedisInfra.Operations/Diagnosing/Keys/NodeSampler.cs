@@ -35,6 +35,8 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
 
     public List<string> Limits { get; } = [];
 
+    public List<UnnamedKey> Unnamed { get; } = [];
+
     private bool IsCluster => _info["redis_mode"] is "cluster" || _info["server_mode"] is "cluster";
 
     private bool IsBusy => !reading.IsReplica && _info.Number("instantaneous_ops_per_sec") >= BusyOperationsPerSecond;
@@ -154,7 +156,10 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
             var hasEnded = await search.RunAsync(sample, hint);
             if (hasEnded || sample.Measured.Any(hint.Matches))
                 continue;
+            {
             Limits.Add($"{Node} has {hint}, whose name was not found in time; {UseBackup}.");
+            Unnamed.Add(new(Node, hint.Database, hint.Type, hint.MinLength));
+            }
             hasFoundAll = false;
         }
 
