@@ -16,14 +16,14 @@ internal static class DiagnosisText
     {
         foreach (var finding in report.Findings)
         {
-            console.Write(Of(finding));
+            console.Write(new PageWidth(Of(finding)));
             // The terminal wraps this line itself, so that it can be copied.
             plain.WriteLine($"  next: {finding.Next}");
             plain.WriteLine();
         }
 
         foreach (var deployment in report.Deployments)
-            console.Write(Of(deployment));
+            console.Write(new PageWidth(Of(deployment)));
         console.Write(new Rows(new Text(Summary(report), s_bold)));
     }
 

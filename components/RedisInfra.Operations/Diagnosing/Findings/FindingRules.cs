@@ -8,11 +8,11 @@ internal static partial class FindingRules
     // Among findings of one severity, causes come before their symptoms.
     private static readonly Func<FindingContext, IEnumerable<Finding>>[] s_rules =
     [
-        EventFindings.Find,
         ClientFindings.FindLeaks,
         ClientFindings.FindLargeBuffers,
         MemoryFindings.FindHugeKeys,
         MemoryFindings.FindFullNodes,
+        EventFindings.Find,
         FindStatusProblems,
         LatencyFindings.FindSlowCommands,
         LoadFindings.FindHotKeys,
