@@ -31,5 +31,5 @@ internal sealed record Denial(string Node, bool IsLogin, string User, string Add
 
     // A client that swaps the arguments of AUTH sends its password as the user's name.
     private static string KnownUser(RunningDeployment deployment, string name) =>
-        AclUsers.Own.Contains(name) || deployment.Users?.ContainsKey(name) == true ? name : "(unknown)";
+        AclUsers.Own.Concat(deployment.Users?.Keys ?? []).Contains(name, StringComparer.Ordinal) ? name : "(unknown)";
 }
