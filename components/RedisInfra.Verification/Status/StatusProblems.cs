@@ -138,7 +138,7 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
         if (known.Confirmed is { } primary)
         {
             return $"{primary.Name} does not report its state, but {known.DescribeWitnesses()}. "
-                + "It may still serve its connected clients, so do not replace it yet [primary-unreachable]";
+                + "It may still serve its connected clients, so do not replace it yet [primary-silent]";
         }
 
         if (known.Refusing is { } running)

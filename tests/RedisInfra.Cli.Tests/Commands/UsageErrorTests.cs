@@ -32,7 +32,7 @@ public sealed class UsageErrorTests : IDisposable
     public async Task Destroy_is_not_suggested_for_deploy()
     {
         Assert.Equal(2, await _rig.RunAsync("deploy"));
-        MessageAssert.Verify("error: deploy: ... destroy, doctor", _rig.Error);
+        MessageAssert.Verify("error: deploy: ... destroy, diagnose, doctor", _rig.Error);
         Assert.DoesNotContain("`destroy`", _rig.Error, StringComparison.Ordinal); // a suggestion is in backticks, as above
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Backups;
+using RedisInfra.Cli.Commands;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.Tests.Commands;
 using RedisInfra.Engine.Core;
@@ -62,6 +63,11 @@ public sealed class JsonContractTests
         from schema in ReportJson.Schemas
         from field in FieldsAndEnums($"schema {schema}", report.ToJson(schema))
         select field);
+
+    [Fact]
+    public void The_fields_of_a_diagnosis_stay() => ContractSnapshot.Verify(
+        "json-diagnosis",
+        FilledSample.AllOf<DiagnosisReport>().SelectMany(report => FieldsAndEnums("diagnose", DiagnoseCommand.ToJson(report))));
 
     [Fact]
     public void The_fields_of_targets_stay() =>

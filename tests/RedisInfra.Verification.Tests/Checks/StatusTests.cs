@@ -71,7 +71,7 @@ public sealed class StatusTests
     }
 
     [Theory]
-    [InlineData("replica", "master_last_io_seconds_ago:9", "d-0 ... d-1 ... [primary-unreachable]")]
+    [InlineData("replica", "master_last_io_seconds_ago:9", "d-0 ... d-1 ... [primary-silent]")]
     [InlineData("replica", "master_last_io_seconds_ago:40", "redisinfra failover ... [no-primary]")]
     [InlineData("orphan", "", "redisinfra failover ... [no-primary]")]
     public async Task A_silent_primary_is_lost_only_if_its_replica_does_not_hear_it_either(string replica, string fields, string expected) =>
@@ -80,7 +80,7 @@ public sealed class StatusTests
             await PrimaryProblemAsync(Deployments.Replication, Healthy().Lose("d-0").Answer("d-1 INFO", RecordedReplies.Info(replica, fields))));
 
     [Theory]
-    [InlineData("master", "d-0 ... s-0, s-1, s-2 ... [primary-unreachable]")]
+    [InlineData("master", "d-0 ... s-0, s-1, s-2 ... [primary-silent]")]
     [InlineData("master,disconnected", "[no-primary]")]
     [InlineData("s_down,master", "[no-primary]")]
     public async Task A_silent_primary_is_lost_only_if_the_sentinels_do_not_reach_it_either(string flags, string expected)
@@ -91,8 +91,8 @@ public sealed class StatusTests
     }
 
     [Theory]
-    [InlineData("127.0.0.1:7000@17000 master - 0 1 1 connected", "d-0 ... d-2 ... [primary-unreachable]")]
-    [InlineData("10.0.0.9:7000@17000,127.0.0.1 master - 0 1 1 connected", "d-0 ... d-2 ... [primary-unreachable]")]
+    [InlineData("127.0.0.1:7000@17000 master - 0 1 1 connected", "d-0 ... d-2 ... [primary-silent]")]
+    [InlineData("10.0.0.9:7000@17000,127.0.0.1 master - 0 1 1 connected", "d-0 ... d-2 ... [primary-silent]")]
     [InlineData("127.0.0.1:7000@17000 master - 0 1 1 disconnected", "[no-primary]")]
     [InlineData("127.0.0.1:7000@17000 master,fail? - 0 1 1 connected", "[no-primary]")]
     public async Task A_silent_primary_is_lost_only_if_the_cluster_does_not_reach_it_either(string line, string expected)
@@ -218,7 +218,7 @@ public sealed class StatusTests
 
     private static async Task<string> PrimaryProblemAsync(RunningDeployment deployment, FakeNodes nodes)
     {
-        string[] codes = ["[no-primary]", "[primary-unreachable]", "[role-unknown]"];
+        string[] codes = ["[no-primary]", "[primary-silent]", "[role-unknown]"];
         var problems = (await ReadAsync(deployment, nodes)).Problems;
         return Assert.Single(problems, problem => codes.Any(code => problem.EndsWith(code, StringComparison.Ordinal)));
     }

@@ -45,7 +45,10 @@ internal static class DiagnoseCommand
             };
             var statuses = (await StackStatus.OpenAsync(session, diagnosis.Stack)).ReadAsync(stop);
             var report = await diagnosis.RunAsync(statuses, stop);
-            Print(session, report, parsed.GetValue(json));
+            if (parsed.GetValue(json))
+                services.Terminal.Out.WriteLine(ToJson(report));
+            else
+                DiagnosisText.Write(report, session.Console, services.Terminal.Out);
             if (page is not null)
                 await page.WriteAsync(report, stop);
             return report.Findings.Any(finding => finding.Severity is Severity.Critical) ? ExitCodes.Failed : ExitCodes.Done;
@@ -53,17 +56,10 @@ internal static class DiagnoseCommand
         return command;
     }
 
-    private static void Print(Session session, DiagnosisReport report, bool json)
+    public static string ToJson(DiagnosisReport report)
     {
-        var output = session.Services.Terminal.Out;
-        if (!json)
-        {
-            DiagnosisText.Write(report, session.Console, output);
-            return;
-        }
-
         var document = JsonSerializer.SerializeToNode(report, StackStatus.Json)!.AsObject();
         document.Insert(0, "schema", JsonValue.Create(Schema));
-        output.WriteLine(RunJson.Text(document));
+        return RunJson.Text(document);
     }
 }
