@@ -42,9 +42,9 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
             The_change_is_proven_and_promoted,
             Prod_restarts_with_more_memory,
             Prod_passes_the_drills,
-            The_diagnosis_tells_the_drills_from_incidents,
             Deleted_data_comes_back_from_a_backup,
             A_change_that_would_lose_data_and_a_deletion_are_refused,
+            The_diagnosis_tells_the_drills_from_incidents,
         ];
         foreach (var step in story)
         {
@@ -120,16 +120,6 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
         }
     }
 
-    private async Task The_diagnosis_tells_the_drills_from_incidents()
-    {
-        var report = await _project.RunAsync("./redisinfra diagnose --stack prod --json");
-
-        var evidence = JsonNode.Parse(report)!["deployments"]![0]!;
-        var causes = evidence["events"]!.AsArray().Select(happened => (string?)happened!["cause"]).ToList();
-        Assert.True(causes.Contains("drill") && causes.TrueForAll(cause => cause is "drill" or "rollout"), report);
-        Assert.NotEmpty(evidence["keys"]!["largest"]!.AsArray());
-    }
-
     private async Task Deleted_data_comes_back_from_a_backup()
     {
         await AssertHarmlessAsync(() => _project.RunAsync("./redisinfra backup --stack prod --to ../backups"));
@@ -153,6 +143,16 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
             await _project.RunAsync($"{UpdateProd} --skip-preview --expect-no-changes");
         });
         Assert.Equal(pods, await _prod.DataPodsAsync());
+    }
+
+    private async Task The_diagnosis_tells_the_drills_from_incidents()
+    {
+        var report = await _project.RunAsync("./redisinfra diagnose --stack prod --json");
+
+        var evidence = JsonNode.Parse(report)!["deployments"]![0]!;
+        var causes = evidence["events"]!.AsArray().Select(happened => (string?)happened!["cause"]).ToList();
+        Assert.True(causes.Contains("drill") && causes.TrueForAll(cause => cause is "drill" or "rollout"), report);
+        Assert.NotEmpty(evidence["keys"]!["largest"]!.AsArray());
     }
 
     /// <summary>Asserts that the application loses no write during the work, and waits no longer than documented.</summary>

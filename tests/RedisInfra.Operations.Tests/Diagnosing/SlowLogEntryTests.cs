@@ -21,6 +21,7 @@ public sealed class SlowLogEntryTests
     [InlineData("memory usage cart:1", "redisinfra")]
     [InlineData("info", "sentinel-0a1b2c3d-cmd")]
     [InlineData("config rewrite", "")]
+    [InlineData("eval_ro --redisinfra\nlocal 0", "")]
     [InlineData("setrange redisinfra:drill:{t0}:1 0 x", "laptop")]
     public void The_deployments_own_commands_are_left_out(string arguments, string client) =>
         Assert.Null(Entry(arguments, client).ToCommand("node-0", firstKey: 1, isFast: false));

@@ -62,8 +62,9 @@ internal static partial class ClientList
     private static bool IsOwn(InfoReply client)
     {
         var isReplication = client["flags"].IndexOfAny(s_replicationFlags) >= 0;
-        var isSampler = client["user"] is AclUsers.Operator && client["name"] is "" && client["cmd"] is "info";
-        return isReplication || isSampler || IsOwnName(client["name"]) || IsOwnUser(client["user"]);
+        var isUnnamedOperator = client["user"] is AclUsers.Operator && client["name"] is "";
+        var isMonitorLoop = isUnnamedOperator && client["cmd"] is "info" or "subscribe";
+        return isReplication || isMonitorLoop || IsOwnName(client["name"]) || IsOwnUser(client["user"]);
     }
 
     // People use the operator too.

@@ -6,6 +6,9 @@ namespace RedisInfra.Operations;
 /// <summary>An entry of <c>SLOWLOG GET</c> as the server has it. Its arguments include values, and must not be shown.</summary>
 internal sealed record SlowLogEntry(long Seconds, long Microseconds, byte[][] Arguments, string Address, string ClientName)
 {
+    // The Lua scripts in rebalance.sh start with this comment.
+    private const string OwnScriptMark = "--redisinfra";
+
     // The node scripts' connections have no name, and the slow log has no user. But only they send these commands.
     private static readonly string[] s_maintenanceCommands =
     [
@@ -41,6 +44,7 @@ internal sealed record SlowLogEntry(long Seconds, long Microseconds, byte[][] Ar
     private bool IsOwn(string? key) =>
         ClientList.IsOwnName(ClientName)
         || (ClientName.Length == 0 && s_maintenanceCommands.Contains(Name))
+        || (IsScript && TextAt(1)?.StartsWith(OwnScriptMark, StringComparison.Ordinal) == true)
         || key?.StartsWith("redisinfra:", StringComparison.Ordinal) == true;
 
     private string Title()

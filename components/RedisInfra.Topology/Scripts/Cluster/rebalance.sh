@@ -3,7 +3,7 @@
 # failover. Servers without an atomic migration (move-atomic.sh) leave the moving to redis-cli, which uses MIGRATE.
 
 # Lua that sets `myself` to the node's own line of CLUSTER NODES, and `slots` to the slots it owns, in ascending order.
-LUA_OWN_SLOTS='
+LUA_OWN_SLOTS='--redisinfra
 local myself, slots = redis.call("CLUSTER", "NODES"):match("[^\n]* myself,[^\n]*"), {}
 for from, to in myself:match(" connected(.*)"):gmatch(" (%d+)%-?(%d*)") do
   for slot = tonumber(from), tonumber(to) or tonumber(from) do slots[#slots + 1] = slot end
@@ -142,7 +142,7 @@ measure_keys() {
   source=$1
   shift
   cursor=0 largest_size=0 largest_key=-
-  script="local method = '$MOVE_METHOD'$LUA_MEASURE_KEYS"
+  script="--redisinfra${NL}local method = '$MOVE_METHOD'$LUA_MEASURE_KEYS"
   begin_wait "$MOVE_STALL_SECONDS"
   while :; do
     # The key's name is not passed back, because other users can read a process's arguments.
