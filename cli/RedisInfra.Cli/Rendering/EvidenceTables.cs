@@ -9,8 +9,9 @@ internal sealed class EvidenceTables(DeploymentEvidence evidence, int maxRows)
     /// <summary>Returns the tables that have rows.</summary>
     public IEnumerable<EvidenceTable> All()
     {
-        EvidenceTable?[] tables = [Nodes(), Events(), SlowCommands(), Stalls(), Clients(), HotKeys(), LargestKeys(), Prefixes()];
-        return tables.OfType<EvidenceTable>().Where(table => !table.Rows.IsEmpty);
+        EvidenceTable[] ofKeys = evidence.Keys is { } keys ? [LargestKeys(keys), Prefixes(keys)] : [];
+        EvidenceTable[] tables = [Nodes(), Events(), SlowCommands(), Stalls(), Clients(), HotKeys(), .. ofKeys];
+        return tables.Where(table => !table.Rows.IsEmpty);
     }
 
     /// <summary>Lists what could not be read.</summary>
@@ -75,21 +76,28 @@ internal sealed class EvidenceTables(DeploymentEvidence evidence, int maxRows)
         new("Of CPU time", key => Share(key.CpuShare), IsNumber: true),
         new("Of traffic", key => Share(key.NetworkShare), IsNumber: true));
 
-    private EvidenceTable? LargestKeys() => evidence.Keys is not { } keys ? null : EvidenceTable.Of(
-        "Largest keys", keys.Largest, maxRows,
-        new("Key", key => key.Key),
-        new("Type", key => key.Type),
-        new("Database", key => IfAny(key.Database), IsNumber: true),
-        new("Size", key => Bytes(key.Bytes), IsNumber: true),
-        new("Elements", key => IfAny(key.Elements), IsNumber: true)) with { Note = MethodOf(keys) };
+    private EvidenceTable LargestKeys(KeyProfile keys)
+    {
+        var table = EvidenceTable.Of(
+            "Largest keys", keys.Largest, maxRows,
+            new("Key", key => key.Key),
+            new("Type", key => key.Type),
+            new("Database", key => IfAny(key.Database), IsNumber: true),
+            new("Size", key => Bytes(key.Bytes), IsNumber: true),
+            new("Elements", key => IfAny(key.Elements), IsNumber: true));
+        return table with { Note = MethodOf(keys) };
+    }
 
-    private EvidenceTable? Prefixes() => evidence.Keys is not { } keys ? null : EvidenceTable.Of(
-        "Memory by prefix", keys.Prefixes, maxRows,
-        new("Prefix", prefix => prefix.Prefix),
-        new("Keys", prefix => Number(prefix.Keys), IsNumber: true),
-        new("Size", prefix => Bytes(prefix.Bytes), IsNumber: true),
-        new("Without a TTL", prefix => ShareOf(prefix.KeysWithoutTtl, prefix.Keys), IsNumber: true))
-        with { Note = $"{ShareOf(keys.KeysWithoutTtl, keys.Keys)} of all keys have no TTL" };
+    private EvidenceTable Prefixes(KeyProfile keys)
+    {
+        var table = EvidenceTable.Of(
+            "Memory by prefix", keys.Prefixes, maxRows,
+            new("Prefix", prefix => prefix.Prefix),
+            new("Keys", prefix => Number(prefix.Keys), IsNumber: true),
+            new("Size", prefix => Bytes(prefix.Bytes), IsNumber: true),
+            new("Without a TTL", prefix => ShareOf(prefix.KeysWithoutTtl, prefix.Keys), IsNumber: true));
+        return table with { Note = $"{ShareOf(keys.KeysWithoutTtl, keys.Keys)} of all keys have no TTL" };
+    }
 
     private static string ShareOf(long part, long whole) => Percent(whole == 0 ? 0 : (double)part / whole);
 

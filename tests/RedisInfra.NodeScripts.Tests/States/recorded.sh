@@ -41,7 +41,7 @@ last_sample() (
   CONF_DIR=$NODE_HOME/conf FAILOVER=sentinel
   touch "$CONF_DIR/node.env"
   guard_writes() { printf '%s ' "$INFO_ROLE" "$INFO_ACKNOWLEDGED" "$INFO_ASKS" "$INFO_FOLLOWERS"; }
-  raise_maxclients() { :; }
+  on_full_server() { :; }
   report_alive() { :; }
   watch_primary() { echo "$2 $3"; }
   watch_link() { :; }

@@ -78,10 +78,10 @@ internal static partial class ClientList
 
     private static string CommandOf(InfoReply client) => client["cmd"].Replace('|', ' ').ToUpperInvariant();
 
-    [GeneratedRegex("[0-9]+$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"[0-9]+\z", RegexOptions.NonBacktracking)]
     private static partial Regex FinalNumber();
 
-    [GeneratedRegex("^sentinel-[0-9a-f]{8}-(?:cmd|pubsub)$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"^sentinel-[0-9a-f]{8}-(?:cmd|pubsub)\z", RegexOptions.NonBacktracking)]
     private static partial Regex SentinelName();
 
     [GeneratedRegex(@" (?<count>[0-9]{1,9}) addr=(?<host>\S*) name=(?<name>\S*) user=(?<user>\S*);", RegexOptions.NonBacktracking)]

@@ -43,6 +43,6 @@ internal static partial class FindingRules
             Next = context.Evidence.Status.Service is null ? context.Logs : $"redisinfra verify --stack {context.Stack}",
         };
 
-    [GeneratedRegex(@" \[(?<code>[a-z0-9-]+)\]$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@" \[(?<code>[a-z0-9-]+)\]\z", RegexOptions.NonBacktracking)]
     private static partial Regex FinalCode();
 }

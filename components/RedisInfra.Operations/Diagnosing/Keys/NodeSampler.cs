@@ -156,10 +156,8 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
             var hasEnded = await search.RunAsync(sample, hint);
             if (hasEnded || sample.Measured.Any(hint.Matches))
                 continue;
-            {
             Limits.Add($"{Node} has {hint}, whose name was not found in time; {UseBackup}.");
             Unnamed.Add(new(Node, hint.Database, hint.Type, hint.MinLength));
-            }
             hasFoundAll = false;
         }
 

@@ -4,7 +4,7 @@
 # monitor_server PID: runs the loop until that process exits. Descriptor 7 leads to the loop's own connection.
 monitor_server() {
   if [ "$NODE_KIND" = sentinel ]; then set -- "$1" INFO sentinel; else set -- "$1" INFO clients persistence replication cluster; fi
-  sample_server "$@" | watched_fields | watch_samples 7>&1 >/dev/null | hold_connection | log_client_lists || :
+  sample_server "$@" | watched_fields | watch_samples 7>&1 >/dev/null | hold_connection | log_clients || :
 }
 
 # hold_connection: sends the commands on standard input to the server, over a connection that clients cannot use up. After a "quit", the next line opens a
