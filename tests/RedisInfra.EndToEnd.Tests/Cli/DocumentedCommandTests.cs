@@ -19,10 +19,16 @@ public sealed partial class DocumentedCommandTests
 
     private const string InRecoveryTests = "needs Kubernetes and a registry: RecoveryTests runs it";
     private const string NeedsKubernetes = "needs a deployment on Kubernetes";
+    private const string InJourney = "needs a deployed stack of that name: JourneyTests runs it";
 
     private static readonly Dictionary<string, string> s_skipReasons = new(StringComparer.Ordinal)
     {
         ["backup --stack prod"] = "needs a deployment on Azure, and a storage account",
+        ["diagnose"] = "exits with 1 after a failover that a busy machine causes: DiagnoseTests runs it alone",
+        ["diagnose --stack prod"] = InJourney,
+        ["diagnose sessions --stack prod"] = InJourney,
+        ["diagnose DEPLOYMENT --stack STACK"] = InJourney,
+        ["diagnose sessions --stack prod --exact"] = "needs a deployment on Azure, and its backups",
         ["image --stack prod"] = "needs a registry on Azure",
         ["backups --stack STACK --in-cluster"] = InRecoveryTests,
         ["restore --stack STACK --deployment DEPLOYMENT --in-cluster --backup BACKUP --match '*'"] = InRecoveryTests,
