@@ -41,7 +41,7 @@ exec 3>"$work/trace"
 failed=0
 # shellcheck disable=SC2016 # the inner shell's
 unshare --mount sh -c 'mount --bind "$1" "$2" && shift 2 && exec "$@"' sh "$work/sh" "$shell" \
-  env CI=true TIER=thorough dotnet test tests/RedisInfra.NodeScripts.Tests --no-build --nologo "$@" 3>&- || failed=1
+  env CI=true REDISINFRA_TEST_UNPACKED=yes TIER=thorough dotnet test tests/RedisInfra.NodeScripts.Tests --no-build --nologo "$@" 3>&- || failed=1
 # Start the marker on a new line, because a killed shell may have left a partial one. The padding fills awk's read buffer.
 { printf '\n+over\n' && yes '' | head -n 9999; } >&3 2>/dev/null || :
 wait "$reader"

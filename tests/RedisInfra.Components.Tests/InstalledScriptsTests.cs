@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Tests;
 
@@ -13,7 +14,7 @@ public sealed class InstalledScriptsTests
     {
         Requires.That(File.Exists(Bash), "bash is not installed");
         foreach (var source in InstalledScripts.Sources.Values)
-            Assert.Equal(await ParseAsync(source), await ParseAsync(string.Join('\n', InstalledScripts.Compact(source))));
+            Assert.Equal(await ParseAsync(source), await ParseAsync(string.Join('\n', ScriptPacker.Compact(source))));
     }
 
     [Theory]

@@ -62,6 +62,7 @@ public sealed partial class UsersGraphTests
             .OrderBy(r => r.Name, StringComparer.Ordinal).ThenBy(r => r.Type, StringComparer.Ordinal);
         var text = string.Concat(resources.Select(r => $"{r.Type} {r.Name}\n" + string.Concat(
             r.Inputs.OrderBy(i => i.Key, StringComparer.Ordinal).Select(i => $"  {i.Key} = {GraphText.Of(i.Value)}\n"))));
+        text = text.Replace(ScriptPacker.MountedReconciler, "[script]", StringComparison.Ordinal);
         Snapshot.Matches(JobRevision().Replace(text, "revision: HASH"), "users.kubernetes.verified.txt");
     }
 

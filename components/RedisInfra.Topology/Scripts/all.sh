@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# Loads every function of the node scripts, for node.sh and the tests alike. It runs nothing. The platforms install node.sh with these files joined into it.
-# The tests keep them side by side in the directory $SCRIPTS. The groups below are their source folders.
+# Loads every function of the node scripts. It runs nothing. The platforms install node.sh with these files joined into it.
+# The groups below are their source folders.
 
 # NodeScripts.cs generates this file.
 # shellcheck source=/dev/null
@@ -18,6 +18,7 @@
 . "$SCRIPTS/info-sample.sh"
 . "$SCRIPTS/wait.sh"
 . "$SCRIPTS/progress.sh"
+. "$SCRIPTS/move-status.sh"
 
 # Start
 . "$SCRIPTS/start.sh"
@@ -74,6 +75,7 @@
 . "$SCRIPTS/dead-links.sh"
 . "$SCRIPTS/monitor-clients.sh"
 . "$SCRIPTS/monitor-disk.sh"
+. "$SCRIPTS/migration-fork.sh"
 . "$SCRIPTS/monitor-sentinel.sh"
 . "$SCRIPTS/monitor-pod.sh"
 . "$SCRIPTS/spread.sh"
@@ -88,25 +90,7 @@
 . "$SCRIPTS/stop.sh"
 . "$SCRIPTS/unresponsive.sh"
 . "$SCRIPTS/last-replica.sh"
-. "$SCRIPTS/leave.sh"
 . "$SCRIPTS/rollout.sh"
 
-# Reconcile
-. "$SCRIPTS/form.sh"
-. "$SCRIPTS/form-replication.sh"
-. "$SCRIPTS/form-settings.sh"
-. "$SCRIPTS/form-removed-primary.sh"
-. "$SCRIPTS/form-split-brain.sh"
-
-# Cluster
-. "$SCRIPTS/form-cluster.sh"
-. "$SCRIPTS/form-cluster-repair.sh"
-. "$SCRIPTS/form-removed-nodes.sh"
-. "$SCRIPTS/form-functions.sh"
-. "$SCRIPTS/form-open-slots.sh"
-. "$SCRIPTS/form-slots.sh"
-. "$SCRIPTS/rebalance.sh"
-. "$SCRIPTS/move-status.sh"
-. "$SCRIPTS/move-atomic.sh"
-. "$SCRIPTS/move-indexes.sh"
-. "$SCRIPTS/move-progress.sh"
+# On Kubernetes, mounted-reconciler.sh takes the place of this file.
+. "$SCRIPTS/reconciler.sh"

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using RedisInfra.Components.Kubernetes;
 using RedisInfra.Topology;
 using static RedisInfra.Components.Tests.KubernetesGraph;
@@ -7,7 +8,7 @@ using static RedisInfra.Components.Tests.KubernetesGraph;
 namespace RedisInfra.Components.Tests;
 
 /// <summary>How settings and their changes affect the Kubernetes resources.</summary>
-public sealed class KubernetesSettingsTests
+public sealed partial class KubernetesSettingsTests
 {
     private static readonly JsonSerializerOptions s_plainJson = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -25,18 +26,21 @@ public sealed class KubernetesSettingsTests
     }
 
     [Fact]
-    public void No_script_of_a_pod_calls_a_helper_that_is_left_out()
+    public void No_script_of_a_pod_uses_a_function_or_a_constant_of_the_reconciler()
     {
-        var helpers =
-            from file in KubernetesFiles.OmittedScripts
-            from line in InstalledScripts.Sources[file].Split('\n')
-            let parts = line.Split("() ")
-            let isVerb = InstalledScripts.Sources["node.sh"].Contains($"#   node.sh {parts[0]} ", StringComparison.Ordinal)
-            where parts.Length > 1 && !isVerb
-            select parts[0];
-        var words = string.Concat(KubernetesFiles.AllScripts.Values).Split(" \n;|&()\"".ToCharArray());
-        Assert.Empty(helpers.Intersect(words, StringComparer.Ordinal));
+        string[] verbs = ["form", "formed", "leave"];
+        var defined = ReconcilerName().Matches(ScriptPacker.MountedReconciler).Select(name => name.Value).Except(verbs, StringComparer.Ordinal).ToList();
+        Assert.Contains("rebalance", defined);
+        var code = KubernetesFiles.AllScripts.Values.SelectMany(script => script.Split('\n')).Where(line => !line.StartsWith('#'));
+        var used = Word().Matches(string.Join('\n', code)).Select(word => word.Value);
+        Assert.Empty(defined.Intersect(used, StringComparer.Ordinal));
     }
+
+    [GeneratedRegex(@"^(\w+(?=\(\) )|LUA_\w+(?==))", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex ReconcilerName();
+
+    [GeneratedRegex(@"[\w-]+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Word();
 
     [Theory]
     [MemberData(nameof(Changes))]

@@ -34,8 +34,10 @@ public sealed class SupervisorTests
         await Eventually.Equal("armed", () => node.LoopState);
         var server = node.Info("run_id");
 
-        await File.AppendAllTextAsync(Path.Combine(node.ScriptsFolder, "constants.sh"), "MONITOR_REVISION=99\n");
-        await File.AppendAllTextAsync(Path.Combine(node.ScriptsFolder, "node.sh"), "# changed\n");
+        var script = Path.Combine(node.ScriptsFolder, "node.sh");
+        var updated = Topology.ScriptPacker.PodEntry.Replace("\nMAX_PROGRESS_PASSES=", "\nMONITOR_REVISION=99 MAX_PROGRESS_PASSES=", StringComparison.Ordinal);
+        await File.WriteAllTextAsync($"{script}.new", updated);
+        File.Move($"{script}.new", script, overwrite: true);
         await Eventually.Equal(true, () => node.Ask("CLIENT", "LIST")?.Contains("redisinfra-monitor:99:armed", StringComparison.Ordinal), story: lab.Logs);
 
         await node.SignalScripts("supervise", "KILL");

@@ -5,7 +5,8 @@ namespace RedisInfra.NodeScripts.Tests;
 /// <summary>The conventions of docs/internals/node-scripts.md that ShellCheck does not know.</summary>
 public sealed partial class ConventionTests
 {
-    private static readonly string[] s_entryPoints = ["node.sh", "all.sh", "diagnose.sh", "rehearse.sh"];
+    private static readonly string[] s_entryPoints = ["node.sh", "all.sh", "mounted-reconciler.sh", "diagnose.sh", "rehearse.sh"];
+    private static readonly string s_loaders = Topology.NodeScripts.All["all.sh"] + Topology.NodeScripts.All["reconciler.sh"];
 
     [GeneratedRegex(@"^(?<name>\w+)\(\) [{(](?<body>\n(.*\n)*?[})]| .*)$", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex Function { get; }
@@ -61,7 +62,7 @@ public sealed partial class ConventionTests
     [Fact]
     public void The_loader_includes_every_file_that_is_not_an_entry_point() => Assert.All(
         Topology.NodeScripts.All.Keys.Except(s_entryPoints, StringComparer.Ordinal),
-        file => Assert.Contains($". \"$SCRIPTS/{file}\"\n", Topology.NodeScripts.All["all.sh"], StringComparison.Ordinal));
+        file => Assert.Contains($". \"$SCRIPTS/{file}\"\n", s_loaders, StringComparison.Ordinal));
 
     private static IEnumerable<string> SharedLowerCaseVariables(Match function)
     {

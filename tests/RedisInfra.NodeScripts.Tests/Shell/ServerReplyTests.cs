@@ -14,6 +14,12 @@ public sealed class ServerReplyTests
             Assert.Equal((server, ""), (server, await Functions.RunInWorld(shell, server, "recorded.sh", checks)));
     }
 
+    [Theory, Runs(Needs.Redis, "busybox")]
+    [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
+    public async Task A_follower_starts_no_process_until_the_plan_changes(string shell) => Assert.Equal(
+        "1/0/1 1/0/1 1/0/1 0/1/2 0/1/2",
+        await Functions.RunInWorld(shell, RecordedReplies.DefaultServer, "recorded.sh", "count_plan_reads"));
+
     [Fact, Runs(Needs.Redis, "openssl", Needs.Isolation)]
     public async Task The_replies_of_the_installed_server_are_understood() => Assert.Equal("", await Functions.RunInWorld(
         "sh", RecordedReplies.DefaultServer, "recorded.sh", """sh "$REPLIES/../record.sh" "$WORK/new"; REPLIES=$WORK/new; check_fields; check_messages"""));

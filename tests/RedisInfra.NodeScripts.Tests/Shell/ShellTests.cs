@@ -9,9 +9,9 @@ public sealed class ShellTests
     [Fact, Runs(Tier.Ci, Needs.Redis, "shellcheck")]
     public async Task Shellcheck_finds_nothing()
     {
-        var check = new ProcessStartInfo("shellcheck", ["-a", "-x", "-e", "SC2034,SC2153,SC3043", "node.sh", "diagnose.sh"])
+        var check = new ProcessStartInfo("shellcheck", ["-a", "-x", "-e", "SC2034,SC2153,SC3043", "node.sh", "diagnose.sh", "mounted-reconciler.sh"])
         {
-            WorkingDirectory = NodeScript.Folder,
+            WorkingDirectory = NodeScript.WriteSources(),
             RedirectStandardOutput = true,
             UseShellExecute = false,
         };
@@ -19,6 +19,24 @@ public sealed class ShellTests
         var findings = await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
         Assert.True(process.ExitCode == 0, findings);
+    }
+
+    [Theory, Runs(Needs.Redis)]
+    [InlineData(null)]
+    [InlineData("RECONCILER_DIGEST=0123456789abcdef\nform() { echo formed; }\n")]
+    public async Task The_form_Job_changes_nothing_without_the_reconciler_of_its_release(string? reconciler)
+    {
+        using var lab = Lab.Standalone();
+        var file = Path.Combine(lab.DeploymentHome, "conf", "reconciler.sh");
+        File.Delete(file);
+        if (reconciler is not null)
+            await File.WriteAllTextAsync(file, reconciler);
+        var folder = NodeScript.WriteSources();
+        await File.WriteAllTextAsync(Path.Combine(folder, "node.sh"), Topology.ScriptPacker.PodEntry);
+
+        var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["form"], folder: folder);
+        Assert.Equal(1, exitCode);
+        Assert.EndsWith("[scripts-mismatch]\n", output, StringComparison.Ordinal);
     }
 
     [Fact, Runs(Tier.Ci, Needs.Redis, "busybox")]

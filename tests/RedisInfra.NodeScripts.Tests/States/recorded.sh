@@ -51,6 +51,17 @@ last_sample() (
 # condition_of NAME: prints the condition that a recorded answer to PING shows.
 condition_of() { cp "$REPLIES/$1.txt" "$WORK/a:1" && diagnose a:1 && echo "$CONDITION"; }
 
+# count_plan_reads: prints FOLLOWERS/REPLICAS/READS for five samples. Before the fourth, the follower joins the plan.
+count_plan_reads() {
+  CONF_DIR=$NODE_HOME/conf LATEST_CONF=$WORK/redis.conf KNOWN_NODES=''
+  known_nodes() { echo >>"$WORK/reads" && sed -n "s/^PEERS='\(.*\)'/\1/p" "$WORK/node.env"; }
+  for plan in a:1 a:1 a:1 'a:1 127.0.0.1:7001' 'a:1 127.0.0.1:7001'; do
+    lines "FIRST='a:1'" "PEERS='$plan'" >"$WORK/node.env"
+    take_sample "$(recorded primary)"
+    printf '%s ' "$INFO_FOLLOWERS/$INFO_ACKNOWLEDGED/$(grep -c '' "$WORK/reads")"
+  done
+}
+
 check_fields() {
   same 'master 1 no 0  :' "$(last_sample primary)"
   same 'master 0 no 0  :' "$(last_sample lone-primary)"

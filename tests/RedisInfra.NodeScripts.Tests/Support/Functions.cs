@@ -26,21 +26,24 @@ internal static partial class Functions
         {body}
         """);
 
-    /// <summary>Loads the scripts as <c>node.sh</c> does, and runs shell code.</summary>
+    /// <summary>Loads the functions of the packed scripts, and runs shell code.</summary>
     /// <param name="shell">One of <see cref="Shells"/>.</param>
     /// <param name="body">The shell code to run, including stubs for <c>call</c> and other requests.</param>
     /// <returns>The output. Each log line is reduced to "log" and the addresses and the code that it contains.</returns>
     public static async Task<string> Run(string shell, string body)
     {
         var text = $"""
-            set -eu
-            SCRIPTS='{NodeScript.Folder}' LOG_PREFIX=node ME=10.0.0.9:6379 PORT=6379 AUTH=no CLI=true
-            . "$SCRIPTS/all.sh"
+            . "$ENTRY"
+            . "$SCRIPTS/reconciler.sh"
+            set --
+            LOG_PREFIX=node ME=10.0.0.9:6379 PORT=6379 AUTH=no CLI=true
             {body}
             """;
 
         // .NET ignores SIGPIPE and its children inherit that. A writer would then print an error whenever a stub has not read its input.
-        var run = await ChildProcess.RunAsync(["env", "--default-signal=PIPE", "LC_ALL=C", .. shell.Split(' '), "-c", text]);
+        string[] environment = ["env", "--default-signal=PIPE", "LC_ALL=C", $"ENTRY={NodeScript.Folder}/node.sh"];
+        // The scripts take their folder from $0. A shell with node.sh among its arguments would pass for a node's process.
+        var run = await ChildProcess.RunAsync([.. environment, .. shell.Split(' '), "-c", text, $"{NodeScript.Folder}/test", "functions"]);
         Assert.True(run.ExitCode == 0, run.ToString());
         return string.Join('\n', (run.Output + run.Error).TrimEnd().Split('\n').Select(WithoutWording));
     }

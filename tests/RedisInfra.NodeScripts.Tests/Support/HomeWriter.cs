@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using RedisInfra.Topology;
 
 namespace RedisInfra.NodeScripts.Tests.Support;
 
@@ -64,6 +65,7 @@ internal static class HomeWriter
             AUTH='{(lab.Auth ? "yes" : "no")}'
 
             """);
+        File.WriteAllText(Path.Combine(lab.DeploymentHome, "conf", ScriptPacker.Reconciler), ScriptPacker.MountedReconciler);
         WriteSecrets(lab, lab.DeploymentHome, acl: null);
         File.WriteAllText(Path.Combine(lab.DeploymentHome, "conf/redis.conf"), LiveDirectives(failover, lab));
         File.WriteAllText(Path.Combine(lab.DeploymentHome, "conf/sentinel.conf"), SentinelOptions);

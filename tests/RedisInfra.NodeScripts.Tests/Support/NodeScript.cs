@@ -1,11 +1,15 @@
 using System.Diagnostics;
 using System.Globalization;
+using RedisInfra.Topology;
 
 namespace RedisInfra.NodeScripts.Tests.Support;
 
-/// <summary>Unpacks the embedded node scripts once, and runs them without a locale, as the platforms do.</summary>
+/// <summary>Installs the node scripts once as pods have them, and runs them without a locale, as the platforms do.</summary>
 internal static class NodeScript
 {
+    /// <summary>The folder with the node.sh of Docker and <c>local</c>, for the verbs that no pod runs.</summary>
+    private const string OutsidePods = "whole";
+
     private static readonly TimeSpan s_outputTimeout = TimeSpan.FromSeconds(20);
 
     public static string Folder { get; } = Unpack();
@@ -43,7 +47,8 @@ internal static class NodeScript
     public static ProcessStartInfo Command(string home, string[] verb, string shell, string? folder = null)
     {
         var words = shell.Split(' ');
-        return new ProcessStartInfo(words[0], [.. words[1..], Path.Combine(folder ?? Folder, "node.sh"), .. verb])
+        var subfolder = verb is ["run" or "leave", ..] ? OutsidePods : "";
+        return new ProcessStartInfo(words[0], [.. words[1..], Path.Combine(folder ?? Folder, subfolder, "node.sh"), .. verb])
         {
             Environment = { ["NODE_HOME"] = home, ["LC_ALL"] = "C" },
             RedirectStandardOutput = true,
@@ -62,12 +67,38 @@ internal static class NodeScript
         };
     }
 
+    /// <summary>Writes the packed scripts to a new folder. The source files lie beside them, for tests of single files.</summary>
     public static string Unpack()
     {
+        var folder = WriteSources();
+        var whole = Directory.CreateDirectory(Path.Combine(folder, OutsidePods)).FullName;
+        // build/coverage.sh needs the file and the line of each command.
+        if (Environment.GetEnvironmentVariable("REDISINFRA_TEST_UNPACKED") is not null)
+        {
+            WriteSources(whole);
+            return folder;
+        }
+
+        File.WriteAllText(Path.Combine(whole, "node.sh"), ScriptPacker.Join(Topology.NodeScripts.All, "node.sh"));
+        foreach (var entry in (string[])["diagnose.sh", "rehearse.sh"])
+            File.WriteAllText(Path.Combine(folder, entry), ScriptPacker.Join(Topology.NodeScripts.All, entry));
+        File.WriteAllText(Path.Combine(folder, "node.sh"), ScriptPacker.PodEntry);
+        File.WriteAllText(Path.Combine(folder, ScriptPacker.Reconciler), ScriptPacker.MountedReconciler);
+        return folder;
+    }
+
+    /// <summary>Writes the scripts as they are written to a new folder.</summary>
+    public static string WriteSources()
+    {
         var folder = Directory.CreateTempSubdirectory("redisinfra-scripts-").FullName;
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(folder, recursive: true);
+        WriteSources(folder);
+        return folder;
+    }
+
+    private static void WriteSources(string folder)
+    {
         foreach (var (name, text) in Topology.NodeScripts.All)
             File.WriteAllText(Path.Combine(folder, name), text);
-        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(folder, recursive: true);
-        return folder;
     }
 }

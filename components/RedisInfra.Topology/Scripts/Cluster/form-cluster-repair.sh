@@ -129,9 +129,6 @@ replicates_dropped_owner() {
   return 1
 }
 
-# address_in LINES: prints the HOST:PORT in the first of these CLUSTER NODES lines.
-address_in() { echo "$1" | sed -n '1s/^[^ ]* \([^@]*\)@.*/\1/p'; }
-
 # lines_of ID: prints every node's CLUSTER NODES line for that ID, from the last inspection.
 lines_of() { cat "$WORK"/* | grep "^$1 "; }
 
@@ -148,10 +145,4 @@ unplanned_ids() {
   sed -n 's/^\([0-9a-f]\{40\}\) .*/\1/p' "$WORK"/* | sort -u | while read -r id; do
     within "$id" "$ALL_IDS" || echo "$id"
   done
-}
-
-# values LIST: prints the values of a list of KEY=VALUE words.
-values() {
-  local entry
-  for entry in $1; do printf '%s ' "${entry#*=}"; done
 }

@@ -55,14 +55,6 @@ survey_shards() {
   SLOT_SHARE=$((16384 / $#))
 }
 
-# lookup KEY LIST: prints the first value for that key in a list of KEY=VALUE words.
-lookup() {
-  local entry
-  for entry in $2; do
-    case $entry in "$1="*) echo "${entry#*=}" && return ;; esac
-  done
-}
-
 # members SHARD: prints the shard's nodes in the plan's order.
 members() {
   local shard node
@@ -76,11 +68,6 @@ members() {
 
 # shard_primary SHARD: prints the shard's current primary, if it has one.
 shard_primary() { lookup "$1" "$SHARD_PRIMARIES"; }
-
-# slots [FILE...]: reads CLUSTER NODES lines, and prints "ID RANGES" for each slot owner, without importing and migrating marks.
-slots() {
-  sed -n 's/ \[[^]]*\]//g; s/^\([0-9a-f]\{40\}\)\( [^ ]*\)\{7\} \([0-9].*\)/\1 \3/p' "$@"
-}
 
 # slot_maps_agree: whether all nodes report the same owners for the same slots. Each line must then occur once per node.
 slot_maps_agree() {

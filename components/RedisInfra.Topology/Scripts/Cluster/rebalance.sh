@@ -2,13 +2,6 @@
 # Makes the moves that `redis-cli --cluster rebalance` plans, after checking that they lose nothing, overfill no primary and cause no
 # failover. Servers without an atomic migration (move-atomic.sh) leave the moving to redis-cli, which uses MIGRATE.
 
-# Lua that sets `myself` to the node's own line of CLUSTER NODES, and `slots` to the slots it owns, in ascending order.
-LUA_OWN_SLOTS='--redisinfra
-local myself, slots = redis.call("CLUSTER", "NODES"):match("[^\n]* myself,[^\n]*"), {}
-for from, to in myself:match(" connected(.*)"):gmatch(" (%d+)%-?(%d*)") do
-  for slot = tonumber(from), tonumber(to) or tonumber(from) do slots[#slots + 1] = slot end
-end'
-
 # Lua that measures the next keys of a source. Its reply is the arguments of the next call: CURSOR, the size of the largest key that moves
 # in one piece, its name if this call found it, and TARGET SLOTS BYTES for each move. It fails with "RULE NAME" for a time series that
 # has a compaction rule.

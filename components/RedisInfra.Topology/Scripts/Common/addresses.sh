@@ -28,6 +28,17 @@ known_nodes() (
   echo "$ORDER"
 )
 
+# refresh_known_nodes: sets KNOWN_NODES to known_nodes, and KNOWN_PLAN to the planned nodes. Starts no process while
+# these stay the same. A pod's own node.env only refers to the mounted one, which lies beside LATEST_CONF.
+refresh_known_nodes() {
+  local latest="${LATEST_CONF:-$CONF_DIR/redis.conf}" fact planned=''
+  while IFS="'" read -r fact planned _; do
+    [ "$fact" != PEERS= ] || break
+  done 2>/dev/null <"${latest%/*}/node.env" || :
+  [ "$planned" != "${KNOWN_PLAN-unread}" ] || return 0
+  if KNOWN_NODES=$(known_nodes); then KNOWN_PLAN=$planned; fi
+}
+
 # remember_peers: adds ORDER to data/peers, which keeps the last ten address lists, newest first. A node that was down may still use an address from several
 # starts ago.
 remember_peers() {

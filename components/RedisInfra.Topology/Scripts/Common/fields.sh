@@ -78,3 +78,17 @@ has_flag() { case ",$1," in *",$2,"*) ;; *) return 1 ;; esac }
 
 # setting HOST:PORT DIRECTIVE: prints the server's value of that directive, or nothing if it does not answer.
 setting() { call "$1" CONFIG GET "$2" | sed -n "/^$2\$/{n;p;}"; }
+
+# lookup KEY LIST: prints the first value for that key in a list of KEY=VALUE words.
+lookup() {
+  local entry
+  for entry in $2; do
+    case $entry in "$1="*) echo "${entry#*=}" && return ;; esac
+  done
+}
+
+# values LIST: prints the values of a list of KEY=VALUE words.
+values() {
+  local entry
+  for entry in $1; do printf '%s ' "${entry#*=}"; done
+}

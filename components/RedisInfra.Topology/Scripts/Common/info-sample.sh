@@ -55,13 +55,13 @@ add_to_sample() {
   esac
 }
 
-# add_replica_to_sample ENTRY: counts an entry in the INFO_* variables. Updates KNOWN_NODES if they lack its address,
+# add_replica_to_sample ENTRY: counts an entry in the INFO_* variables. Refreshes KNOWN_NODES if they lack its address,
 # because the plan can grow while a server runs.
 add_replica_to_sample() {
   case ,$1 in *,state=*,lag=[-0-9]* | *,lag=[-0-9]*,state=*) ;; *) INFO_UNREAD=$((INFO_UNREAD + 1)) ;; esac
   case ,$1 in *,ip=*,port=* | *,port=*,ip=*) ;; *) INFO_UNREAD=$((INFO_UNREAD + 1)) ;; esac
-  is_entry_of "$1" "${KNOWN_NODES-}" || KNOWN_NODES=$(known_nodes) || :
-  if ! is_entry_of "$1" "$KNOWN_NODES"; then
+  is_entry_of "$1" "${KNOWN_NODES-}" || refresh_known_nodes
+  if ! is_entry_of "$1" "${KNOWN_NODES-}"; then
     if is_acknowledging "$1"; then INFO_FOLLOWERS=$((INFO_FOLLOWERS + 1)); fi
     return 0
   fi

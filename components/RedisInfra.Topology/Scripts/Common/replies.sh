@@ -143,3 +143,11 @@ is_lost_node() {
   case $3/$6/$8 in *myself*) return 1 ;; */0/* | *disconnected) return 0 ;; esac
   is_unreachable "$3"
 }
+
+# slots [FILE...]: reads CLUSTER NODES lines, and prints "ID RANGES" for each slot owner, without importing and migrating marks.
+slots() {
+  sed -n 's/ \[[^]]*\]//g; s/^\([0-9a-f]\{40\}\)\( [^ ]*\)\{7\} \([0-9].*\)/\1 \3/p' "$@"
+}
+
+# address_in LINES: prints the HOST:PORT in the first of these CLUSTER NODES lines.
+address_in() { echo "$1" | sed -n '1s/^[^ ]* \([^@]*\)@.*/\1/p'; }

@@ -60,3 +60,6 @@ report_condition() {
 # accepts_current_login HOST:PORT: whether the node accepts the current password, or needs none if auth is off. Other nodes could not replicate from it
 # otherwise.
 accepts_current_login() { case $AUTH/$(call "$1" ACL WHOAMI) in yes/operator | no/default) ;; *) return 1 ;; esac }
+
+# has_server HOST:PORT: whether a server answers there, even if it requires an old password or TLS. An HTTP reply comes from a proxy and does not count.
+has_server() { case $(plain_ping "$1") in '' | *'not connect'* | *'got "H"'*) return 1 ;; esac }

@@ -86,9 +86,6 @@ departed_nodes() {
   done
 }
 
-# has_server HOST:PORT: whether a server answers there, even if it requires an old password or TLS. An HTTP reply comes from a proxy and does not count.
-has_server() { case $(plain_ping "$1") in '' | *'not connect'* | *'got "H"'*) return 1 ;; esac }
-
 # repair_replication: runs the repair that fits the number of primaries in the last inspection.
 repair_replication() {
   [ -n "$PRIMARIES" ] || ! switch_over_from_dropped || return 0

@@ -18,7 +18,7 @@ public sealed partial class RenderTests : IDisposable
         Assert.True(code == 0, output);
         // Leave the scripts out of the snapshot, because they have tests of their own.
         var text = Join(Files().Where(f => !f.EndsWith("-scripts.yaml", StringComparison.Ordinal)));
-        Snapshot.Matches(Hash().Replace(text, "HASH"), $"{kind}.verified.yaml");
+        Snapshot.Matches(Hash().Replace(Reconciler().Replace(text, "SCRIPT"), "HASH"), $"{kind}.verified.yaml");
     }
 
     [Fact]
@@ -175,4 +175,7 @@ public sealed partial class RenderTests : IDisposable
 
     [GeneratedRegex("(?<=-(form|verification)-)[0-9a-f]{8}|(?<=redisinfra.io/(revision|checksum): )\\S+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Hash();
+
+    [GeneratedRegex(@"(?<=reconciler\.sh: ).*(\n    .*)*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Reconciler();
 }

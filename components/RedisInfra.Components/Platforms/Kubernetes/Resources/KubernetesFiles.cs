@@ -23,13 +23,10 @@ internal sealed class KubernetesFiles(
     /// <summary>The key of the exporters' passwords, by node.</summary>
     public const string ExporterKey = "exporter.json";
 
-    /// <summary>The files of the verbs that only Docker and <c>local</c> run. The scripts' ConfigMap has no room to spare.</summary>
-    public static ImmutableArray<string> OmittedScripts { get; } = ["run.sh", "leave.sh", "preflight.sh"];
-
-    /// <summary>The node scripts, and those of this platform.</summary>
+    /// <summary>The node scripts, and those of this platform. Only the form Job gets the reconciler, but these have its digest.</summary>
     public static ImmutableSortedDictionary<string, string> AllScripts { get; } = InstalledScripts
         .Join(NodeScripts.Rehearsal, "pod.sh", "push.sh", "copy-client.sh")
-        .Add(NodeScripts.Entry, InstalledScripts.JoinWithout(NodeScripts.Entry, OmittedScripts));
+        .Add(NodeScripts.Entry, ScriptPacker.PodEntry);
 
     private RedisSettings Settings => request.Args.Settings;
 
@@ -70,6 +67,7 @@ internal sealed class KubernetesFiles(
     {
         var files = Entry("deployment.env", plan.Facts).Add("redis.conf", ConfigurationOf(NodeKind.Data).Runtime);
         files = files.Add("sentinel.conf", plan.Sentinels.Any() ? ConfigurationOf(NodeKind.Sentinel).Runtime : "");
+        files = files.Add(ScriptPacker.Reconciler, ScriptPacker.MountedReconciler);
         if (!Settings.Auth.Users.IsEmpty)
         {
             foreach (var kind in Enum.GetValues<NodeKind>())

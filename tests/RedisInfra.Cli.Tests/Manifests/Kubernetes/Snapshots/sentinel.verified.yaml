@@ -127,6 +127,7 @@ data:
     KEEPS='aof'
     FORM_SECONDS='60'
     AUTH='yes'
+  reconciler.sh: SCRIPT
   redis.conf: |
     tcp-keepalive 60
     timeout 0

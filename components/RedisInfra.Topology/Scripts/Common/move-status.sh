@@ -1,6 +1,13 @@
 # shellcheck shell=sh
 # Reads the state of a node's slot migrations. Redis and Valkey report it in different ways, and older servers not at all.
 
+# Lua that sets `myself` to the node's own line of CLUSTER NODES, and `slots` to the slots it owns, in ascending order.
+LUA_OWN_SLOTS='--redisinfra
+local myself, slots = redis.call("CLUSTER", "NODES"):match("[^\n]* myself,[^\n]*"), {}
+for from, to in myself:match(" connected(.*)"):gmatch(" (%d+)%-?(%d*)") do
+  for slot = tonumber(from), tonumber(to) or tonumber(from) do slots[#slots + 1] = slot end
+end'
+
 # Lua, after LUA_OWN_SLOTS, that sets `migration` to the fields that move_status prints. It sends no command that the server lacks,
 # because that would count as an error in the metrics.
 LUA_MIGRATION='
