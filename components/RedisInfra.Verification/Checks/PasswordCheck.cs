@@ -5,8 +5,6 @@ namespace RedisInfra.Verification;
 /// <summary>Checks that nodes reject missing and wrong passwords, and deny admin commands to the default user.</summary>
 internal sealed class PasswordCheck() : Check("password")
 {
-    // The arguments are invalid, so these commands are harmless even if they are allowed. None is a write, because StackExchange.Redis does
-    // not send writes to replicas.
     private static readonly string[][] s_forbiddenOnData =
         [["CONFIG", "SET", "redisinfra-probe", "1"], ["SHUTDOWN", "redisinfra-probe"]];
 
@@ -53,8 +51,8 @@ internal sealed class PasswordCheck() : Check("password")
         var discovery = await context.Nodes.SendUnauthenticatedAsync(sentinel, $"SENTINEL GET-MASTER-ADDR-BY-NAME {context.Deployment.SentinelMaster}");
         if (discovery.StartsWith('-'))
             return [$"{sentinel.Name} refuses discovery without a password: {discovery} [discovery-refused]"];
-        var change = await context.Nodes.SendUnauthenticatedAsync(sentinel, string.Join(' ', s_forbiddenOnSentinels[0]));
-        return change.StartsWith("-NOPERM", StringComparison.Ordinal) ? [] : [$"{sentinel.Name} allows SENTINEL SET without a password [no-password-required]"];
+        var allowsChanges = await AclDryRun.AllowsAsync(context.Nodes, sentinel, AclUsers.Application, s_forbiddenOnSentinels[0]);
+        return allowsChanges ? [$"{sentinel.Name} allows SENTINEL SET without a password [no-password-required]"] : [];
     }
 
     private static async Task<IEnumerable<string>> CheckNodeAsync(VerificationContext context, RunningNode node)
@@ -74,7 +72,9 @@ internal sealed class PasswordCheck() : Check("password")
 
         // With access keys off, a service may word its refusal of a password in its own way.
         var expectedRefusal = service?.NeedsToken == true ? "-" : "-WRONGPASS";
-        var auth = await context.Nodes.SendUnauthenticatedAsync(node, "AUTH redisinfra-wrong-password");
+        // ACL LOG records the failed login, so it must not look like an application's. NOAUTH has shown that the default user has a password.
+        var wrongLogin = service is null ? $"AUTH {AclUsers.Operator} redisinfra-wrong-password" : "AUTH redisinfra-wrong-password";
+        var auth = await context.Nodes.SendUnauthenticatedAsync(node, wrongLogin);
         if (!auth.StartsWith(expectedRefusal, StringComparison.Ordinal))
             problems.Add($"{node.Name} answers a wrong password with {auth} [wrong-password-accepted]");
 
@@ -84,23 +84,10 @@ internal sealed class PasswordCheck() : Check("password")
         foreach (var command in node.Kind == NodeKind.Data ? s_forbiddenOnData : s_forbiddenOnSentinels)
         {
             var name = command.Length > 2 ? $"{command[0]} {command[1]}" : command[0];
-            if (!await IsForbiddenAsync(context.Nodes, node, command))
+            if (await AclDryRun.AllowsAsync(context.Nodes, node, AclUsers.Application, command))
                 problems.Add($"{node.Name}: the default user is allowed to run {name}");
         }
 
         return problems;
-    }
-
-    private static async Task<bool> IsForbiddenAsync(IRedisNodes nodes, RunningNode node, string[] command)
-    {
-        try
-        {
-            await nodes.TextAsync(node, Login.Application, command);
-            return false;
-        }
-        catch (RedisNodeException e) when (e.Refused)
-        {
-            return e.Reason.StartsWith("NOPERM", StringComparison.Ordinal);
-        }
     }
 }

@@ -55,6 +55,13 @@ internal sealed record PermissionProbe(bool Allowed, params string[] Words)
         return pattern is not null && rules.Allows("set") ? MatchingName(pattern, mark) : null;
     }
 
+    /// <summary>Returns whether the plan lets the user read a key with <c>GET</c>.</summary>
+    public static bool MayGet(RunningUser user, string key)
+    {
+        var rules = new AclRules(user.Settings, user.DisabledCommands);
+        return MatchesAny(key, rules.ReadableKeyPatterns) && rules.Allows("get");
+    }
+
     /// <summary>Returns one matching name per pattern, and one name that matches no pattern unless a pattern matches everything.</summary>
     private static List<(string Name, bool Matches)> SampleNames(IReadOnlyCollection<string> patterns, string mark)
     {

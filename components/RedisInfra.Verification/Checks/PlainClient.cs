@@ -12,6 +12,9 @@ internal sealed class PlainClient(VerificationContext context, (string User, str
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
 
+    /// <summary>Whether the user's rules deny reading the key. The attempt would enter <c>ACL LOG</c> under the application's name.</summary>
+    private bool IsWriteOnly { get; init; }
+
     /// <summary>Lists the default user, and the users whose passwords are known.</summary>
     /// <param name="mark">A unique string that occurs in no real key.</param>
     public static IEnumerable<PlainClient> OfEachUser(VerificationContext context, string mark)
@@ -19,8 +22,10 @@ internal sealed class PlainClient(VerificationContext context, (string User, str
         yield return new(context, login: null, mark);
         foreach (var (name, user) in context.Deployment.Users?.AsEnumerable() ?? [])
         {
-            if (user.Password is { } password)
-                yield return new(context, (name, password), PermissionProbe.NewKeyOf(user, $"{mark}:{name}"));
+            if (user.Password is not { } password)
+                continue;
+            var newKey = PermissionProbe.NewKeyOf(user, $"{mark}:{name}");
+            yield return new(context, (name, password), newKey) { IsWriteOnly = newKey is not null && !PermissionProbe.MayGet(user, newKey) };
         }
     }
 
@@ -42,11 +47,13 @@ internal sealed class PlainClient(VerificationContext context, (string User, str
         if (reply != "+OK")
             return (false, Describe(node, "write", reply));
 
-        var read = await AskAsync(connection, node, "GET", key);
+        var read = IsWriteOnly ? null : await AskAsync(connection, node, "GET", key);
         await DeleteAsync(node, key);
+        if (read is null)
+            return (true, null);
+
         var mayBeEvicted = read == "$-1" && node.Configuration.GetValueOrDefault("maxmemory-policy") != "noeviction";
-        var isWriteOnly = login is not null && IsError(read, "NOPERM");
-        var isAsPlanned = read == $"${Value.Length}\n{Value}" || mayBeEvicted || isWriteOnly;
+        var isAsPlanned = read == $"${Value.Length}\n{Value}" || mayBeEvicted;
         return (true, isAsPlanned ? null : Describe(node, "read", read));
     }
 

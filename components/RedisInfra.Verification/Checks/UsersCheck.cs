@@ -5,7 +5,7 @@ namespace RedisInfra.Verification;
 
 /// <summary>
 /// Checks that each application user has exactly the planned permissions on every node, both with <c>ACL DRYRUN</c> and by logging in as that
-/// user. The check writes nothing.
+/// user. The check writes nothing, and does not send a command that is rightly denied, because that would enter <c>ACL LOG</c>.
 /// </summary>
 internal sealed class UsersCheck() : Check("users")
 {
@@ -29,10 +29,13 @@ internal sealed class UsersCheck() : Check("users")
         var mark = Guid.NewGuid().ToString("N", CultureInfo.InvariantCulture);
         var probes = PermissionProbe.Of(node.Kind, user, context.Deployment.SentinelMaster, mark).ToList();
         var problems = new List<string>();
+        var toSend = new List<PermissionProbe>();
         foreach (var probe in probes)
         {
-            var reply = await context.Nodes.TextAsync(node, Login.Operator, ["ACL", "DRYRUN", name, .. probe.Words]);
-            problems.AddRange(Compare(node, name, probe, IsAllowed(reply), dryRun: true));
+            var isAllowed = await AclDryRun.AllowsAsync(context.Nodes, node, name, probe.Words);
+            problems.AddRange(Compare(node, name, probe, isAllowed, dryRun: true));
+            if (isAllowed || probe.Allowed)
+                toSend.Add(probe);
         }
 
         if (user.Password is not { } password)
@@ -41,7 +44,7 @@ internal sealed class UsersCheck() : Check("users")
         {
             using var connection = await context.Nodes.LogInAsync(node, name, password);
             // A pattern without a star names a key that may exist, so that key is never deleted or read.
-            var harmless = probes.Where(t => t.Words is not ["DEL" or "GET", var key] || key.Contains(mark, StringComparison.Ordinal));
+            var harmless = toSend.Where(t => t.Words is not ["DEL" or "GET", var key] || key.Contains(mark, StringComparison.Ordinal));
             // An allowed SUBSCRIBE goes last, because a subscribed connection accepts few other commands.
             foreach (var probe in harmless.OrderBy(t => t.Words[0] == "SUBSCRIBE").ThenBy(t => t.Allowed))
             {
@@ -57,9 +60,6 @@ internal sealed class UsersCheck() : Check("users")
 
         return problems;
     }
-
-    // Only a permission error means that the command is denied. Errors about its arguments do not matter.
-    private static bool IsAllowed(string answer) => !answer.Contains("has no permissions", StringComparison.OrdinalIgnoreCase);
 
     private static IEnumerable<string> Compare(RunningNode node, string name, PermissionProbe probe, bool allowed, bool dryRun)
     {

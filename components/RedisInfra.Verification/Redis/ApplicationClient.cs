@@ -24,6 +24,7 @@ internal sealed class ApplicationClient : IApplicationClient
     public static async Task<DeploymentConnection> OpenAsync(RunningDeployment deployment)
     {
         var options = ConfigurationOptions.Parse(deployment.ConnectionString).WithTlsAndGatewayOf(deployment);
+        options.CommandMap = CommandMap.Create([.. ClientOptions.DeniedProbes(deployment)], available: false);
         var connection = await DeploymentConnection.OpenAsync(options).WaitAsync(s_connectTimeout);
         await RedisConnector.RequireConnectedAsync(connection.Multiplexer, options, owner: connection);
         return connection;

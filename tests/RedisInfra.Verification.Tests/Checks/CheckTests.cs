@@ -229,14 +229,14 @@ public sealed class CheckTests
     public async Task A_node_that_accepts_any_password_fails_the_password_check() => MessageAssert.Verify(
         "d-1 ... +OK ... [wrong-password-accepted]",
         await ProblemAsync(
-            new PasswordCheck(), Deployments.Sentinel, n => n.Answer("d-1 stranger AUTH redisinfra-wrong-password", "+OK")));
+            new PasswordCheck(), Deployments.Sentinel, n => n.Answer("d-1 stranger AUTH operator redisinfra-wrong-password", "+OK")));
 
     [Fact]
     public async Task A_default_user_with_admin_commands_fails_the_password_check() => MessageAssert.Verify(
         "d-1 ... CONFIG SET ... SHUTDOWN",
         await ProblemAsync(new PasswordCheck(), Deployments.Sentinel, n => n
-            .Refuse("d-1 CONFIG SET redisinfra-probe 1", "ERR Unknown option or number of arguments")
-            .Refuse("d-1 SHUTDOWN redisinfra-probe", "ERR syntax error")));
+            .Answer("d-1 ACL DRYRUN default CONFIG SET redisinfra-probe 1", "OK")
+            .Answer("d-1 ACL DRYRUN default SHUTDOWN redisinfra-probe", "OK")));
 
     [Fact]
     public async Task Every_directive_that_differs_from_the_plan_is_reported_with_its_node_and_values() => MessageAssert.Verify(

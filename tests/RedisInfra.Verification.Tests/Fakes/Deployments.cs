@@ -92,10 +92,10 @@ internal static class Deployments
         .Answer("* SENTINEL REPLICAS mymaster", new[] { RecordedReplies.Pairs("sentinel-replicas") })
         .Answer("* SENTINEL CKQUORUM mymaster", "OK 3 usable Sentinels.")
         .Answer("* stranger PING", "-NOAUTH Authentication required.")
-        .Answer("* stranger AUTH redisinfra-wrong-password", "-WRONGPASS invalid username-password pair or user is disabled.")
-        .Refuse("* CONFIG SET redisinfra-probe 1", "NOPERM this user has no permissions")
-        .Refuse("* SHUTDOWN redisinfra-probe", "NOPERM this user has no permissions")
-        .Refuse("* SENTINEL SET redisinfra-probe quorum 1", "NOPERM this user has no permissions"));
+        .Answer("* stranger AUTH operator redisinfra-wrong-password", "-WRONGPASS invalid username-password pair or user is disabled.")
+        .Answer("* ACL DRYRUN default CONFIG SET redisinfra-probe 1", "User default has no permissions")
+        .Answer("* ACL DRYRUN default SHUTDOWN redisinfra-probe", "User default has no permissions")
+        .Answer("* ACL DRYRUN default SENTINEL SET redisinfra-probe quorum 1", "User default has no permissions"));
 
     public static VerificationContext Context(RunningDeployment deployment, FakeNodes nodes, FakeClient? client = null)
     {

@@ -12,13 +12,14 @@ internal static class ClientOptions
     /// </summary>
     public static ConfigurationOptions SingleNode(RunningNode node, RunningDeployment deployment, Login login, TimeSpan connectTimeout)
     {
+        var denied = login == Login.Application ? DeniedProbes(deployment) : [];
         var options = new ConfigurationOptions
         {
             AllowAdmin = true,
             AsyncTimeout = (int)connectTimeout.TotalMilliseconds,
             BacklogPolicy = BacklogPolicy.FailFast,
             ClientName = "redisinfra",
-            CommandMap = CommandMap.Create(["SUBSCRIBE", "PSUBSCRIBE", "QUIT", .. RejectedCommands(node, login)], available: false),
+            CommandMap = CommandMap.Create(["SUBSCRIBE", "PSUBSCRIBE", "QUIT", .. RejectedCommands(node, login), .. denied], available: false),
             ConfigurationChannel = "",
             ConnectRetry = 1,
             ConnectTimeout = (int)connectTimeout.TotalMilliseconds,
@@ -48,6 +49,9 @@ internal static class ClientOptions
             options.Tunnel = new GatewayTunnel(gateway);
         return options;
     }
+
+    /// <summary>Lists the commands that StackExchange.Redis tries when it connects, and that would enter <c>ACL LOG</c> as the default user's.</summary>
+    public static string[] DeniedProbes(RunningDeployment deployment) => deployment.OperatorPassword is null ? [] : ["CONFIG"];
 
     // StackExchange.Redis sends ECHO in its handshake, and PING (or else TIME) as a heartbeat. It drops the connection if one is rejected.
     // Sentinels lack ECHO. A server that cannot save rejects PING, but the operator user must still be able to query it.
