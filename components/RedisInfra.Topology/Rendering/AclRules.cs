@@ -8,7 +8,9 @@ namespace RedisInfra.Topology;
 public sealed class AclRules
 {
     private const string Scripts = "+eval +evalsha +eval_ro +evalsha_ro +fcall +fcall_ro +script|load +script|exists";
-    private const string Reads = "+@read +subscribe +psubscribe +ssubscribe";
+
+    // Redisson asks for the two counts to learn whether it may subscribe to patterns and shard channels. They reveal no channel's name.
+    private const string Reads = "+@read +subscribe +psubscribe +ssubscribe +pubsub|numpat +pubsub|shardnumsub";
     private const string Writes = "+@write +publish +spublish";
     private const string ReadsAndWrites = $"{Reads} {Writes} {Scripts} +time";
     private const string Queues = "+@list +@stream +@sortedset +exists +type +del +unlink +expire +pexpire +expireat +pexpireat +persist +ttl +pttl";

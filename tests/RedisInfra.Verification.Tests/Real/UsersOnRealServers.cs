@@ -30,6 +30,50 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
     }
 
     [Fact, Runs(Needs.Redis)]
+    public async Task The_checks_leave_no_denial_under_an_applications_name()
+    {
+        var deployment = await fixture.RunningAsync();
+        using var nodes = new RedisNodes(deployment, TimeProvider.System);
+        foreach (var node in deployment.Nodes)
+            await nodes.TextAsync(node, Login.Operator, "ACL", "LOG", "RESET");
+
+        await fixture.CheckAsync();
+
+        foreach (var node in deployment.Nodes)
+        {
+            var entries = (await nodes.TableAsync(node, Login.Operator, "ACL", "LOG", "128")).Select(entry => string.Join(' ', entry));
+            Assert.All(entries, entry => Assert.True(entry.Contains(" username operator ", StringComparison.Ordinal), entry));
+        }
+    }
+
+    [Theory, Runs(Needs.Redis)]
+    [InlineData("default")]
+    [InlineData("shop")]
+    public async Task No_library_is_denied_a_command_that_it_sends_when_it_connects(string user)
+    {
+        var deployment = await fixture.RunningAsync();
+        using var nodes = new RedisNodes(deployment, TimeProvider.System);
+        var lines = await File.ReadAllLinesAsync(Path.Combine(AppContext.BaseDirectory, "Real", "Clients", "handshakes.txt"));
+        var denied = new List<string>();
+        foreach (var line in lines.Where(each => !each.StartsWith('#')))
+        {
+            var words = line.Split(' ');
+            var node = deployment.Nodes.First(each => WireName.Of(each.Kind) == words[0]);
+            try
+            {
+                if (!await AclDryRun.AllowsAsync(nodes, node, user, words[1..]))
+                    denied.Add(line);
+            }
+            catch (RedisNodeException e) when (words[1] == "CLIENT" && e.Reason.EndsWith("not found", StringComparison.Ordinal))
+            {
+                // The libraries ignore it if a server lacks SETINFO or MAINT_NOTIFICATIONS.
+            }
+        }
+
+        Assert.Empty(denied);
+    }
+
+    [Fact, Runs(Needs.Redis)]
     public async Task The_outputs_check_writes_as_each_user_and_fails_if_the_primary_Service_leads_to_a_replica()
     {
         var deployment = await fixture.RunningAsync();

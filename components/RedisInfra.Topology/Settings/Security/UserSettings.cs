@@ -33,7 +33,8 @@ public sealed record UserSettings
     /// </summary>
     /// <remarks>
     /// <para>
-    /// <c>read</c> allows <c>@read</c> and subscribing. <c>write</c> allows <c>@write</c> and publishing, and can see the values that it replaces, as with
+    /// <c>read</c> allows <c>@read</c>, subscribing, <c>PUBSUB NUMPAT</c> and <c>PUBSUB SHARDNUMSUB</c>.
+    /// <c>write</c> allows <c>@write</c> and publishing, and can see the values that it replaces, as with
     /// <c>GETSET</c>. <c>readwrite</c> allows both, scripts and <c>TIME</c>.
     /// </para>
     /// <para>
