@@ -20,7 +20,7 @@ public sealed record ClusterTopology : RedisTopology
     public int Shards { get; init; } = 3;
 
     /// <summary>The number of replicas in each shard, 0 to 5. Default 1. A shard without a replica cannot fail over.</summary>
-    [Between(0, MaxReplicasPerShard, Because = "the default is 1")]
+    [Between(0, MaxReplicasPerShard, Because = "a shard has at most six nodes")]
     public int ReplicasPerShard { get; init; } = 1;
 
     /// <summary>

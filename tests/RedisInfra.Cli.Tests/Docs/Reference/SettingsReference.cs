@@ -57,8 +57,7 @@ internal static class SettingsReference
     private static IEnumerable<string> Paragraphs(Setting setting)
     {
         var choices = string.Join(' ', setting.Choices.Where(choice => choice.Meaning.Length > 0).Select(choice => $"`{choice.Word}`: {choice.Meaning}"));
-        var because = setting.Limits?.Because is { } reason ? $"The reason for the limit: {reason}." : "";
-        string[] paragraphs = [setting.Description, .. setting.Details, choices, because];
+        string[] paragraphs = [setting.Description, .. setting.Details, choices];
         return paragraphs.Where(paragraph => paragraph.Length > 0);
     }
 
