@@ -62,6 +62,14 @@ internal sealed class ClientView(
                 variables["SENTINEL_MASTER_NAME"] = target.Apply(t => t.SentinelMaster!);
             }
 
+            // Libraries log in to the sentinels separately. Without a name they would try the default user, which has another password.
+            if (hasSentinels && user is not null)
+            {
+                variables["SENTINEL_USERNAME"] = Output.Create(user);
+                if (hasPassword)
+                    variables["SENTINEL_PASSWORD"] = variables["REDIS_PASSWORD"];
+            }
+
             return variables.ToImmutable();
         }
     }

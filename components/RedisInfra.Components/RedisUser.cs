@@ -25,6 +25,6 @@ public sealed class RedisUser
     /// <summary>Like <see cref="Redis.Uri"/>, but with the user's name. Secret.</summary>
     public Output<string> Uri { get; }
 
-    /// <summary>Like <see cref="Redis.Variables"/>, plus REDIS_USERNAME.</summary>
+    /// <summary>Like <see cref="Redis.Variables"/>, plus REDIS_USERNAME, and with sentinels SENTINEL_USERNAME and SENTINEL_PASSWORD.</summary>
     public ImmutableSortedDictionary<string, Output<string>> Variables { get; }
 }

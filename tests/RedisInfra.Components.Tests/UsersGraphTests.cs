@@ -26,7 +26,10 @@ public sealed partial class UsersGraphTests
             StringComparison.Ordinal);
         Assert.Equal($"redis://shop:secret-of-orders-user.shop-password@{primary}", await Deployed.Value(shop.Uri));
         Assert.Equal(
-            ["REDIS_HOST", "REDIS_PASSWORD", "REDIS_PORT", "REDIS_TLS", "REDIS_URL", "REDIS_USERNAME", "SENTINEL_ADDRS", "SENTINEL_MASTER_NAME"],
+            [
+                "REDIS_HOST", "REDIS_PASSWORD", "REDIS_PORT", "REDIS_TLS", "REDIS_URL", "REDIS_USERNAME",
+                "SENTINEL_ADDRS", "SENTINEL_MASTER_NAME", "SENTINEL_PASSWORD", "SENTINEL_USERNAME",
+            ],
             shop.Variables.Keys);
         Assert.Equal("shop", await Deployed.Value(shop.Variables["REDIS_USERNAME"]));
         Assert.True(await Output.IsSecretAsync(shop.Password));
@@ -34,6 +37,8 @@ public sealed partial class UsersGraphTests
         Assert.True(await Output.IsSecretAsync(shop.Uri));
         Assert.True(await Output.IsSecretAsync(shop.Variables["REDIS_URL"]));
         Assert.True(await Output.IsSecretAsync(shop.Variables["REDIS_PASSWORD"]));
+        Assert.True(await Output.IsSecretAsync(shop.Variables["SENTINEL_PASSWORD"]));
+        Assert.Equal("shop", await Deployed.Value(shop.Variables["SENTINEL_USERNAME"]));
         Assert.False(await Output.IsSecretAsync(shop.Variables["REDIS_USERNAME"]));
         Assert.Equal("secret-of-orders-user.billing-password", (await Deployed.Value(redis.Running)).Users!["billing"].Password);
     }

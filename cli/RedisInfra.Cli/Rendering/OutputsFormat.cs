@@ -45,11 +45,15 @@ internal static class OutputsFormat
         return value.All(IsPlain) ? $"{name}={value}\n" : $"{name}={ShellWord.Of(value)}\n";
     }
 
+    // Each user's Secret has its own name, so that applying one does not overwrite another application's login.
+    private static string SecretNameOf(string deployment, JsonObject variables) =>
+        variables["REDIS_USERNAME"] is { } user ? $"{deployment}-redis-{user}" : $"{deployment}-redis";
+
     private static JsonObject SecretOf(string deployment, JsonObject variables) => new()
     {
         ["apiVersion"] = "v1",
         ["kind"] = "Secret",
-        ["metadata"] = new JsonObject { ["name"] = $"{deployment}-redis" },
+        ["metadata"] = new JsonObject { ["name"] = SecretNameOf(deployment, variables) },
         ["type"] = "Opaque",
         ["stringData"] = variables.DeepClone(),
     };

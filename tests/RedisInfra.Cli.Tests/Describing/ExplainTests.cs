@@ -47,6 +47,13 @@ public sealed class ExplainTests : IDisposable
     }
 
     [Fact]
+    public async Task Explain_describes_a_client_library_and_leads_to_its_code()
+    {
+        Assert.Equal(0, await _rig.RunAsync("explain", "Lettuce"));
+        MessageAssert.Contains("outputs --library lettuce", _rig.Out);
+    }
+
+    [Fact]
     public async Task Explain_without_an_argument_lists_all_settings()
     {
         Assert.Equal(0, await _rig.RunAsync("explain"));

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Operations;
 using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Rendering;
@@ -40,6 +41,38 @@ public sealed class OutputsFormatTests
         var secret = YamlFile.Parse(OutputsFormat.Write("k8s-secret", s_one), "secret");
         Assert.Equal(("v1", "Secret", "cache-redis"), ((string)secret["apiVersion"]!, (string)secret["kind"]!, (string)secret["metadata"]!["name"]!));
         Assert.Equal(Authority, (string)secret["stringData"]!["REDIS_CA"]!);
+    }
+
+    [Theory]
+    [InlineData("env")]
+    [InlineData("dotenv")]
+    [InlineData("k8s-secret")]
+    [InlineData("json")]
+    public void A_users_outputs_have_its_login_and_no_other(string format)
+    {
+        var outputs = UserOutputs.Of(WithUsers("shop", "jobs"), "shop");
+
+        var text = format == "json" ? outputs.ToJsonString() : OutputsFormat.Write(format, outputs);
+
+        MessageAssert.Contains("REDIS_USERNAME ... shop", text);
+        MessageAssert.Contains("REDIS_PASSWORD ... password-of-shop", text);
+        Assert.DoesNotContain("jobs", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("p$w", text, StringComparison.Ordinal);
+        Assert.Equal(format == "k8s-secret", text.Contains("name: cache-redis-shop", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void An_unknown_user_never_gets_the_default_login() => MessageAssert.Contains(
+        "--user shpo: cache ... default, shop ... [unknown-user]",
+        Assert.Throws<CommandException>(() => UserOutputs.Of(WithUsers("shop"), "shpo")).Message);
+
+    private static JsonObject WithUsers(params string[] names)
+    {
+        var (outputs, users) = (Outputs("cache"), new JsonObject());
+        foreach (var name in names)
+            users[name] = new JsonObject { ["environment"] = new JsonObject { ["REDIS_USERNAME"] = name, ["REDIS_PASSWORD"] = $"password-of-{name}" } };
+        outputs["deployments"]!["cache"]!["users"] = users;
+        return outputs;
     }
 
     private static JsonObject Outputs(string name) => new() { ["deployments"] = new JsonObject { [name] = Of(name) } };

@@ -24,6 +24,12 @@ internal sealed record CompanyCertificates(string Root, string Chain, string Key
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={Guid.NewGuid()}", key, HashAlgorithmName.SHA256) { CertificateExtensions = { purpose } };
+        // Python 3.13 rejects a chain without these extensions.
+        var usage = purpose is X509BasicConstraintsExtension ? X509KeyUsageFlags.KeyCertSign : X509KeyUsageFlags.DigitalSignature;
+        request.CertificateExtensions.Add(new X509KeyUsageExtension(usage, critical: true));
+        request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
+        if (issuer is not null)
+            request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(issuer, true, false));
         var now = TimeProvider.System.GetUtcNow();
         if (issuer is null)
             return request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));

@@ -4,33 +4,36 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification.Tests;
 
-/// <summary>Tests the options that docs/how-to/clients.md recommends for other client libraries.</summary>
+/// <summary>Runs the code that <c>outputs --library</c> prints, with mutual TLS and an application's own user.</summary>
 public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fixture sentinel, ClientLibrariesOnRealServers.ClusterFixture cluster)
-    : IClassFixture<ClientLibrariesOnRealServers.Fixture>, IClassFixture<ClientLibrariesOnRealServers.ClusterFixture>
+    : IClassFixture<ClientLibrariesOnRealServers.Fixture>, IClassFixture<ClientLibrariesOnRealServers.ClusterFixture>, IDisposable
 {
+    private const string User = "shop";
+
     /// <summary>More than twice the socket timeout. A subscriber that reconnects while it is idle, and so loses messages, never gets this old.</summary>
     private const int IdleSeconds = 7;
+
+    private readonly DirectoryInfo _code = Directory.CreateTempSubdirectory("redisinfra-libraries-");
 
     [Theory, Runs(Tier.Ci, Needs.Redis, "node", "micromamba")]
     [InlineData(true)]
     [ThoroughData(false)]
     public async Task Writers_blocking_reads_and_subscribers_continue_after_every_kind_of_failover(bool withSentinels)
     {
-        var (modules, python) = (await Npm.GetAsync("ioredis@6.2.0"), await Python.GetAsync("redis-py=7.4.0", "celery=5.6.3"));
+        string[] modules = [await Npm.GetAsync("ioredis@6.2.0"), await Npm.GetAsync("redis@6.4.0")];
+        var python = await Python.GetAsync("redis-py=7.4.0", "celery=5.6.3");
         RealFixture fixture = withSentinels ? sentinel : cluster;
         var deployment = await fixture.RunningAsync();
-        var environment = new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            ["NODE_PATH"] = modules,
-            ["REDIS_PASSWORD"] = deployment.Password!,
-            [withSentinels ? "SENTINEL_ADDRS" : "REDIS_ADDRS"] = string.Join(',', (withSentinels ? deployment.Sentinels : deployment.DataNodes).Select(node => node.Address)),
-            ["SENTINEL_MASTER_NAME"] = deployment.SentinelMaster ?? "",
-        };
+        var code = WriteConnectionCode(deployment);
+        var environment = VariablesOf(deployment);
+        environment["NODE_PATH"] = string.Join(':', [code, .. modules]);
+        environment["PYTHONPATH"] = code;
         using var ioredis = new ClientProgram(["node", "ioredis.cjs"], environment, "writer", "reader", "subscriber");
+        using var nodeRedis = new ClientProgram(["node", "node-redis.cjs"], environment, "writer", "reader", "subscriber");
         using var redisPy = new ClientProgram([python, "-uB", "redis_py.py"], environment, "writer", "reader", "subscriber");
         using var client = await ApplicationClient.OpenAsync(deployment);
-        var subscribed = await WaitForIdleSubscribersAsync(deployment, count: 2);
-        List<ClientProgram> programs = [ioredis, redisPy];
+        List<ClientProgram> programs = [ioredis, nodeRedis, redisPy];
+        var subscribed = await WaitForIdleSubscribersAsync(deployment, programs.Count);
 
         async Task AssertAllContinueAsync(string after)
         {
@@ -62,6 +65,34 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
         }
     }
 
+    public void Dispose() => _code.Delete(recursive: true);
+
+    /// <summary>Returns the directory with each library's code.</summary>
+    private string WriteConnectionCode(RunningDeployment deployment)
+    {
+        (string Library, string File)[] files =
+        [
+            ("ioredis", "ioredis-connection.cjs"),
+            ("node-redis", "node-redis-connection.cjs"),
+            ("redis-py", "redis_connection.py"),
+            ("celery", "celeryconfig.py"),
+        ];
+        foreach (var (library, file) in files)
+            File.WriteAllText(Path.Combine(_code.FullName, file), ClientLibrary.Find(library)!.CodeFor(ConnectionTraits.Of(deployment), User));
+        return _code.FullName;
+    }
+
+    private static Dictionary<string, string> VariablesOf(RunningDeployment deployment) => new(StringComparer.Ordinal)
+    {
+        ["REDIS_PASSWORD"] = deployment.Users![User].Password!,
+        ["REDIS_CA"] = deployment.Certificates!.Authority,
+        ["REDIS_CLIENT_CERT"] = deployment.Certificates.Certificate,
+        ["REDIS_CLIENT_KEY"] = deployment.Certificates.Key,
+        ["REDIS_ADDRS"] = string.Join(',', deployment.DataNodes.Select(node => node.Address)),
+        ["SENTINEL_ADDRS"] = string.Join(',', deployment.Sentinels.Select(node => node.Address)),
+        ["SENTINEL_MASTER_NAME"] = deployment.SentinelMaster ?? "",
+    };
+
     /// <summary>Returns the node of each subscriber, once all have kept their connection for <see cref="IdleSeconds"/>.</summary>
     private static async Task<List<RunningNode>> WaitForIdleSubscribersAsync(RunningDeployment deployment, int count)
     {
@@ -73,7 +104,7 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
             {
                 found.AddRange(
                     from line in (await nodes.TextAsync(node, Login.Operator, "CLIENT", "LIST", "TYPE", "pubsub")).Split('\n')
-                    where line.Contains(" user=default", StringComparison.Ordinal) && !line.Contains("SE.Redis", StringComparison.Ordinal)
+                    where line.Contains($" user={User}", StringComparison.Ordinal)
                     where int.Parse(line.Split(" age=")[1].Split(' ')[0], CultureInfo.InvariantCulture) >= IdleSeconds
                     select node);
             }
@@ -114,7 +145,13 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
         return result;
     }
 
-    public sealed class Fixture() : RealFixture(new SentinelTopology(), Quick, 21900);
+    private static RedisSettings Secured(RedisSettings settings) => settings with
+    {
+        Tls = new() { Enabled = true, ClientCertificates = ClientCertificates.Required },
+        Auth = new() { Users = settings.Auth.Users.Add(User, new() { Keys = ["*"], Channels = ["*"] }) },
+    };
 
-    public sealed class ClusterFixture() : RealFixture(new ClusterTopology(), Quick, 21500);
+    public sealed class Fixture() : RealFixture(new SentinelTopology(), Secured(Quick), 21900);
+
+    public sealed class ClusterFixture() : RealFixture(new ClusterTopology(), Secured(Quick), 21500);
 }

@@ -10,8 +10,10 @@ public sealed class RealDeployment : IAsyncDisposable
     private readonly string _root = Directory.CreateTempSubdirectory("redisinfra-verification-").FullName;
     private readonly RedisPlan _plan;
     private readonly AuthSettings _auth;
+    private readonly RunningCertificates? _certificates;
 
-    private RealDeployment(RedisPlan plan, AuthSettings auth) => (_plan, _auth) = (plan, auth);
+    private RealDeployment(RedisPlan plan, RedisSettings settings) =>
+        (_plan, _auth, _certificates) = (plan, settings.Auth, settings.Tls.Enabled ? CreateCertificates() : null);
 
     public RunningDeployment Running => new()
     {
@@ -26,6 +28,8 @@ public sealed class RealDeployment : IAsyncDisposable
         OperatorPassword = _auth.Enabled ? PasswordOf(AclUsers.Operator) : null,
         Users = _auth.Users.IsEmpty ? null : _auth.Users.ToImmutableSortedDictionary(
             u => u.Key, u => new RunningUser { Password = PasswordOf(u.Key), Settings = u.Value, DisabledCommands = _auth.DisabledCommands }, StringComparer.Ordinal),
+        Tls = _certificates is not null,
+        Certificates = _certificates,
         Nodes = [.. _plan.Nodes.Select(RunningNodeOf)],
     };
 
@@ -34,7 +38,7 @@ public sealed class RealDeployment : IAsyncDisposable
         settings = settings with { Networking = new NetworkingSettings { Port = port, SentinelPort = port + 10 } };
         var name = $"verify-{topology.Kind}";
         var plan = topology.Plan(name, settings, new SharedHostAddressing("127.0.0.1", topology, settings));
-        var deployment = new RealDeployment(plan, settings.Auth);
+        var deployment = new RealDeployment(plan, settings);
         try
         {
             deployment.WriteFiles();
@@ -74,6 +78,13 @@ public sealed class RealDeployment : IAsyncDisposable
     }
 
     private static string PasswordOf(string user) => $"secret-of-{user}";
+
+    // The CA in use comes second, so that a client fails if it reads only the first of a bundle.
+    private static RunningCertificates CreateCertificates()
+    {
+        var (unused, inUse) = (CompanyCertificates.Create(), CompanyCertificates.Create());
+        return new() { Authority = $"{unused.Root}\n{inUse.Root}\n", Certificate = inUse.Chain, Key = inUse.Key };
+    }
 
     private string HomeOf(NodePlan node) => Path.Combine(_root, node.Name);
 
@@ -129,6 +140,11 @@ public sealed class RealDeployment : IAsyncDisposable
             Write(Path.Combine(home, "secrets", user), PasswordOf(user));
         var passwords = users.ToDictionary(user => user, user => ImmutableArray.Create(PasswordOf(user)), StringComparer.Ordinal);
         Write(Path.Combine(home, "secrets", "users.acl"), AclUsers.Render(kind, passwords, _auth));
+        if (_certificates is null)
+            return;
+        Write(Path.Combine(home, "secrets", "ca.crt"), _certificates.Authority);
+        Write(Path.Combine(home, "secrets", "tls.crt"), _certificates.Certificate);
+        Write(Path.Combine(home, "secrets", "tls.key"), _certificates.Key);
     }
 
     private static void Write(string path, string text)

@@ -2,17 +2,18 @@ using System.CommandLine;
 using RedisInfra.Cli.Explaining;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Stacks;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;
 
-/// <summary><c>redisinfra explain</c>: describes one setting or the code of a message, or lists all settings.</summary>
+/// <summary><c>redisinfra explain</c>: describes one setting, the code of a message or a client library, or lists all settings.</summary>
 internal static class ExplainCommand
 {
     public static Command Create(Services services)
     {
         var setting = new Argument<string?>("SETTING")
         {
-            Description = "A setting's path, such as memory.policy or topology.sentinel.quorum, or a message's code, such as stack-locked or A12. Omit it to list all settings",
+            Description = "A setting's path, such as memory.policy or topology.sentinel.quorum, a message's code, such as stack-locked or A12, or a client library, such as lettuce. Omit it to list all settings",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var command = new Command("explain", "Describe a setting with its default, limits and platforms, or say what the code of a message means") { setting };
@@ -31,6 +32,12 @@ internal static class ExplainCommand
     // A setting wins over a code of the same name. Brackets select the code.
     private static void Explain(Services services, string name)
     {
+        if (ClientLibrary.Find(name) is { } library)
+        {
+            services.Terminal.Out.WriteLine(LibraryText.Explanation(library));
+            return;
+        }
+
         try
         {
             SettingText.Write(services.Terminal.Ansi(), StackSettings.Find(name));

@@ -18,19 +18,50 @@ internal static class OutputsCommand
         format.AcceptOnlyFromAmong([.. OutputsFormat.All]);
         var deployment = new Option<string?>("--deployment") { Description = "Show only this deployment", HelpName = "NAME" };
         var secrets = new Option<bool>("--show-secrets") { Description = "Print passwords instead of [secret]" };
-        var command = new Command("outputs", "Show each deployment's connection details") { json, format, deployment, secrets };
+        var user = new Option<string?>("--user") { Description = "Show the login of this user from auth.users, and no other", HelpName = "NAME" };
+        var library = new Option<string?>("--library")
+        {
+            Description = $"Print code that connects with a client library and survives failovers: {string.Join(", ", ClientLibrary.Names)}",
+            HelpName = "NAME",
+        };
+        library.AcceptOnlyFromAmong([.. ClientLibrary.Names]);
+        var command = new Command("outputs", "Show each deployment's connection details") { json, format, deployment, user, library, secrets };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var (session, stack) = await common.FindAsync(parsed, services, stop);
             var chosenFormat = parsed.GetValue(json) ? OutputsFormat.Json : parsed.GetValue(format);
-            return await RunAsync(session, stack, chosenFormat, parsed.GetValue(deployment), parsed.GetValue(secrets), stop);
+            var chosenLibrary = parsed.GetValue(library) is { } name ? ClientLibrary.Find(name) : null;
+            if (chosenLibrary is not null && chosenFormat is not null)
+                throw CommandException.Usage("conflicting-options", $"--library prints code, and cannot print it as {chosenFormat}. Run the command once for each");
+
+            var (session, stack) = await common.FindAsync(parsed, services, stop);
+            if (chosenLibrary is not null)
+                return PrintCode(session, stack.Choose(parsed.GetValue(deployment)), chosenLibrary, parsed.GetValue(user) ?? AclUsers.Application);
+            return await RunAsync(session, stack, chosenFormat, parsed.GetValue(deployment), parsed.GetValue(user), parsed.GetValue(secrets), stop);
         });
         return command;
     }
 
-    private static async Task<int> RunAsync(Session session, DeployedStack stack, string? format, string? deployment, bool showSecrets, CancellationToken stop)
+    private static int PrintCode(Session session, IReadOnlyList<RunningDeployment> deployments, ClientLibrary library, string user)
     {
+        if (deployments is not [var deployment])
+        {
+            var names = string.Join(", ", deployments.Select(each => each.Name));
+            throw CommandException.Usage("missing-option", $"--library prints the code for one deployment. Add --deployment with one of: {names}");
+        }
+
+        UserOutputs.RequireUser(deployment.Name, deployment.Users?.Keys ?? [], user);
+        session.Services.Terminal.Out.Write(LibraryText.Code(library, deployment, user));
+        // With sentinels, the code does not use the fixed address.
+        WarnOfFixedAddresses(session, deployments.Where(each => each.SentinelMaster is null));
+        return ExitCodes.Done;
+    }
+
+    private static async Task<int> RunAsync(
+        Session session, DeployedStack stack, string? format, string? deployment, string? user, bool showSecrets, CancellationToken stop)
+    {
+        JsonObject Chosen(JsonObject all) => user is null ? Only(all, deployment) : UserOutputs.Of(Only(all, deployment), user);
+
         var needsEnvironment = format is not (null or OutputsFormat.Json);
         var hasOnlyTargets = stack.Source != StackSource.Cluster && stack.Outputs["deployments"] is not JsonObject;
         if (needsEnvironment && hasOnlyTargets)
@@ -39,7 +70,7 @@ internal static class OutputsCommand
         var outputs = stack.Source == StackSource.Cluster
             ? await FromClusterAsync(session, stack, deployment, needsEnvironment, stop)
             : await OutputsOfAsync(session, stack, stop);
-        var shown = Only(showSecrets ? outputs.Plain : outputs.Masked, deployment);
+        var shown = Chosen(showSecrets ? outputs.Plain : outputs.Masked);
         var output = session.Services.Terminal.Out;
         if (format is null)
         {
@@ -53,7 +84,7 @@ internal static class OutputsCommand
         {
             // Programs read these formats, and would take a mask for the password.
             var text = OutputsFormat.Write(format, shown);
-            var hasMasks = !showSecrets && text != OutputsFormat.Write(format, Only(outputs.Plain, deployment));
+            var hasMasks = !showSecrets && text != OutputsFormat.Write(format, Chosen(outputs.Plain));
             if (hasMasks)
                 throw CommandException.Usage("needs-show-secrets", $"--format {format}: the output contains passwords. Add --show-secrets, and check who can read the destination");
             output.Write(text);

@@ -8,6 +8,7 @@ public sealed class GeneratedReferenceTests
         ["alerts.md"] = AlertReference.Create,
         ["azure-rules.md"] = CodeReference.OfAzureRules,
         ["cli.md"] = CliReference.Create,
+        ["client-libraries.md"] = LibraryReference.Create,
         ["codes.md"] = CodeReference.OfMessages,
         ["csharp-api.md"] = ApiReference.Create,
         ["settings.md"] = SettingsReference.Create,

@@ -1,18 +1,14 @@
-"""A Celery worker with the settings of docs/how-to/clients.md, and a thread that sends it numbers to print."""
+"""A Celery worker with the configuration that the CLI prints, and a thread that sends it numbers to print."""
 import os
 import threading
 import time
 
 from celery import Celery
 
-from redis_py import addresses, password, primary, report
+from redis_py import primary, report
 
-app = Celery(
-    broker=";".join(f"sentinel://:{password}@{host}:{port}" for host, port in addresses),
-    broker_transport_options={"master_name": os.environ["SENTINEL_MASTER_NAME"], "sentinel_kwargs": {"password": password}},
-    broker_channel_error_retry=True,
-    worker_redirect_stdouts=False,
-)
+app = Celery(worker_redirect_stdouts=False)
+app.config_from_object("celeryconfig")
 
 
 @app.task(name="show")

@@ -1,12 +1,7 @@
-// A writer, a blocking read and a subscriber, with the settings of docs/how-to/clients.md. Each prints its name and the numbers that it gets.
-const Redis = require("ioredis");
+// A writer, a blocking read and a subscriber on the connection code that the CLI prints. Each prints its name and the numbers that it gets.
+const connection = require("ioredis-connection.cjs");
 
-const { SENTINEL_ADDRS, SENTINEL_MASTER_NAME: name, REDIS_ADDRS, REDIS_PASSWORD: password } = process.env;
-const nodes = (SENTINEL_ADDRS ?? REDIS_ADDRS).split(",").map(address => address.split(":")).map(([host, port]) => ({ host, port: Number(port) }));
-const options = { password, connectTimeout: 1000, socketTimeout: 3000 };
-const connect = () => (SENTINEL_ADDRS
-  ? new Redis({ sentinels: nodes, name, sentinelPassword: password, failoverDetector: true, ...options })
-  : new Redis.Cluster(nodes, { redisOptions: options })).on("error", error => console.error(error.message));
+const connect = () => connection.connect().on("error", error => console.error(error.message));
 
 async function repeat(step) {
   for (;;) {

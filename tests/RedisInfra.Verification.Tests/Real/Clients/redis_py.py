@@ -1,19 +1,12 @@
-"""A writer, a blocking read and a subscriber, with the settings of docs/how-to/clients.md. Each prints its name and the numbers that it gets."""
-import os
+"""A writer, a blocking read and a subscriber on the connection code that the CLI prints. Each prints its name and the numbers that it gets."""
 import sys
 import threading
 import time
 
 import redis
+from redis_connection import connect
 
-password = os.environ["REDIS_PASSWORD"]
-sentinels = os.environ.get("SENTINEL_ADDRS")
-addresses = [(host, int(port)) for host, port in (address.split(":") for address in (sentinels or os.environ["REDIS_ADDRS"]).split(","))]
-options = {"password": password, "socket_timeout": 3, "socket_connect_timeout": 1}
-if sentinels:
-    primary = redis.Sentinel(addresses, sentinel_kwargs=options).master_for(os.environ["SENTINEL_MASTER_NAME"], decode_responses=True, **options)
-else:
-    primary = redis.RedisCluster(startup_nodes=[redis.cluster.ClusterNode(*address) for address in addresses], decode_responses=True, **options)
+primary = connect(decode_responses=True)
 
 
 def report(name, number):

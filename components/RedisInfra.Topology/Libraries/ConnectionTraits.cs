@@ -1,0 +1,48 @@
+namespace RedisInfra.Topology;
+
+/// <summary>The facts about a deployment that decide how a <see cref="ClientLibrary"/> connects to it.</summary>
+internal sealed record ConnectionTraits
+{
+    public bool HasSentinels { get; init; }
+
+    public bool IsCluster { get; init; }
+
+    /// <summary>Whether there are replicas. Without them, the variables name only one node of a cluster.</summary>
+    public bool HasReplicas { get; init; }
+
+    public bool HasPassword { get; init; }
+
+    public bool HasTls { get; init; }
+
+    /// <summary>Whether the servers' CA is not a publicly trusted one.</summary>
+    public bool HasPrivateCa { get; init; }
+
+    public bool NeedsClientCertificate { get; init; }
+
+    public static ConnectionTraits Of(RunningDeployment deployment) => new()
+    {
+        HasSentinels = deployment.SentinelMaster is not null,
+        IsCluster = deployment.Shape.Slots > 0,
+        HasReplicas = deployment.Shape.ReplicasPerPrimary > 0,
+        HasPassword = deployment.Password is not null,
+        HasTls = deployment.Tls,
+        HasPrivateCa = deployment.Tls && deployment.Service is null,
+        NeedsClientCertificate = deployment.Tls
+            && deployment.DataNodes.Any(node => node.Configuration.GetValueOrDefault("tls-auth-clients") == "yes"),
+    };
+
+    /// <summary>Evaluates a condition of a library's file.</summary>
+    public bool Holds(string condition) => condition switch
+    {
+        ['!', .. var negated] => !Holds(negated),
+        "single" => !HasSentinels && !IsCluster,
+        "sentinel" => HasSentinels,
+        "cluster" => IsCluster,
+        "replicas" => HasReplicas,
+        "password" => HasPassword,
+        "tls" => HasTls,
+        "ca" => HasPrivateCa,
+        "cert" => NeedsClientCertificate,
+        _ => throw new ArgumentOutOfRangeException(nameof(condition), condition, "is not a condition"),
+    };
+}

@@ -1,0 +1,60 @@
+using RedisInfra.Cli.Rendering;
+using RedisInfra.Operations;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Cli.Tests.Rendering;
+
+/// <summary>The connection code that <c>redisinfra outputs --library</c> prints.</summary>
+public sealed class LibraryTextTests
+{
+    public static TheoryData<string> Libraries { get; } = [.. ClientLibrary.Names];
+
+    [Theory]
+    [MemberData(nameof(Libraries))]
+    public void The_code_reads_exactly_the_variables_that_the_deployment_needs(string library)
+    {
+        RedisTopology[] topologies = [new StandaloneTopology(), new SentinelTopology(), new ClusterTopology(), new ClusterTopology { ReplicasPerShard = 0 }];
+        var deployments =
+            from topology in topologies
+            where library != "celery" || topology is not ClusterTopology
+            from hasPassword in (bool[])[true, false]
+            from hasTls in (bool[])[true, false]
+            select Deployment(topology) with { Password = hasPassword ? "the-password" : null, Tls = hasTls };
+
+        Assert.All(deployments, deployment =>
+        {
+            var code = LibraryText.Code(ClientLibrary.Find(library)!, deployment, "shop");
+            bool Has(string text) => code.Contains(text, StringComparison.Ordinal);
+
+            Assert.Equal(deployment.Password is not null, Has("REDIS_PASSWORD"));
+            Assert.Equal(deployment.Tls, Has("REDIS_CA"));
+            Assert.Equal(deployment.SentinelMaster is not null, Has("SENTINEL_ADDRS"));
+            Assert.Equal(deployment.Shape is { Slots: > 0, ReplicasPerPrimary: > 0 }, Has("REDIS_ADDRS"));
+            Assert.Equal(deployment.Shape.ReplicasPerPrimary == 0, Has("REDIS_HOST"));
+            Assert.False(Has("the-password") || Has("@USER@") || Has("REDIS_CLIENT_CERT"), code);
+            Assert.Equal(code.Count(c => c is '(' or '{' or '['), code.Count(c => c is ')' or '}' or ']'));
+        });
+    }
+
+    [Fact]
+    public void A_deployment_to_which_the_code_could_not_connect_is_refused()
+    {
+        static string RefusalOf(string library, RunningDeployment deployment) =>
+            Assert.Throws<CommandException>(() => LibraryText.Code(ClientLibrary.Find(library)!, deployment, "default")).Message;
+
+        var cluster = Deployment(new ClusterTopology());
+        MessageAssert.Contains("--library celery: ... `cluster` ... [library-not-supported]", RefusalOf("celery", cluster));
+        MessageAssert.Contains("IP address ... [library-not-supported]", RefusalOf("jedis", cluster with { Service = new() }));
+        MessageAssert.Contains("token ... [library-not-supported]", RefusalOf("jedis", cluster with { Service = new() { NeedsToken = true } }));
+    }
+
+    private static RunningDeployment Deployment(RedisTopology topology) => new()
+    {
+        Name = "cache",
+        Topology = topology.Kind,
+        Platform = "local",
+        Shape = topology.Shape(new RedisSettings()),
+        SentinelMaster = topology is SentinelTopology ? "mymaster" : null,
+        Nodes = [],
+    };
+}
