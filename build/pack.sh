@@ -4,6 +4,7 @@
 # For each PLATFORM, such as linux-x64, it also packs a ReadyToRun build of the CLI.
 # With the offline set, it also packs the stand-ins as RedisInfra.Offline.*, and every version ends in "offline".
 # Those packages are for a closed feed. Do not publish them.
+# Projects from the template restore RedisInfra from DIRECTORY, unless the variable DefaultFeed names another feed.
 # With --no-build, it packs what ./test has built. Those packages are only for tests.
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -22,7 +23,7 @@ sh "$root/build/packages.sh"
 # A separate artifacts directory leaves this checkout's bin and obj directories alone.
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-DefaultFeed=$packages dotnet pack "$root/build/packages.slnf" --output "$work/packed" --artifacts-path "${built:-$work}" -v quiet --nologo \
+DefaultFeed=${DefaultFeed:-$packages} dotnet pack "$root/build/packages.slnf" --output "$work/packed" --artifacts-path "${built:-$work}" -v quiet --nologo \
   ${built:+--no-build} -p:ContinuousIntegrationBuild=true "$@"
 
 cd "$root"

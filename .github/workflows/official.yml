@@ -9,6 +9,7 @@ on:
     branches: [main]
   schedule:
     - cron: "17 2 * * 6"
+  workflow_call: # by release.yml
   workflow_dispatch:
     inputs:
       thorough:
