@@ -163,18 +163,16 @@ public sealed class UpgradeTests
 
     private static async Task TheUpdateReplacesTheMonitorLoops(TestProject project, string release)
     {
-        var loops = project.ScriptIds("monitor-server").Concat(project.ScriptIds("attend")).ToList();
-        Assert.NotEmpty(loops);
+        var loops = new MonitorLoops(project, "cache");
         var before = await project.Run("status");
         Assert.True(before.ExitCode == 0, before.ToString());
-        // Later releases have today's loops, which an update has no reason to replace.
+        // The loops of later releases report their state as today's do.
         var isOutdated = release is "74297c21" or "1c88d896" or "96f5f0fb" or "632c97d8" or "ad36b596";
         Assert.Equal(isOutdated, before.Output.Contains("[protection-outdated]", StringComparison.Ordinal));
 
         await project.Up();
 
-        if (isOutdated)
-            await Eventually.TrueAsync(() => !project.Processes().Keys.Intersect(loops).Any());
+        await loops.AssertRunInstalledScriptsAsync(DataNodes);
         var after = await project.Run("status");
         Assert.True(after.ExitCode == 0 && !after.Output.Contains("[protection-", StringComparison.Ordinal), after.ToString());
     }

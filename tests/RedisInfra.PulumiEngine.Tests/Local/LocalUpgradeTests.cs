@@ -15,8 +15,7 @@ public sealed class LocalUpgradeTests
         await CacheKeys.Write(cache.Stack);
         var (outputs, servers) = (await cache.Stack.Outputs(), cache.Project.DataServerIds());
         Assert.Equal(2, servers.Count);
-        var loops = cache.Project.ScriptIds("monitor-server");
-        Assert.NotEmpty(loops);
+        var loops = new MonitorLoops(cache.Project, "cache");
         // A directory that is replaced loses its marker, even if the node then gets its keys back from a peer.
         var markers = cache.NodeDirectories().Select(node => Path.Combine(cache.Project.DeploymentPath("cache", node), "data", "marker")).ToList();
         await Task.WhenAll(markers.Select(marker => File.WriteAllTextAsync(marker, "")));
@@ -27,7 +26,7 @@ public sealed class LocalUpgradeTests
         await cache.AssertHasAllKeys();
         ClientOutputs.AssertUnchanged(outputs, await cache.Stack.Outputs());
         Assert.Equal(servers, cache.Project.DataServerIds());
-        await Eventually.TrueAsync(() => cache.Project.ScriptIds("monitor-server") is { Count: >= 5 } running && !running.Intersect(loops).Any());
+        await loops.AssertRunInstalledScriptsAsync(servers: 5);
         Assert.Equal(5, markers.Count(File.Exists));
         await cache.Stack.Up("--expect-no-changes");
     }

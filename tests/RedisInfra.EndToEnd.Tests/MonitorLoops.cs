@@ -1,0 +1,35 @@
+namespace RedisInfra.EndToEnd.Tests;
+
+/// <summary>The monitor loops of a project's servers before an update, and the scripts that they run.</summary>
+internal sealed class MonitorLoops
+{
+    private readonly TestProject _project;
+    private readonly IReadOnlyList<int> _ids;
+    private readonly string _scriptsFile;
+    private readonly string _scripts;
+
+    /// <param name="deployment">Any of the project's deployments. They all have the same scripts.</param>
+    public MonitorLoops(TestProject project, string deployment)
+    {
+        _project = project;
+        _ids = RunningIds();
+        _scriptsFile = project.DeploymentPath(deployment, "bin/node.sh");
+        _scripts = File.ReadAllText(_scriptsFile);
+        Assert.NotEmpty(_ids);
+    }
+
+    /// <summary>Waits until every server has a loop that runs the installed scripts. Only new scripts may replace a loop.</summary>
+    public async Task AssertRunInstalledScriptsAsync(int servers)
+    {
+        var hasNewScripts = await File.ReadAllTextAsync(_scriptsFile) != _scripts;
+        await Eventually.TrueAsync(() =>
+        {
+            var running = RunningIds();
+            var kept = running.Intersect(_ids).Count();
+            return hasNewScripts ? kept == 0 && running.Count >= servers : kept >= servers;
+        });
+    }
+
+    // The first release's verb is `attend`.
+    private IReadOnlyList<int> RunningIds() => [.. _project.ScriptIds("monitor-server"), .. _project.ScriptIds("attend")];
+}
