@@ -35,7 +35,8 @@ public sealed class LocalReportTests
         await using var cache = await LocalCache.Deploy(LocalCache.StackFile(LocalCache.Standalone, "memory: { limit: 128Mi }", $"auth: {{ password: {Password} }}"));
 
         cache.Stack.WriteStack(LocalCache.StackFile(LocalCache.Standalone, "memory: { limit: 256Mi }"));
-        var changed = (await cache.Stack.Succeeds("preview", "--diff")).Output;
+        // With --diff, newer engines print the program's messages on standard error.
+        var changed = (await cache.Stack.Succeeds("preview", "--diff")).ToString();
         Assert.Contains("cache: memory.limit: 128Mi → 256Mi", changed, StringComparison.Ordinal);
         Assert.Contains("cache: auth.password: [secret]", changed, StringComparison.Ordinal);
         Assert.DoesNotContain(Password, changed, StringComparison.Ordinal);
