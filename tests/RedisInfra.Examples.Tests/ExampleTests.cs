@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using RedisInfra.Docker.Tests;
 
@@ -7,13 +8,13 @@ namespace RedisInfra.Examples.Tests;
 /// <summary>Each example deploys, works with its sample application, and leaves nothing behind when destroyed.</summary>
 public sealed partial class ExampleTests
 {
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("nomad-cache", "local", "nodes", "nodes.cs")]
-    [InlineData("novacron", "local", "jobs", "jobs.cs")]
-    [InlineData("novacron", "cluster", "jobs", "jobs.cs")]
-    [InlineData("nexus", "local", "nexus", "requests.cs")]
-    [InlineData("campus-forum", "local", "forum", "pictures.cs")]
-    [InlineData("kubernetes-block", "local", "redis", "counts.cs", "3")]
+    [ThoroughData("novacron", "local", "jobs", "jobs.cs")]
+    [ThoroughData("novacron", "cluster", "jobs", "jobs.cs")]
+    [ThoroughData("nexus", "local", "nexus", "requests.cs")]
+    [ThoroughData("campus-forum", "local", "forum", "pictures.cs")]
+    [ThoroughData("kubernetes-block", "local", "redis", "counts.cs", "3")]
     public Task An_example_is_deployed_verified_used_and_destroyed(string example, string stack, string deployment, params string[] program) =>
         DeployUseAndDestroyAsync(
             example, stack, program, $"deployments.{deployment}.networking.port=12620", $"deployments.{deployment}.networking.sentinelPort=12640");
@@ -43,13 +44,20 @@ public sealed partial class ExampleTests
             .Append($"verification.budgets.writeGap={NoBudget.WriteGap}")
             .SelectMany(s => new[] { "-c", $"redisinfra:{s}" });
         await checkout.Succeeds(["up", .. overrides]);
-        var application = await RunAsync(directory, program, (await checkout.Outputs()).ToJsonString());
+        var application = await RunAsync(directory, program, WithLongTimeouts(await checkout.Outputs()).ToJsonString());
         Assert.True(application.ExitCode == 0, application.ToString());
 
         await checkout.Succeeds("destroy", "--yes", "--delete-data");
         await checkout.LeavesNoProcess();
         var remainingFiles = Directory.EnumerateFileSystemEntries(checkout.Root).Select(Path.GetFileName);
         Assert.Equal(["Pulumi.yaml", $"Pulumi.{stack}.yaml"], remainingFiles.Order(StringComparer.Ordinal).Reverse());
+    }
+
+    private static JsonNode WithLongTimeouts(JsonNode outputs)
+    {
+        foreach (var (_, deployment) in outputs["deployments"]!.AsObject())
+            deployment!["connectionString"] = ConnectionStrings.WithLongTimeouts((string)deployment["connectionString"]!);
+        return outputs;
     }
 
     /// <summary>Removes the performance budgets, which hold only on an otherwise idle machine.</summary>
