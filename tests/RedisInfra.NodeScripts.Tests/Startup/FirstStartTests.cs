@@ -24,7 +24,9 @@ public sealed class FirstStartTests
     [Fact, Runs(Needs.Redis)]
     public async Task With_sentinels_all_of_them_know_the_first_node_its_replicas_and_each_other()
     {
-        using var lab = await Lab.Sentinel().Up();
+        using var lab = Lab.Sentinel();
+        lab.Start();
+        await lab.Form();
         Assert.Equal("master", lab.First.Role);
         Assert.All(lab.Nodes[1..], node => Assert.Equal(lab.First.Address, node.PrimaryAddress));
         Assert.All(lab.Sentinels, sentinel =>

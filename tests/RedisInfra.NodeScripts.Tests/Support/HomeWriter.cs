@@ -61,7 +61,7 @@ internal static class HomeWriter
             QUORUM='2'
             HANDOVER_SECONDS='10'
             KEEPS='{lab.PersistenceMode}'
-            FORM_SECONDS='180'
+            FORM_SECONDS='{Lab.FormSeconds}'
             AUTH='{(lab.Auth ? "yes" : "no")}'
 
             """);

@@ -5,6 +5,9 @@ namespace RedisInfra.NodeScripts.Tests.Support;
 /// <summary>A deployment of real servers in a temporary directory, laid out as on a platform. Disposing it kills the nodes and deletes the files.</summary>
 internal sealed class Lab : IDisposable
 {
+    /// <summary>How long a bootstrap may make no progress.</summary>
+    public const int FormSeconds = 180;
+
     private readonly string _root = Directory.CreateTempSubdirectory("redisinfra lab-").FullName;
     private readonly string _failover;
     private readonly string _shell;
@@ -100,7 +103,10 @@ internal sealed class Lab : IDisposable
     {
         try
         {
-            Start();
+            if (Sentinels.Count > 0)
+                await StartNodesThenSentinels();
+            else
+                Start();
             await Form();
             // Cluster nodes learn about replicas up to a second later. A primary that is killed earlier would not remember its replica.
             await Eventually.Equal(expected: true, () => _failover is not "cluster" || Nodes.Where(n => n.Role is "master").All(KnowsItsReplica), story: Logs);
@@ -227,6 +233,24 @@ internal sealed class Lab : IDisposable
             }
         }
     }
+
+    /// <summary>
+    /// A new sentinel waits for the primary and its replicas, and <c>form</c> waits for the sentinels. Waiting here is
+    /// cheaper, because the scripts start several processes for each request. FirstStartTests starts all nodes at once.
+    /// </summary>
+    private async Task StartNodesThenSentinels()
+    {
+        Nodes.ForEach(node => node.Start());
+        await Eventually.Equal(expected: true, () => Nodes.TrueForAll(IsPrimaryOrInSync), FormSeconds, Logs);
+        Sentinels.ForEach(sentinel => sentinel.Start());
+        await Eventually.Equal(expected: true, () => Sentinels.TrueForAll(KnowsTheOtherSentinels), FormSeconds, Logs);
+    }
+
+    private static bool IsPrimaryOrInSync(Node node) =>
+        node.Ask("ROLE")?.Split('\n') is ["master", ..] or ["slave", _, _, "connected", ..];
+
+    private bool KnowsTheOtherSentinels(Node sentinel) =>
+        sentinel.Info("master0")?.Split(',').Contains($"sentinels={Sentinels.Count}") ?? false;
 
     private static bool KnowsItsReplica(Node primary) =>
         primary.Ask("CLUSTER", "NODES")!.Contains($"slave {primary.Ask("CLUSTER", "MYID")}", StringComparison.Ordinal);
