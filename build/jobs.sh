@@ -61,7 +61,8 @@ publish() {
   wait
   job cli sh build/cli.sh
   export REDISINFRA_TEST_CLI="$PWD/artifacts/command/redisinfra.dll"
-  wait
+  all_jobs_passed || return
+  job precompiled sh build/precompiled.sh
   job verifier sh tests/images/build.sh verifier:1.0
   if includes thorough; then
     job more-images sh tests/images/build.sh valkey:8.1 valkey:9.1 prometheus:2.42 commander:0.9

@@ -21,6 +21,8 @@ internal sealed class TestProject : IAsyncDisposable
         Root = Directory.CreateDirectory(Path.Combine(_directory.FullName, directory)).FullName;
         File.WriteAllText(Path.Combine(Root, "Pulumi.yaml"), ProjectFile);
         WriteStack(stack);
+        Variables["GITHUB_ACTIONS"] = null; // the CLI formats its output differently there
+        Variables["PULUMI_BACKEND_URL"] = $"file://{_directory.FullName}"; // an installed Pulumi CLI must not contact the developer's backend
     }
 
     /// <summary>The ReadyToRun build that CI names, which starts faster. Otherwise the build beside the tests, which is never stale.</summary>
@@ -35,8 +37,14 @@ internal sealed class TestProject : IAsyncDisposable
     /// <summary>A command prefix that starts the CLI, for example as another user or with a limit. Default: none.</summary>
     public string[] CommandPrefix { get; set; } = [];
 
+    /// <summary>The environment variables to change for the following commands. Null removes one.</summary>
+    public Dictionary<string, string?> Variables { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Whether commands get <c>--stack</c>. Default: true.</summary>
     public bool PassesStackOption { get; set; } = true;
+
+    /// <summary>True for a test in which no command may run in the test's own process. See <see cref="InProcessCli"/>.</summary>
+    public bool AlwaysStartsProcess { get; init; }
 
     /// <summary>False for a test that removes its containers in a quicker way.</summary>
     public bool DestroysOnDispose { get; init; } = true;
@@ -46,12 +54,13 @@ internal sealed class TestProject : IAsyncDisposable
 
     public string StateFile => Path.Combine(Root, ".redisinfra", $"{_stackName}.json");
 
+    private string[] StackOption => PassesStackOption ? ["--stack", _stackName] : [];
+
     public void WriteStack(string stack) => File.WriteAllText(Path.Combine(Root, $"Pulumi.{_stackName}.yaml"), stack);
 
     public Process Start(params string[] arguments)
     {
-        string[] stackOption = PassesStackOption ? ["--stack", _stackName] : [];
-        string[] words = [.. CommandPrefix, "dotnet", Cli, .. arguments, .. stackOption];
+        string[] words = [.. CommandPrefix, "dotnet", Cli, .. arguments, .. StackOption];
         var start = new ProcessStartInfo(words[0], words[1..])
         {
             WorkingDirectory = Root,
@@ -60,13 +69,17 @@ internal sealed class TestProject : IAsyncDisposable
             RedirectStandardError = true,
             RedirectStandardInput = true,
         };
-        start.Environment.Remove("GITHUB_ACTIONS"); // the CLI formats its output differently there
-        start.Environment["PULUMI_BACKEND_URL"] = $"file://{_directory.FullName}"; // an installed Pulumi CLI must not contact the developer's backend
+        foreach (var (name, value) in Variables)
+            start.Environment[name] = value;
         return Process.Start(start)!;
     }
 
     public async Task<ProcessResult> Run(params string[] arguments)
     {
+        var needsProcess = AlwaysStartsProcess || CommandPrefix.Length > 0 || Cli != DefaultCli;
+        if (!needsProcess && await InProcessCli.TryRunAsync([.. arguments, .. StackOption], Root, Variables) is { } result)
+            return result;
+
         using var process = Start(arguments);
         var output = process.StandardOutput.ReadToEndAsync();
         var error = process.StandardError.ReadToEndAsync();

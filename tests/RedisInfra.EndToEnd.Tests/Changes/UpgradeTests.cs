@@ -87,7 +87,7 @@ public sealed class UpgradeTests
     {
         Cli = await Release.CliAsync(release),
         PassesStackOption = false,
-        CommandPrefix = ["env", $"REDISINFRA_PROOF_KEY={new string('k', 32)}"],
+        Variables = { ["REDISINFRA_PROOF_KEY"] = new string('k', 32) },
     };
 
     /// <summary>Writes keys to every deployment, and returns the outputs.</summary>

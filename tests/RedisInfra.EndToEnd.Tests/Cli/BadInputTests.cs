@@ -18,7 +18,7 @@ public sealed class BadInputTests
     [MemberData(nameof(Overrides))]
     public async Task A_wrong_setting_ends_the_run_before_anything_starts(string setting, string facts)
     {
-        await using var project = new TestProject(LocalStacks.FourTopologies);
+        await using var project = new TestProject(LocalStacks.FourTopologies) { AlwaysStartsProcess = true };
         var run = await project.Run("up", "-c", setting);
         Assert.Equal(2, run.ExitCode);
         MessageAssert.Contains(facts, run.Error);
@@ -30,7 +30,7 @@ public sealed class BadInputTests
     [Fact, Runs(Needs.Redis)]
     public async Task A_port_in_use_is_reported_before_anything_starts()
     {
-        await using var project = new TestProject(LocalStacks.FourTopologies);
+        await using var project = new TestProject(LocalStacks.FourTopologies) { AlwaysStartsProcess = true };
         using var other = new TcpListener(IPAddress.Loopback, 12021);
         other.Start();
         var run = await project.Run("up");
@@ -44,7 +44,7 @@ public sealed class BadInputTests
     [InlineData("config: {}\n", "redisinfra:deployments")]
     public async Task A_broken_stack_file_is_reported_by_name(string stack, string words)
     {
-        await using var project = new TestProject(stack);
+        await using var project = new TestProject(stack) { AlwaysStartsProcess = true };
         var run = await project.Run("up");
         Assert.Equal(2, run.ExitCode);
         Assert.Contains(words, run.Error);
@@ -54,7 +54,7 @@ public sealed class BadInputTests
     [Fact]
     public async Task A_missing_stack_file_is_reported_by_name()
     {
-        await using var project = new TestProject(LocalStacks.FourTopologies, name: "moon");
+        await using var project = new TestProject(LocalStacks.FourTopologies, name: "moon") { AlwaysStartsProcess = true };
         File.Delete(Path.Combine(project.Root, "Pulumi.moon.yaml"));
         var run = await project.Run("up");
         Assert.Equal(2, run.ExitCode);

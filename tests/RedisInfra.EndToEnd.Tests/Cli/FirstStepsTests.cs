@@ -6,7 +6,7 @@ public sealed class FirstStepsTests
     [Fact, Runs(Needs.Redis)]
     public async Task A_first_stack_is_written_changed_deployed_and_reached_with_its_printed_outputs()
     {
-        await using var project = new TestProject(LocalStacks.FourTopologies);
+        await using var project = new TestProject(LocalStacks.FourTopologies) { AlwaysStartsProcess = true };
         foreach (var file in Directory.EnumerateFiles(project.Root))
             File.Delete(file);
 

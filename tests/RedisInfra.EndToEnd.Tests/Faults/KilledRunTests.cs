@@ -8,7 +8,7 @@ public sealed class KilledRunTests
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_run_killed_at_any_point_is_followed_by_one_that_converges()
     {
-        await using var project = new TestProject(LocalStacks.FourTopologies);
+        await using var project = new TestProject(LocalStacks.FourTopologies) { AlwaysStartsProcess = true };
         (string Name, Func<Task<bool>> IsReached)[] stages =
         [
             ("the state directory exists", () => Task.FromResult(Directory.Exists(Path.GetDirectoryName(project.StateFile)))),
@@ -38,7 +38,7 @@ public sealed class KilledRunTests
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task Concurrent_runs_either_succeed_or_report_the_stack_lock()
     {
-        await using var project = new TestProject(LocalStacks.Standalone);
+        await using var project = new TestProject(LocalStacks.Standalone) { AlwaysStartsProcess = true };
         var both = await Task.WhenAll(project.Run("up"), project.Run("up"));
         Assert.Contains(both, run => run.ExitCode == 0);
         Assert.All(both.Where(run => run.ExitCode != 0), run => Assert.Contains(Codes.StackLocked, run.Error));
@@ -58,7 +58,7 @@ public sealed class KilledRunTests
     public async Task A_run_killed_at_a_random_moment_is_followed_by_one_that_converges_and_keeps_the_data(int seed, int kills)
     {
         var random = new Random(seed);
-        await using var project = new TestProject(LocalStacks.Standalone);
+        await using var project = new TestProject(LocalStacks.Standalone) { AlwaysStartsProcess = true };
         var history = new List<string> { $"seed {seed}" };
         for (var i = 0; i < kills; i++)
         {

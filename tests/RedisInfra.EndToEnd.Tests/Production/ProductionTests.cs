@@ -20,7 +20,7 @@ public sealed class ProductionTests
     private static async Task KillAsync(string deployment)
     {
         var stack = new ProductionStack(deployment);
-        await using var project = new TestProject(stack.Yaml);
+        await using var project = new TestProject(stack.Yaml) { AlwaysStartsProcess = true };
         using var bulk = await DeployAsync(project, deployment);
         var data = await PlanDataAsync(project);
         await data.FillAsync(bulk.Database);
@@ -44,7 +44,7 @@ public sealed class ProductionTests
     private static async Task RunAsync(string deployment)
     {
         var stack = new ProductionStack(deployment);
-        await using var project = new TestProject(stack.Yaml);
+        await using var project = new TestProject(stack.Yaml) { AlwaysStartsProcess = true };
         using var bulk = await DeployAsync(project, deployment);
         var data = await PlanDataAsync(project);
         await data.FillAsync(bulk.Database);
