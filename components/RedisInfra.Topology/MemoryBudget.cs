@@ -10,14 +10,23 @@ namespace RedisInfra.Topology;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MemoryBudget
 {
+    /// <summary>The name of the file with the <see cref="NodeFile"/>, which lies beside a node's planned redis.conf.</summary>
+    internal const string NodeFileName = "memory";
+
+    private static readonly Share s_backlog = new(Percent: 5, MinMebibytes: 1, MaxMebibytes: 512);
+    private static readonly Share s_noBacklog = new(Percent: 0, MinMebibytes: 0, MaxMebibytes: 0);
+    private static readonly Share s_replicaBuffer = new(Percent: 10, MinMebibytes: 4, MaxMebibytes: 2048);
+    private static readonly Share s_clientBuffers = new(Percent: 5, MinMebibytes: 1, MaxMebibytes: 1024);
+
     private MemoryBudget(MemorySettings memory, PersistenceSettings persistence, bool replicated)
     {
         var limit = memory.Limit.Bytes;
-        Backlog = replicated ? Share(limit, 0.05, minMebibytes: 1, maxMebibytes: 512) : MemorySize.Mebibytes(1);
-        ReservedReplicaBuffer = replicated ? Share(limit, 0.10, minMebibytes: 4, maxMebibytes: 2048) : default;
+        Share[] shares = replicated ? [s_backlog, s_replicaBuffer, s_clientBuffers] : [s_noBacklog, s_clientBuffers];
+        Backlog = replicated ? s_backlog.Of(limit) : MemorySize.Mebibytes(1);
+        ReservedReplicaBuffer = replicated ? s_replicaBuffer.Of(limit) : default;
         ReplicaBuffer = replicated ? memory.ReplicaBuffer ?? ReservedReplicaBuffer : default;
-        ClientBuffers = Share(limit, 0.05, minMebibytes: 1, maxMebibytes: 1024);
-        var fixedCosts = Base.Bytes + (replicated ? Backlog.Bytes : 0) + ReservedReplicaBuffer.Bytes + ClientBuffers.Bytes;
+        ClientBuffers = s_clientBuffers.Of(limit);
+        var fixedCosts = Base.Bytes + shares.Sum(share => share.Of(limit).Bytes);
 
         // A fork that writes to disk runs long enough for nearly half of the pages to be copied. A fork that syncs a replica is shorter.
         // Without persistence and replicas, Redis does not fork. The shares are this project's estimates.
@@ -29,6 +38,9 @@ public sealed record MemoryBudget
         Fits = RoundDownToKibibytes((long)fits);
         MaxMemory = memory.MaxMemory ?? Fits;
         LargestReplicaBuffer = RoundDownToKibibytes(ReservedReplicaBuffer.Bytes + Math.Max(0, limit - fixedCosts - MaxMemory.Bytes));
+        NodeFile = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{limit} {MaxMemory.Bytes} {Backlog.Bytes} {Base.Bytes} {ForkShare * 100:0} {string.Join(' ', shares)}\n");
     }
 
     /// <summary>The memory of the empty Redis process.</summary>
@@ -64,6 +76,9 @@ public sealed record MemoryBudget
     /// <summary>Redis' <c>maxmemory</c>: the configured value, or else the largest value that fits.</summary>
     public MemorySize MaxMemory { get; }
 
+    /// <summary>The planned sizes and this rule's numbers, with which memory-limit.sh divides the limit of a container that is smaller than planned.</summary>
+    internal string NodeFile { get; }
+
     public static MemoryBudget For(RedisSettings settings, ExpectedShape shape) =>
         new(settings.Memory, settings.Persistence, SendsStream(settings, shape));
 
@@ -76,14 +91,20 @@ public sealed record MemoryBudget
         $"process {Base}, backlog {InMebibytes(Backlog)}, replica buffer {InMebibytes(ReservedReplicaBuffer)}, "
         + $"client buffers {InMebibytes(ClientBuffers)}, fork copies {ForkShare:P0} of the data");
 
-    private static MemorySize Share(long limit, double share, double minMebibytes, double maxMebibytes)
-    {
-        var bytes = Math.Clamp(limit * share, MemorySize.Mebibytes(minMebibytes).Bytes, MemorySize.Mebibytes(maxMebibytes).Bytes);
-        return RoundDownToKibibytes((long)bytes);
-    }
-
     private static MemorySize RoundDownToKibibytes(long bytes) => new(bytes / 1024 * 1024);
 
     private static string InMebibytes(MemorySize size) =>
         string.Create(CultureInfo.InvariantCulture, $"{size.Bytes / 1048576.0:0.#}Mi");
+
+    /// <summary>A part of the memory limit, within bounds.</summary>
+    private sealed record Share(int Percent, int MinMebibytes, int MaxMebibytes)
+    {
+        private long Min => MemorySize.Mebibytes(MinMebibytes).Bytes;
+
+        private long Max => MemorySize.Mebibytes(MaxMebibytes).Bytes;
+
+        public MemorySize Of(long limit) => RoundDownToKibibytes((long)Math.Clamp(limit * (Percent / 100.0), Min, Max));
+
+        public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Percent}:{Min}:{Max}");
+    }
 }

@@ -85,6 +85,7 @@
 . "$SCRIPTS/apply.sh"
 . "$SCRIPTS/users.sh"
 . "$SCRIPTS/certificates.sh"
+. "$SCRIPTS/memory-limit.sh"
 
 # Stop
 . "$SCRIPTS/stop.sh"

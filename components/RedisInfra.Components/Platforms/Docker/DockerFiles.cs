@@ -82,5 +82,8 @@ internal sealed class DockerFiles(PlatformRequest request, RedisPlan plan, Crede
     private IEnumerable<ContainerUploadArgs> Uploads(NodeSecrets secrets) =>
         InstalledScripts.OfNodes.Select(s => new ContainerUploadArgs { File = $"{Bin}/{s.Key}.new", Content = s.Value, Permissions = "0444" })
             .Concat(NodeFiles.OfForm(plan, secrets).Select(f => Upload(DockerNames.FormHome, f)))
-            .Concat(plan.Nodes.SelectMany(n => NodeFiles.Of(n, secrets).Select(f => Upload(DockerNames.NodeHome(n.Name), f))));
+            .Concat(plan.Nodes.SelectMany(n => NodeFiles.Of(n, secrets).Select(f => Upload(DockerNames.NodeHome(n.Name), f))))
+            .Concat(plan.DataNodes.Select(n => Upload(DockerNames.NodeHome(n.Name), MemoryFile)));
+
+    private NodeFile MemoryFile => new($"conf/{MemoryBudget.NodeFileName}", MemoryBudget.For(request.Args.Settings, plan.Shape).NodeFile, Secret: false);
 }

@@ -4,7 +4,7 @@
 # watched_fields: passes on the lines that the loop uses. A shell reads one byte per system call, so the rest would double the CPU time of an idle loop.
 # BusyBox's grep cannot flush each line, and fails before it reads any.
 watched_fields() {
-  grep --line-buffered -E '^(sampler|loading:|rdb_(last_bgsave_s|saves:|bgsave_in)|aof_(rewrite_|last_bg|last_write|current_size|buffer)|connected|cluster|maxclients|role|master|min_slaves|slot_mig|slave)' \
+  grep --line-buffered -E '^(sampler|loading:|rdb_(last_bgsave_s|saves:|bgsave_in)|aof_(rewrite_|last_bg|last_write|current_size|buffer)|connected|cluster|maxclients|maxmemory:|repl_backlog_size|role|master|min_slaves|slot_mig|slave)' \
     2>/dev/null || cat
 }
 
@@ -17,7 +17,7 @@ watched_fields() {
 #   INFO_SILENT        "yes" if this replica's primary has missed a ping
 #   INFO_STEADY        "no" while the AOF's size does not match the replication offset
 begin_sample() {
-  INFO_ROLE='' INFO_REPLID='' INFO_OFFSET='' INFO_CONNECTIONS=0 INFO_MAXCLIENTS=1
+  INFO_ROLE='' INFO_REPLID='' INFO_OFFSET='' INFO_CONNECTIONS=0 INFO_MAXCLIENTS=1 INFO_MAXMEMORY=0 INFO_BACKLOG=0
   INFO_ASKS=no INFO_GOOD=0 INFO_FOLLOWERS=0
   INFO_ACKNOWLEDGED=0 INFO_LAGGING=no INFO_UNREAD=0
   INFO_HOST='' INFO_PORT='' INFO_LINK='' INFO_SILENT=no INFO_REPLICA_OFFSET=0 INFO_PRIORITY=''
@@ -33,6 +33,8 @@ add_to_sample() {
     master_repl_offset) INFO_OFFSET=$2 ;;
     connected_clients | cluster_connections | connected_slaves) INFO_CONNECTIONS=$((INFO_CONNECTIONS + $2)) ;;
     maxclients) INFO_MAXCLIENTS=$2 ;;
+    maxmemory) INFO_MAXMEMORY=$2 ;;
+    repl_backlog_size) INFO_BACKLOG=$2 ;;
     min_slaves_good_slaves) INFO_ASKS=yes INFO_GOOD=$2 ;;
     slave[0-9]*) add_replica_to_sample "$2" ;;
     master_host) INFO_HOST=$2 ;;

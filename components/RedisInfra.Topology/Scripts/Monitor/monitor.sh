@@ -3,7 +3,7 @@
 
 # monitor_server PID: runs the loop until that process exits. Descriptor 7 leads to the loop's own connection.
 monitor_server() {
-  if [ "$NODE_KIND" = sentinel ]; then set -- "$1" INFO sentinel; else set -- "$1" INFO clients persistence replication cluster; fi
+  if [ "$NODE_KIND" = sentinel ]; then set -- "$1" INFO sentinel; else set -- "$1" INFO clients memory persistence replication cluster; fi
   sample_server "$@" | watched_fields | watch_samples 7>&1 >/dev/null | hold_connection | log_clients || :
 }
 
@@ -51,6 +51,7 @@ on_sample() {
   watch_primary "$INFO_ROLE" "$INFO_LINK" "$INFO_HOST:$INFO_PORT" "$INFO_REPLID"
   watch_replica_links
   watch_own_link
+  watch_memory
   watch_disk
   watch_saves
   if [ "$INFO_MIGRATION_FORK" = 1 ]; then end_stuck_fork </dev/null & fi

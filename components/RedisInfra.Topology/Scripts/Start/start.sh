@@ -79,6 +79,7 @@ write_conf() {
       echo "databases $(databases_of "$DATA_DIR/redis.conf")"
     fi
     [ -z "${LOADS_STRICTLY-}" ] || echo "aof-load-truncated no"
+    memory_directives
     echo "dir \"$DATA_DIR\""
     if [ "$AUTH" = yes ]; then
       echo "aclfile \"$SECRETS_DIR/users.acl\""

@@ -23,6 +23,11 @@ internal sealed class NodeConfiguration(RedisPlan plan, RedisSettings settings, 
             var files = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
             files[FileName] = CompleteFile.Of(_sample.Configuration.Replace(_sample.Address.Host, HostPlaceholder, StringComparison.Ordinal));
             files["node.env"] = CompleteFile.Of(_sample.Facts);
+            if (kind == NodeKind.Data)
+            {
+                files[MemoryBudget.NodeFileName] = MemoryBudget.For(settings, plan.Shape).NodeFile;
+            }
+
             if (settings.Auth.Enabled)
             {
                 files["users"] = OwnUsers + AclUsers.ApplicationsRules(kind, settings.Auth);
