@@ -7,14 +7,21 @@ using StackExchange.Redis.Configuration;
 
 namespace RedisInfra.Client;
 
-/// <summary>Closes and refuses the connections to a node, because StackExchange.Redis has no way to exclude one.</summary>
+/// <summary>Closes and refuses the connections to a node, because StackExchange.Redis has no way to exclude one, and decides when it reconnects.</summary>
 /// <param name="tunnel">The application's own tunnel, or null.</param>
 internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPolicy, TimeProvider time) : Tunnel, IReconnectRetryPolicy
 {
+    /// <summary>How often a node that does not listen is tried at every heartbeat, which is about once a second.</summary>
+    private const int PromptRetries = 120;
+
+    /// <summary>The library times an attempt with a coarse clock.</summary>
+    private static readonly TimeSpan s_clockError = TimeSpan.FromMilliseconds(50);
+
     // Two threads of the library may open the same connection at once, and it may keep either socket.
     private readonly ConditionalWeakTable<Socket, Connection> _sockets = [];
     private readonly ConcurrentDictionary<EndPoint, bool> _blocked = new();
     private long _retryRequested = time.GetTimestamp();
+    private long _lastConnected = time.GetTimestamp();
 
     public static SocketGate Install(ConfigurationOptions options, TimeProvider time)
     {
@@ -51,8 +58,7 @@ internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPoli
     /// <summary>Closes one connection. The library opens it again at once, unless the node is blocked.</summary>
     public void Close(EndPoint node, ConnectionType type)
     {
-        var connection = new Connection(node, type);
-        var entries = _sockets.Where(entry => entry.Value == connection).ToList();
+        var entries = _sockets.Where(entry => entry.Value.Node.Equals(node) && entry.Value.Type == type).ToList();
         foreach (var (socket, _) in entries)
             socket.Close(timeout: 0);
     }
@@ -62,8 +68,9 @@ internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPoli
 
     public bool ShouldRetry(long currentRetryCount, int timeElapsedMillisecondsSinceLastRetry)
     {
-        var sinceRequest = time.GetElapsedTime(Volatile.Read(ref _retryRequested));
-        return timeElapsedMillisecondsSinceLastRetry > sinceRequest.TotalMilliseconds
+        var age = TimeSpan.FromMilliseconds(timeElapsedMillisecondsSinceLastRetry);
+        return age > time.GetElapsedTime(Volatile.Read(ref _retryRequested))
+            || (currentRetryCount < PromptRetries && FoundNoServer(age))
             || retryPolicy.ShouldRetry(currentRetryCount, timeElapsedMillisecondsSinceLastRetry);
     }
 
@@ -74,7 +81,7 @@ internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPoli
         EndPoint endPoint, ConnectionType connectionType, Socket? socket, CancellationToken cancellationToken)
     {
         if (socket is not null)
-            _sockets.AddOrUpdate(socket, new Connection(endPoint, connectionType));
+            _sockets.AddOrUpdate(socket, new Connection(endPoint, connectionType, time.GetTimestamp()));
         return tunnel?.BeforeSocketConnectAsync(endPoint, connectionType, socket, cancellationToken) ?? default;
     }
 
@@ -82,10 +89,24 @@ internal sealed class SocketGate(Tunnel? tunnel, IReconnectRetryPolicy retryPoli
     public override ValueTask<Stream?> BeforeAuthenticateAsync(
         EndPoint endpoint, ConnectionType connectionType, Socket? socket, CancellationToken cancellationToken)
     {
+        Volatile.Write(ref _lastConnected, time.GetTimestamp());
         if (_blocked.ContainsKey(endpoint))
             throw new IOException("the node was replaced as the primary, and is not used until it is a replica");
         return tunnel?.BeforeAuthenticateAsync(endpoint, connectionType, socket, cancellationToken) ?? default;
     }
 
-    private sealed record Connection(EndPoint Node, ConnectionType Type);
+    /// <summary>Returns whether the attempt of that age has ended without reaching a server, so that repeating it burdens no server.</summary>
+    /// <remarks>
+    /// In a rolling update, a node becomes the primary seconds after its restart, when the library's backoff would still keep the application
+    /// from it. The library also asks about an attempt that is still running, and would abort it. It does not say which node it means.
+    /// </remarks>
+    private bool FoundNoServer(TimeSpan age)
+    {
+        var hasConnectedSince = time.GetElapsedTime(Volatile.Read(ref _lastConnected)) < age;
+        var mayBeRunning = _sockets.Any(entry => !entry.Key.SafeHandle.IsClosed && time.GetElapsedTime(entry.Value.Began) < age + s_clockError);
+        // A tunnel with its own transport shows no sockets, so nothing is known about its attempts.
+        return _sockets.Any() && !hasConnectedSince && !mayBeRunning;
+    }
+
+    private sealed record Connection(EndPoint Node, ConnectionType Type, long Began);
 }

@@ -28,10 +28,45 @@ public sealed class SocketGateTests
         Assert.False(ofOtherNode.SafeHandle.IsClosed);
     }
 
+    [Theory]
+    [InlineData("refused", 3, true)]
+    [InlineData("refused", 500, false)]
+    [InlineData("connecting", 3, false)]
+    [InlineData("rejected", 3, false)]
+    [InlineData("unseen", 3, false)]
+    public async Task Only_an_attempt_that_found_no_server_is_repeated_before_the_backoff_ends(string attempt, int retries, bool isRepeated)
+    {
+        var time = new SteppedTime();
+        var gate = SocketGate.Install(new ConfigurationOptions { ReconnectRetryPolicy = new LinearRetry(5000) }, time);
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        time.Advance(TimeSpan.FromMinutes(1));
+        if (attempt is not "unseen")
+            await gate.BeforeSocketConnectAsync(s_node, ConnectionType.Interactive, socket, CancellationToken.None);
+        time.Advance(TimeSpan.FromMilliseconds(100));
+        if (attempt is "rejected")
+            await gate.BeforeAuthenticateAsync(s_node, ConnectionType.Interactive, socket, CancellationToken.None);
+        if (attempt is not "connecting")
+            socket.Close();
+        time.Advance(TimeSpan.FromMilliseconds(900));
+
+        Assert.Equal(isRepeated, gate.ShouldRetry(retries, 1000));
+    }
+
     private async Task<Socket> TrackSocketAsync(EndPoint node, ConnectionType type)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await _gate.BeforeSocketConnectAsync(node, type, socket, CancellationToken.None);
         return socket;
+    }
+
+    private sealed class SteppedTime : TimeProvider
+    {
+        private long _ticks;
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override long GetTimestamp() => _ticks;
+
+        public void Advance(TimeSpan by) => _ticks += by.Ticks;
     }
 }
