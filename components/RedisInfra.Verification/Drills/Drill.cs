@@ -40,7 +40,9 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
             await RequireHealthyAsync(cancellation);
             if (await _script.WaitForSwitchoversAsync(context, cancellation))
                 await RequireHealthyAsync(cancellation);
-            return await MeasureAsync(cancellation);
+            var elections = await ElectionWatch.BeginAsync(context, kind);
+            var result = await MeasureAsync(cancellation);
+            return elections is null ? result : await elections.ExplainAsync(result);
         }
         catch (DrillStepException e)
         {

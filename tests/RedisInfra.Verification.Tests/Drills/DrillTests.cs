@@ -150,6 +150,22 @@ public sealed class DrillTests : IDisposable
         MessageAssert.Contains("2 ... 0 ... [writes-lost]", result.Detail);
     }
 
+    [Theory]
+    [InlineData(0, null)]
+    [InlineData(1, "[unplanned-failover]")]
+    [InlineData(null, "[no-answer]")]
+    public async Task The_graceful_drill_says_whether_the_sentinels_held_an_election(int? elections, string? code)
+    {
+        var deployment = Deployments.Sentinel with { Nodes = [.. Deployments.Sentinel.Nodes.Select(n => n with { HandOver = "exit 4" })] };
+        var asked = 0;
+        string[] Vote() => Interlocked.Increment(ref asked) <= deployment.Sentinels.Count() ? ["0", "*", "0"] : ["0", "*", $"{elections}"];
+        var nodes = Deployments.Healthy().Answer(Deployments.LastVoteQuery, (Func<string[]>)Vote);
+
+        var result = await RunAsync(deployment, nodes, DrillKind.Graceful);
+        string[] codes = ["[unplanned-failover]", "[no-answer]"];
+        Assert.Equal(code, codes.SingleOrDefault(each => result.Detail.Contains(each, StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task The_total_loss_includes_the_writes_of_raw_connections()
     {

@@ -7,6 +7,8 @@ namespace RedisInfra.Verification.Tests;
 /// <summary>Sample deployments, and fake nodes that reply as healthy nodes do.</summary>
 internal static class Deployments
 {
+    public const string LastVoteQuery = "* SENTINEL IS-MASTER-DOWN-BY-ADDR 127.0.0.1 7000 0 -";
+
     public const string ArmedMonitor = "id=7 name=redisinfra-monitor:3:armed age=90 idle=1 cmd=client|setname user=operator\n";
 
     public static string PrimaryInfo { get; } = RecordedReplies.Info("primary", "offset=90 lag=1 master_repl_offset:100");
@@ -90,6 +92,7 @@ internal static class Deployments
         .Answer("* SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", new[] { "127.0.0.1", "7000" })
         .Answer("* SENTINEL MASTER mymaster", SentinelMaster)
         .Answer("* SENTINEL REPLICAS mymaster", new[] { RecordedReplies.Pairs("sentinel-replicas") })
+        .Answer(LastVoteQuery, new[] { "0", "*", "0" })
         .Answer("* SENTINEL CKQUORUM mymaster", "OK 3 usable Sentinels.")
         .Answer("* stranger PING", "-NOAUTH Authentication required.")
         .Answer("* stranger AUTH operator redisinfra-wrong-password", "-WRONGPASS invalid username-password pair or user is disabled.")

@@ -15,12 +15,24 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
         using var nodes = new RedisNodes(deployment, TimeProvider.System);
         var before = Assert.Single(await Shard.FindAsync(deployment, nodes)).Primary;
 
-        Expect.LossFree(await fixture.DrillAsync(DrillKind.Graceful));
+        var drill = await fixture.DrillAsync(DrillKind.Graceful);
+        Expect.LossFree(drill);
+        Assert.DoesNotContain(drill.Warnings ?? [], warning => warning.Contains("[no-answer]", StringComparison.Ordinal));
         Assert.True((await nodes.ReplicationAsync(before)).IsPrimary);
     }
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_frozen_primary_is_replaced_and_resumes_as_a_replica() => Expect.Thawed(await fixture.DrillAsync(DrillKind.Freeze));
+    public async Task A_frozen_primary_is_replaced_and_resumes_as_a_replica()
+    {
+        var deployment = await fixture.RunningAsync();
+        using var nodes = new RedisNodes(deployment, TimeProvider.System);
+        var elections = await ElectionWatch.BeginAsync(ContextOf(deployment, nodes), DrillKind.Graceful);
+
+        var drill = await fixture.DrillAsync(DrillKind.Freeze);
+        Expect.Thawed(drill);
+        // A graceful drill would have reported this election.
+        Assert.Contains((await elections!.ExplainAsync(drill)).Warnings!.Value, warning => warning.Contains("[unplanned-failover]", StringComparison.Ordinal));
+    }
 
     [Fact, Runs(Needs.Redis)]
     public async Task A_crash_is_survived_and_measured() => Expect.FailedOver(await fixture.DrillAsync(DrillKind.Crash));
