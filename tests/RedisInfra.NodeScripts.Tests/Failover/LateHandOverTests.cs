@@ -35,16 +35,7 @@ public sealed class LateHandOverTests
         var stall = Path.Combine(lab.DeploymentHome, "stall");
         // The candidate must still be a primary when the switchover goes on.
         await candidate.EndLoops();
-        var switchover = lab.First.RunFunctions($$"""
-            eval "$(cat "$SCRIPTS"/handover*.sh | sed 's/^{{step}}()/late_step()/')"
-            {{step}}() {
-              [ -e '{{stall}}.seen' ] || touch '{{stall}}' '{{stall}}.seen'
-              while [ -e '{{stall}}' ]; do sleep 0.1; done
-              late_step "$@"
-            }
-            PROMOTABLE={{candidate.Address}} HANDOVER_SECONDS=60
-            switch_over || :
-            """);
+        var switchover = SwitchOverWithStall(lab, candidate, step, stall);
         await Eventually.Equal(true, () => File.Exists(stall), story: lab.Logs);
         candidate.Freeze();
         var elected = lab.Nodes[2];
@@ -58,6 +49,25 @@ public sealed class LateHandOverTests
         await switchover;
 
         Assert.Equal((true, "master", "later"), (AllName(lab, elected), elected.Role, elected.Ask("GET", "key")));
+    }
+
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public async Task A_late_announcement_does_not_keep_the_old_primary_from_answering_the_sentinels()
+    {
+        using var lab = await Lab.Sentinel(nodes: 2).Up();
+        var candidate = lab.Nodes[1];
+        var stall = Path.Combine(lab.DeploymentHome, "stall");
+        lab.SetDetectionTime(600_000);
+        var switchover = SwitchOverWithStall(lab, candidate, "announce_exchange", stall);
+        await Eventually.Equal(true, () => File.Exists(stall), story: lab.Logs);
+
+        // A sentinel sends this on the connection that carries its pings.
+        await Eventually.Equal("0", () => lab.First.Ask("PUBLISH", "hello", "1"), story: lab.Logs);
+        Assert.StartsWith("-READONLY", lab.First.Ask("SET", "key", "1"), StringComparison.Ordinal);
+
+        File.Delete(stall);
+        await switchover;
+        await Eventually.Equal((true, "OK"), () => (AllName(lab, candidate), candidate.Ask("SET", "key", "1")), story: lab.Logs);
     }
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
@@ -112,4 +122,16 @@ public sealed class LateHandOverTests
 
     private static bool AllName(Lab lab, Node primary) =>
         lab.Sentinels.TrueForAll(sentinel => sentinel.NamedPrimary == primary.Address);
+
+    /// <summary>Switches over, and waits before that step for as long as the file that it creates exists.</summary>
+    private static Task<string> SwitchOverWithStall(Lab lab, Node candidate, string step, string stall) => lab.First.RunFunctions($$"""
+        eval "$(cat "$SCRIPTS"/handover*.sh | sed 's/^{{step}}()/late_step()/')"
+        {{step}}() {
+          [ -e '{{stall}}.seen' ] || touch '{{stall}}' '{{stall}}.seen'
+          while [ -e '{{stall}}' ]; do sleep 0.1; done
+          late_step "$@"
+        }
+        PROMOTABLE={{candidate.Address}} HANDOVER_SECONDS=60
+        switch_over || :
+        """);
 }

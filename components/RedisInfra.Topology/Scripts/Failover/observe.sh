@@ -59,6 +59,7 @@ aof_offset_of() {
 #   WITNESSES            the number of sentinels that have just had a reply from their primary
 #   CUT_OFF              the number that have no connection to it, or are waiting for its reply
 #   PRIMARY_DOUBTED      "yes" if a sentinel reports its primary as down, or may do so before it has reconnected
+#   DOWN_AFTER           the detection time in milliseconds, if a sentinel answered
 #   VOTES, VOTE_EPOCH    CANDIDATE/EPOCH of the last vote of each sentinel that monitors PRIMARY, and the newest of those epochs
 observe_sentinels() {
   local sentinel TICKS
@@ -129,9 +130,10 @@ add_election() {
   if [ "$is_leader" = yes ] || has_flag "$flags" s_down; then REPLACING="$REPLACING $primary"; fi
 }
 
-# add_link_to_primary FLAGS PING_AGE REPLY_AGE DOWN_AFTER: updates PRIMARY_DOUBTED, CUT_OFF and WITNESSES.
+# add_link_to_primary FLAGS PING_AGE REPLY_AGE DOWN_AFTER: updates PRIMARY_DOUBTED, CUT_OFF, WITNESSES and DOWN_AFTER.
 add_link_to_primary() {
   local flags="$1" ping_age="$2" reply_age="$3" down_after="$4"
+  DOWN_AFTER=$down_after
   if has_flag "$flags" s_down; then PRIMARY_DOUBTED=yes; fi
   # A sentinel reconnects within about a second, unless DNS gives it a pod's old address.
   if has_flag "$flags" disconnected; then

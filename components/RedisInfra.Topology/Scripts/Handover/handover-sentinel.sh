@@ -2,6 +2,9 @@
 # The hand-over with sentinels. It never sends SENTINEL FAILOVER, which needs no votes, chooses by offsets that are seconds old, and leaves the old primary
 # writable (redis/redis#6062). tests/model/failover.pml checks the election.
 
+# The timer of end_long_pause runs no longer than this, because its sleep outlives a switchover that ends in time.
+LONGEST_PAUSE_TICKS=500
+
 # hand_over_with_sentinels WHY CANDIDATE [PRIMARY]: gives way to a failover that the sentinels have begun. Sets the
 # variables of observe_sentinels.
 hand_over_with_sentinels() {
@@ -19,7 +22,7 @@ hand_over_with_sentinels() {
 # switch_with_sentinels CANDIDATE PRIMARY: the planned hand-over. Fails unless the sentinels name the candidate at its
 # end. Sets the variables of observe_sentinels.
 switch_with_sentinels() {
-  local epoch
+  local epoch paused_at timer
   [ "$AGREED" = "$2" ] || are_replicas $(planned_nodes "$1" "$2") || return 1
   # The epoch is chosen before the exchange, so that a late announcement cannot overrule an election since then.
   epoch=$(next_epoch)
@@ -28,10 +31,27 @@ switch_with_sentinels() {
     announce_primary "$2" "$epoch"
     epoch=$((epoch + 1))
   fi
+  ticks
+  paused_at=$TICKS
   exchange_roles "$1" "$2" || return 1
+  (exec </dev/null >/dev/null 2>&1 9>&- && end_long_pause "$2" "$paused_at") &
+  timer=$!
   announce_exchange "$1" "$2" "$epoch"
+  kill "$timer" 2>/dev/null || :
   finish_exchange "$1" "$2"
   [ "$NAMED" = "$1" ]
+}
+
+# end_long_pause OLD_PRIMARY PAUSED_AT: ends the pause of that replica after half of the detection time. A sentinel's
+# pings wait behind its paused PUBLISH, so a late announcement would let the sentinels promote a third node while the
+# new primary takes writes. Takes the last observe_sentinels.
+end_long_pause() {
+  local rest TICKS
+  ticks
+  rest=$(($2 + DOWN_AFTER / 20 - TICKS))
+  [ "$rest" -le "$LONGEST_PAUSE_TICKS" ] || rest=$LONGEST_PAUSE_TICKS
+  [ "$rest" -le 0 ] || sleep "$((rest / 100)).$((rest / 10 % 10))"
+  call_within 3 "$1" CLIENT UNPAUSE
 }
 
 # announce_exchange NEW_PRIMARY OLD_PRIMARY EPOCH: repeats the announcement until a sentinel has a primary of that epoch
