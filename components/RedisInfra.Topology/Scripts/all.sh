@@ -54,6 +54,7 @@
 . "$SCRIPTS/write-gate.sh"
 . "$SCRIPTS/fence.sh"
 . "$SCRIPTS/fence-verdict.sh"
+. "$SCRIPTS/fence-pause.sh"
 . "$SCRIPTS/fast-failover.sh"
 . "$SCRIPTS/switchover.sh"
 . "$SCRIPTS/durable-candidates.sh"

@@ -46,6 +46,38 @@ public sealed class FenceTests
         Assert.DoesNotContain("state=online", primary.Ask("INFO", "replication"), StringComparison.Ordinal);
     }
 
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
+    [InlineData("sentinel")]
+    [InlineData("cluster")]
+    public async Task A_paused_primary_acknowledges_its_waiting_writes_only_if_it_was_not_replaced(string failover)
+    {
+        using var lab = await Lab.Small(failover).WithLongNodeTimeout().Up();
+        var primary = lab.Primary();
+        var replica = lab.FirstShard.Single(node => node != primary);
+        lab.SetDetectionTime(600_000);
+        await UntilSampled(primary);
+        using var client = primary.Connect("default");
+
+        // The paused primary's loop asks a sentinel, or its replica, whether it is being replaced.
+        using var observer = (lab.Sentinels.FirstOrDefault() ?? replica).Connect();
+        var before = Connections(observer);
+        primary.Freeze();
+        client.Write("SET", "{b}", "kept");
+        await Eventually.Equal(true, () => Connections(observer) > before + 2, story: lab.Logs);
+        primary.Thaw();
+        Assert.Equal("OK", client.Read());
+
+        await UntilSampled(primary);
+        lab.SetDetectionTime(2000);
+        primary.Freeze();
+        client.Write("SET", "{b}", "lost");
+        await Eventually.Equal(("master", true), () => (replica.Role, primary.HasLogged("[fenced]")), story: lab.Logs);
+        primary.Thaw();
+        Assert.Throws<IOException>(client.Read);
+        await Eventually.Equal(replica.Address, () => primary.PrimaryAddress, story: lab.Logs);
+        await Eventually.Equal("min-replicas-to-write\n0", () => primary.Ask("CONFIG", "GET", "min-replicas-to-write"), story: lab.Logs);
+    }
+
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_full_primary_that_is_cut_off_together_with_a_replica_refuses_writes()
     {
@@ -123,6 +155,10 @@ public sealed class FenceTests
 
     private static string? SamplerLine(Node node) => node.Ask("CLIENT", "LIST")!.Split('\n')
         .FirstOrDefault(line => MessageAssert.Has("idle=0 ... cmd=info ... user=operator", line) && !line.Contains(" age=0 ", StringComparison.Ordinal));
+
+    private static int Connections(RespConnection connection) => connection.Send("INFO", "stats").Split("\r\n")
+        .Where(line => line.StartsWith("total_connections_received:", StringComparison.Ordinal))
+        .Sum(line => int.Parse(line.Split(':')[1], CultureInfo.InvariantCulture));
 
     private static int Calls(Node node, string command) => node.Ask("INFO", "commandstats")!.Split("\r\n")
         .Where(line => line.StartsWith($"cmdstat_{command}:", StringComparison.Ordinal))

@@ -20,12 +20,18 @@ internal sealed class RespConnection : IDisposable
 
     public string Send(params string[] words)
     {
+        Write(words);
+        return Read();
+    }
+
+    /// <summary>Sends a command without waiting for its reply.</summary>
+    public void Write(params string[] words)
+    {
         var command = new StringBuilder().Append(CultureInfo.InvariantCulture, $"*{words.Length}\r\n");
         foreach (var word in words)
             command.Append(CultureInfo.InvariantCulture, $"${Encoding.UTF8.GetByteCount(word)}\r\n{word}\r\n");
         _stream.Write(Encoding.UTF8.GetBytes(command.ToString()));
         _stream.Flush();
-        return Read();
     }
 
     public void Dispose()
@@ -34,7 +40,7 @@ internal sealed class RespConnection : IDisposable
         _client.Dispose();
     }
 
-    private string Read()
+    public string Read()
     {
         var line = Line();
         switch (line[0])

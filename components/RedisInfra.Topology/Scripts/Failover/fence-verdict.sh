@@ -24,7 +24,8 @@ judge_role() {
 # was_replaced_in_pause: whether the server has just stalled, and a sentinel that answers at once reports its
 # replacement. The server may still be too slow to be asked first.
 was_replaced_in_pause() (
-  [ -z "$CLOSED_FOR" ] && has_paused 2 || exit 1
+  # A server that ran a script has rejected the commands of fence-pause.sh.
+  [ "${CLOSED_FOR:-superseded}" = superseded ] && has_paused 2 || exit 1
   REQUEST_TIMEOUT=0.5
   observe_sentinels
   is_superseded "$ME"

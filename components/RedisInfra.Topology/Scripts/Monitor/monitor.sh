@@ -3,8 +3,20 @@
 
 # monitor_server PID: runs the loop until that process exits. Descriptor 7 leads to the loop's own connection.
 monitor_server() {
-  if [ "$NODE_KIND" = sentinel ]; then set -- "$1" INFO sentinel; else set -- "$1" INFO clients memory persistence replication cluster; fi
-  sample_server "$@" | watched_fields | watch_samples 7>&1 >/dev/null | hold_connection | log_clients || :
+  print_events "$1" | watch_samples 7>&1 >/dev/null | hold_connection | log_clients || :
+}
+
+# print_events PID: prints the samples of that server until it exits, and for a data node also the ticks.
+print_events() {
+  local ticker
+  if [ "$NODE_KIND" = sentinel ]; then
+    sample_server "$1" INFO sentinel | watched_fields
+    return
+  fi
+  print_ticks "$1" &
+  ticker=$!
+  sample_server "$1" INFO clients memory persistence replication cluster | watched_fields || :
+  kill "$ticker" 2>/dev/null || :
 }
 
 # hold_connection: sends the commands on standard input to the server, over a connection that clients cannot use up. After a "quit", the next line opens a
@@ -16,7 +28,7 @@ hold_connection() {
 # tell_server COMMAND...: in the loop, sends a command over that connection without waiting for the reply.
 tell_server() { [ -z "${IN_LOOP-}" ] || echo "$*" >&7; }
 
-# watch_samples: reads the output of sample_server, and acts on each sample. Sets IN_LOOP, and the state of each part.
+# watch_samples: reads the output of print_events, and acts on each sample. Sets IN_LOOP, and the state of each part.
 watch_samples() {
   local name value
   IN_LOOP=yes RESUMED=no REPORTS=0 WATCHER='' WATCHED_PRIMARY='' SENTINEL_SAMPLES=0 DOWN_SAMPLES=0 TIED_SAMPLES=0
@@ -29,6 +41,7 @@ watch_samples() {
     case $name in
       sampler_started) REPORTS=0 && tell_server PING && begin_sample ;;
       sampler_ended) tell_server quit ;;
+      tick) on_tick "$value" || : ;;
       master0) on_sentinel_sample "$value" || :; report_alive armed ;;
       # The client prints nothing between two replies. Every other field comes once between two of these, whatever their order.
       cluster_enabled) on_sample || :; begin_sample ;;
