@@ -14,7 +14,6 @@ DefaultFeed=$feed sh "$root/build/pack.sh" "$built/packages" "$@"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 for platform; do
-  dotnet publish "$root/cli/RedisInfra.Cli/RedisInfra.Cli.csproj" -c Release --runtime "$platform" --self-contained \
-    --artifacts-path "$work" --output "$built/cli/$platform" -v quiet --nologo \
-    -p:PublishReadyToRun=true -p:ContinuousIntegrationBuild=true
+  dotnet publish "$root/cli/RedisInfra.Cli/RedisInfra.Cli.csproj" -c Release -p:SelfContainedFor="$platform" \
+    --artifacts-path "$work" --output "$built/cli/$platform" -v quiet --nologo -p:ContinuousIntegrationBuild=true
 done

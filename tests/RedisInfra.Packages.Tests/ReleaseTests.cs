@@ -54,6 +54,7 @@ public sealed class ReleaseTests(PackageWorkspace workspace) : IClassFixture<Pac
 
         var command = workspace.PathOf($"compiled/cli/{platform}/redisinfra");
         Assert.True(File.Exists(workspace.PathOf($"compiled/cli/{platform}/System.Private.CoreLib.dll")));
+        Assert.False(File.Exists(workspace.PathOf($"compiled/cli/{platform}/verifier/System.Private.CoreLib.dll")));
         Directory.CreateDirectory(workspace.PathOf("alone"));
         await workspace.Succeeds("alone", command, "init", "--stack", "first", "--platform", "local", "--topology", "standalone", "--memory", "64Mi");
         await workspace.Succeeds("alone", command, "up", "--stack", "first", "-c", "redisinfra:defaults.networking.port=12485");
