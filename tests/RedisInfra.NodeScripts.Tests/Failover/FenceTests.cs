@@ -67,11 +67,15 @@ public sealed class FenceTests
         primary.Thaw();
         Assert.Equal("OK", client.Read());
 
-        await UntilSampled(primary);
-        lab.SetDetectionTime(2000);
+        await Eventually.Equal("OK", () => client.Send("SET", "{b}", "kept"), story: lab.Logs);
+        await UntilLoopIsQuiet(primary);
         primary.Freeze();
         client.Write("SET", "{b}", "lost");
-        await Eventually.Equal(("master", true), () => (replica.Role, primary.HasLogged("[fenced]")), story: lab.Logs);
+        foreach (var sentinel in lab.Sentinels)
+            sentinel.Ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", "2000");
+        foreach (var peer in lab.Nodes.Where(node => node != primary))
+            peer.Ask("CONFIG", "SET", "cluster-node-timeout", "2000");
+        await Eventually.Equal(("master", true), () => (replica.Role, primary.HasLogged("superseded ... [fenced]")), story: lab.Logs);
         primary.Thaw();
         Assert.Throws<IOException>(client.Read);
         await Eventually.Equal(replica.Address, () => primary.PrimaryAddress, story: lab.Logs);
@@ -150,6 +154,19 @@ public sealed class FenceTests
         {
             var before = SamplerLine(node);
             await Eventually.Equal(true, () => SamplerLine(node) is { } line && !string.Equals(line, before, StringComparison.Ordinal));
+        }
+    }
+
+    /// <summary>
+    /// Waits until the loop has caught up, and has sent the heartbeat after which its connection is idle for two seconds. A pause that begins while
+    /// a heartbeat is on its way delays the fence.
+    /// </summary>
+    private static async Task UntilLoopIsQuiet(Node node)
+    {
+        for (var heartbeats = 0; heartbeats < 3; heartbeats++)
+        {
+            var before = Calls(node, "client|getredir");
+            await Eventually.Equal(true, () => Calls(node, "client|getredir") > before);
         }
     }
 
