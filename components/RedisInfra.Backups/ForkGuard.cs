@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-using System.Security.Authentication;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -69,18 +67,16 @@ internal sealed class ForkGuard(RunningDeployment deployment, RedisNodes nodes, 
         async Task<long?> CountChangesAsync() => (await TrySampleAsync())?.Number("rdb_changes_since_last_save");
 
         using var timeout = new CancellationTokenSource(s_trackingTimeout, time);
-        var encryption = deployment.Tls ? ClientTlsOptions.OptionsFor(node.Host, deployment.Certificates) : null;
-        string[] credentials = deployment.OperatorPassword is { } password ? [AclUsers.Operator, password] : [];
         try
         {
-            await using var connection = await RawConnectionFactory.OpenAsync(node.Host, node.Port, encryption, deployment.Gateway, timeout.Token);
-            using var feed = await ChangeFeed.OpenAsync(connection, credentials, timeout.Token);
+            await using var connection = await RawConnectionFactory.OpenAsync(deployment, node, deployment.Tls, timeout.Token);
+            using var feed = await ChangeFeed.OpenAsync(connection, nodes.OperatorCredentials, timeout.Token);
             var before = await CountChangesAsync();
             await Task.Delay(s_interval, time, timeout.Token);
             var changes = await CountChangesAsync() - before;
             return await feed.AnswersAsync(s_trackingTimeout, time, timeout.Token) && feed.Take().Keys.Count < changes * 3 / 4;
         }
-        catch (Exception e) when (e is IOException or SocketException or AuthenticationException or RefusedException || RedisFailure.Is(e))
+        catch (Exception e) when (RedisFailure.IsLinkFailure(e) || RedisFailure.Is(e))
         {
             return false; // without evidence, the worst case stands
         }

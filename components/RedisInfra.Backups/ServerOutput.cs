@@ -7,7 +7,7 @@ namespace RedisInfra.Backups;
 /// <summary>What a temporary server printed: its <c>INFO</c>, and after loading an AOF the line <c>OK</c> and a snapshot.</summary>
 internal sealed class ServerOutput : IAsyncDisposable
 {
-    private readonly FileStream _file = EntrySpool.CreateFile();
+    private readonly FileStream _file = SpoolFile.Create();
 
     private ServerOutput()
     {

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Text;
 using StackExchange.Redis;
 
 namespace RedisInfra.Client;
@@ -11,6 +10,8 @@ namespace RedisInfra.Client;
 /// <summary>Finds out why a connection fails, by repeating its steps. StackExchange.Redis reports most causes as a timeout.</summary>
 internal static class ConnectionDiagnosis
 {
+    private const string NotRedis = "the answer is not from Redis, so check the port and the TLS setting";
+
     /// <summary>Throws an exception that names the causes, unless every node accepts a connection.</summary>
     /// <param name="nodes">The data nodes, or null to repeat a first connection.</param>
     public static async Task RequireReachableAsync(ConfigurationOptions options, IEnumerable<EndPoint>? nodes, Exception? original = null)
@@ -83,12 +84,12 @@ internal static class ConnectionDiagnosis
             if (encrypted is not null)
                 await encrypted.AuthenticateAsClientAsync(TlsOptionsFor(options, node), deadline).WaitAsync(deadline);
             step = "the login";
-            using var reader = new StreamReader(encrypted ?? plain, leaveOpen: true);
-            var refusal = await LogInAsync(options, reader, deadline).WaitAsync(deadline);
+            using var connection = new RespConnection(encrypted ?? plain);
+            var refusal = await LogInAsync(options, connection, deadline).WaitAsync(deadline);
             if (refusal is not null || serviceName is null)
                 return (refusal, null);
             step = "the query for the primary";
-            return await AskForPrimaryAsync(serviceName, reader, deadline).WaitAsync(deadline);
+            return await AskForPrimaryAsync(serviceName, connection, deadline).WaitAsync(deadline);
         }
         catch (Exception e)
         {
@@ -104,6 +105,7 @@ internal static class ConnectionDiagnosis
             "the host name does not resolve",
         AuthenticationException { InnerException: null } when e.Message.Contains("certificate", StringComparison.Ordinal) =>
             $"the server's TLS certificate is not trusted, so check the CA, the host name and the expiry: {e.Message.TrimEnd('.')}",
+        RespProtocolException => NotRedis,
         EndOfStreamException or IOException { InnerException: SocketException } =>
             $"the server closed the connection during {step}, so check the TLS setting, the client certificate and maxclients",
         _ => $"{step} failed: {e.GetBaseException().Message.TrimEnd('.')}",
@@ -125,52 +127,33 @@ internal static class ConnectionDiagnosis
         return options.SslClientAuthenticationOptions?.Invoke(host) ?? new() { TargetHost = host };
     }
 
-    private static async Task<string?> LogInAsync(ConfigurationOptions options, StreamReader reader, CancellationToken deadline)
+    private static async Task<string?> LogInAsync(ConfigurationOptions options, RespConnection connection, CancellationToken deadline)
     {
-        if (options.Password is { Length: > 0 } password)
+        try
         {
-            string[] command = string.IsNullOrEmpty(options.User) ? ["AUTH", password] : ["AUTH", options.User, password];
-            var login = await AskAsync(reader, command, deadline);
-            // The error for an unknown command quotes its arguments, which would show the password.
-            if (login.StartsWith('-'))
-                return $"the login was refused: {login[1..].Split(", with args")[0].TrimEnd('.')}";
+            if (options.Password is { Length: > 0 } password)
+                await connection.LogInAsync(string.IsNullOrEmpty(options.User) ? [password] : [options.User, password], deadline);
+        }
+        catch (RefusedException e)
+        {
+            return $"the login was refused: {e.Message.TrimEnd('.')}";
         }
 
-        return await AskAsync(reader, ["PING"], deadline) switch
-        {
-            ['+', ..] => null,
-            ['-', .. var error] => error.TrimEnd('.'),
-            _ => "the answer is not from Redis, so check the port and the TLS setting",
-        };
+        if (await connection.TryAskAsync(["PING"], deadline) is RefusedException refused)
+            return refused.Message.TrimEnd('.');
+        return connection.ReplyType == '+' ? null : NotRedis;
     }
 
     private static async Task<(string? Cause, EndPoint? Primary)> AskForPrimaryAsync(
-        string serviceName, StreamReader reader, CancellationToken deadline)
+        string serviceName, RespConnection connection, CancellationToken deadline)
     {
-        async Task<string> ReadItemAsync()
-        {
-            _ = await ReadLineAsync(reader, deadline); // the item's length
-            return await ReadLineAsync(reader, deadline);
-        }
-
-        var header = await AskAsync(reader, ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", serviceName], deadline);
-        if (header is ['-', .. var error])
-            return ($"the query for the primary was refused: {error.TrimEnd('.', ' ')}", null);
-        if (header != "*2")
+        var reply = await connection.TryAskAsync(["SENTINEL", "GET-MASTER-ADDR-BY-NAME", serviceName], deadline);
+        if (reply is RefusedException refused)
+            return ($"the query for the primary was refused: {refused.Message.TrimEnd('.', ' ')}", null);
+        if (reply is not object?[] { Length: 2 } primary)
             return ($"the sentinel knows no primary named {serviceName}, so check serviceName", null);
-        var host = await ReadItemAsync();
-        var port = int.Parse(await ReadItemAsync(), CultureInfo.InvariantCulture);
+        var host = RespReader.TextOf(primary[0]);
+        var port = int.Parse(RespReader.TextOf(primary[1]), CultureInfo.InvariantCulture);
         return (null, IPAddress.TryParse(host, out var address) ? new IPEndPoint(address, port) : new DnsEndPoint(host, port));
     }
-
-    /// <summary>Sends a command on the reader's stream, and returns the first line of the reply.</summary>
-    private static async Task<string> AskAsync(StreamReader reader, string[] words, CancellationToken deadline)
-    {
-        var arguments = words.Select(word => FormattableString.Invariant($"${Encoding.UTF8.GetByteCount(word)}\r\n{word}\r\n"));
-        await reader.BaseStream.WriteAsync(Encoding.UTF8.GetBytes($"*{words.Length}\r\n{string.Concat(arguments)}"), deadline);
-        return await ReadLineAsync(reader, deadline);
-    }
-
-    private static async Task<string> ReadLineAsync(StreamReader reader, CancellationToken deadline) =>
-        await reader.ReadLineAsync(deadline) ?? throw new EndOfStreamException();
 }

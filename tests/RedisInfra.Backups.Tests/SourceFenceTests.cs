@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using RedisInfra.Client;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Backups.Tests;
@@ -67,18 +68,17 @@ public sealed class SourceFenceTests : IDisposable
         while (true)
         {
             var client = await _listener.AcceptSocketAsync();
-            _ = SourceNode.OnOwnThreadAsync(() => Serve(client));
+            _ = Task.Factory.StartNew(() => Serve(client), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         }
     }
 
     // The client's disconnection ends this with an exception.
-    private bool Serve(Socket client)
+    private void Serve(Socket client)
     {
         using var connection = new NetworkStream(client, ownsSocket: true);
-        var reader = new RespReader(connection);
+        var reader = new RespConnection(connection);
         while (reader.Read() is object?[] words)
             connection.Write(Encoding.ASCII.GetBytes(Answer(Array.ConvertAll(words, RespReader.TextOf))));
-        return true;
     }
 
     private string Answer(string[] words)

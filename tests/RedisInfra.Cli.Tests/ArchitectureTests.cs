@@ -30,7 +30,7 @@ public sealed class ArchitectureTests
         { typeof(Redis).Assembly, ["Operations", "Topology", "Verification"] },
         { typeof(RedisClientSettings).Assembly, [] },
         { typeof(Verifier).Assembly, ["Client", "Topology"] },
-        { typeof(BackupManifest).Assembly, ["Topology", "Verification"] },
+        { typeof(BackupManifest).Assembly, ["Client", "Topology", "Verification"] },
         { typeof(WorkloadRun).Assembly, ["Client", "Topology", "Verification"] },
         { typeof(StackProgram).Assembly, ["Backups", "Components", "Operations", "Topology", "Verification"] },
         { typeof(VerificationRun).Assembly, ["Backups", "Client", "Topology", "Verification", "Workloads"] },

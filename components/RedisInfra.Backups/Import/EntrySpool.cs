@@ -1,6 +1,6 @@
 namespace RedisInfra.Backups;
 
-/// <summary>Keeps entries in a temporary file. The file is unlinked at once, so that even a killed process leaves no data behind.</summary>
+/// <summary>Keeps entries in a <see cref="SpoolFile"/>.</summary>
 internal sealed class EntrySpool : IDisposable
 {
     /// <summary>Stands for null in place of a length or an expiry time.</summary>
@@ -13,20 +13,12 @@ internal sealed class EntrySpool : IDisposable
 
     public EntrySpool()
     {
-        _file = CreateFile();
+        _file = SpoolFile.Create();
         _buffered = new(_file, 256 * 1024);
         _writer = new(_buffered);
     }
 
-    public static FileStream CreateFile() => WrapErrors(() =>
-    {
-        var path = Path.GetTempFileName(); // readable only by its owner
-        var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
-        File.Delete(path);
-        return file;
-    });
-
-    public void Add(RdbEntry entry) => _count = WrapErrors(() =>
+    public void Add(RdbEntry entry) => _count = SpoolFile.WrapErrors(() =>
     {
         _writer.Write(entry.Database);
         Write(entry.Key);
@@ -38,7 +30,7 @@ internal sealed class EntrySpool : IDisposable
 
     public IEnumerable<RdbEntry> Read()
     {
-        WrapErrors(() => _buffered.Seek(0, SeekOrigin.Begin));
+        SpoolFile.WrapErrors(() => _buffered.Seek(0, SeekOrigin.Begin));
         var reader = new BinaryReader(_buffered);
         for (var i = 0L; i < _count; i++)
         {
@@ -77,17 +69,5 @@ internal sealed class EntrySpool : IDisposable
     {
         _writer.Write(bytes?.Length ?? None);
         _writer.Write(bytes ?? []);
-    }
-
-    public static T WrapErrors<T>(Func<T> access)
-    {
-        try
-        {
-            return access();
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw new BackupException($"{Path.GetTempPath()}: can't hold a temporary copy of the source ({e.Message}); set TMPDIR to a directory with room for it [temporary-copy-failed]", e);
-        }
     }
 }

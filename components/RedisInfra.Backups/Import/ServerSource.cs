@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using RedisInfra.Client;
 using RedisInfra.Verification;
 using StackExchange.Redis;
 

@@ -1,6 +1,4 @@
-using System.Net.Sockets;
-using System.Security.Authentication;
-using System.Text;
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using StackExchange.Redis;
@@ -14,6 +12,7 @@ namespace RedisInfra.Backups;
 internal sealed class BulkSender(RunningDeployment deployment, IConnectionMultiplexer client, TimeProvider time) : IDisposable
 {
     private static readonly TimeSpan s_connectTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_stallTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_pauseAfterFailure = TimeSpan.FromSeconds(5);
 
     private readonly List<PrimaryPipeline> _pipelines = [];
@@ -38,7 +37,7 @@ internal sealed class BulkSender(RunningDeployment deployment, IConnectionMultip
             var outcomes = await Task.WhenAll(shards.Select(shard => shard.Key.SendAsync([.. shard], stop)));
             return outcomes.All(succeeded => succeeded);
         }
-        catch (Exception e) when (e is IOException or SocketException or AuthenticationException || RedisFailure.Is(e, CancellationToken.None))
+        catch (Exception e) when (RedisFailure.IsLinkFailure(e) || RedisFailure.Is(e, CancellationToken.None))
         {
             Dispose();
             _failedAt = time.GetTimestamp();
@@ -75,12 +74,11 @@ internal sealed class BulkSender(RunningDeployment deployment, IConnectionMultip
     {
         using var timeout = new CancellationTokenSource(s_connectTimeout, time);
         await using var onStop = stop.Register(timeout.Cancel);
-        var encryption = deployment.Tls ? ClientTlsOptions.OptionsFor(node.Host, deployment.Certificates) : null;
-        var connection = await RawConnectionFactory.OpenAsync(node.Host, node.Port, encryption, deployment.Gateway, timeout.Token);
+        var stream = await RawConnectionFactory.OpenAsync(deployment, node, deployment.Tls, timeout.Token);
+        var connection = new RespConnection(stream) { StallTimeout = s_stallTimeout };
         var pipeline = new PrimaryPipeline(connection, deployment, replicas, time);
         _pipelines.Add(pipeline);
-        if (deployment.OperatorPassword is { } password)
-            await pipeline.SendAsync([new(0, "AUTH", Encoding.UTF8.GetBytes(AclUsers.Operator), Encoding.UTF8.GetBytes(password))], stop);
+        await connection.LogInAsync(deployment.OperatorAuthArguments, stop);
         return pipeline;
     }
 }

@@ -118,6 +118,9 @@ public sealed record RunningDeployment
     /// <summary>The application's arguments to <c>AUTH</c>. Empty if auth is off.</summary>
     internal string[] AuthArguments => Password is null ? [] : [.. new[] { User, Password }.OfType<string>()];
 
+    /// <summary>The operator's arguments to <c>AUTH</c>, or the application's if the deployment has no operator.</summary>
+    internal string[] OperatorAuthArguments => OperatorPassword is { } password ? [AclUsers.Operator, password] : AuthArguments;
+
     internal RunningNode PlannedPrimary => DataNodes.First(node => node.Role == NodeRole.Primary);
 
     /// <summary>The users whose password ends in a newline in the platform's secret. The nodes and this description have it without.</summary>

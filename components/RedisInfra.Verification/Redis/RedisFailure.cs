@@ -1,3 +1,5 @@
+using System.Net.Sockets;
+using System.Security.Authentication;
 using StackExchange.Redis;
 
 namespace RedisInfra.Verification;
@@ -12,6 +14,10 @@ internal static class RedisFailure
     public static bool Is(Exception e, CancellationToken interrupted = default) => e
         is RedisException or RedisCommandException or RedisNodeException or TimeoutException or ObjectDisposedException
         || (e is OperationCanceledException && !interrupted.IsCancellationRequested);
+
+    /// <summary>Returns whether a connection without StackExchange.Redis failed, was closed or was refused.</summary>
+    public static bool IsLinkFailure(Exception e) =>
+        e is IOException or SocketException or AuthenticationException or ObjectDisposedException or OperationCanceledException;
 
     /// <summary>Names the failure in one word: the Redis error code, such as READONLY, or else "timeout" or "connection".</summary>
     public static string WordOf(Exception e) => e switch

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using StackExchange.Redis;
 
@@ -58,21 +59,17 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
 
     private async Task<IRawConnection> LogInAsync(RunningNode node, string[] credentials, TimeSpan timeout)
     {
-        RawConnection? connection = null;
+        RespConnection? connection = null;
         try
         {
-            connection = await ConnectAsync(node, timeout);
-            if (credentials.Length == 0)
-                return connection;
-            var answer = await connection.AskAsync(["AUTH", .. credentials]).WaitAsync(timeout, time);
-            if (answer != "+OK")
-                throw new RedisNodeException(node.Name, answer, refused: true);
-            return connection;
+            connection = new(await OpenAsync(node, timeout, deployment.Tls));
+            await connection.LogInAsync(credentials, CancellationToken.None).WaitAsync(timeout, time);
+            return new RawConnection(connection);
         }
-        catch (Exception e) when (IsNetworkFailure(e) || e is RedisNodeException)
+        catch (Exception e) when (IsNetworkFailure(e))
         {
             connection?.Dispose();
-            throw e as RedisNodeException ?? Unreachable(node, e);
+            throw e is RefusedException ? new RedisNodeException(node.Name, $"-{e.Message}", refused: true) : Unreachable(node, e);
         }
     }
 
@@ -82,8 +79,7 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
         try
         {
             var connection = await OpenAsync(node, TimeoutFor(node), deployment.Tls);
-            string[] credentials = deployment.OperatorPassword is { } password ? [AclUsers.Operator, password] : [];
-            return await SnapshotStream.OpenAsync(connection, credentials, stop);
+            return await SnapshotStream.OpenAsync(connection, OperatorCredentials, stop);
         }
         catch (Exception e) when (IsNetworkFailure(e))
         {
@@ -92,8 +88,7 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     }
 
     /// <summary>The arguments to <c>AUTH</c> for <see cref="Login.Operator"/>. Empty if auth is off.</summary>
-    public string[] OperatorCredentials =>
-        deployment.OperatorPassword is { } password ? [AclUsers.Operator, password] : deployment.AuthArguments;
+    public string[] OperatorCredentials => deployment.OperatorAuthArguments;
 
     /// <summary>Opens a connection that is not yet authenticated, for a caller that speaks the protocol itself.</summary>
     public async Task<Stream> OpenStreamAsync(RunningNode node)
@@ -147,10 +142,7 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     private async Task<Stream> OpenAsync(RunningNode node, TimeSpan nodeTimeout, bool encrypted)
     {
         using var timeout = new CancellationTokenSource(nodeTimeout + ConnectAllowance, time);
-        // A managed service announces its shards by IP address, but its certificate names only the endpoint.
-        var certifiedHost = deployment.Service is null ? node.Host : deployment.Nodes[0].Host;
-        var encryption = encrypted ? ClientTlsOptions.OptionsFor(certifiedHost, deployment.Certificates) : null;
-        return await RawConnectionFactory.OpenAsync(node.Host, node.Port, encryption, deployment.Gateway, timeout.Token);
+        return await RawConnectionFactory.OpenAsync(deployment, node, encrypted, timeout.Token);
     }
 
     private static bool IsNetworkFailure(Exception e) =>

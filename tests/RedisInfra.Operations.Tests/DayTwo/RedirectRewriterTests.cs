@@ -20,4 +20,15 @@ public sealed class RedirectRewriterTests
 
         Assert.Equal($"-MOVED 1 local-a:6379\r\n{Others}-ASK 2 local-b:6379\r\n", Encoding.UTF8.GetString([.. sent]));
     }
+
+    [Theory]
+    [InlineData("\n\n$EOF:marker\r\nREDIS\n-MOVED 1 a:6379\r\nmarker")]
+    [InlineData("$5\r\nREDIS*1\r\n$4\r\nPING\r\n")]
+    [InlineData("$12x\r\nno line end")]
+    public void Bytes_that_are_no_replies_pass_unchanged(string received) => Assert.All([1, 7, 1000], chunk =>
+    {
+        var rewriter = new RedirectRewriter(address => $"local-{address}");
+        var sent = Encoding.UTF8.GetBytes(received).Chunk(chunk).SelectMany(bytes => rewriter.Rewrite(bytes).ToArray());
+        Assert.Equal(received, Encoding.UTF8.GetString([.. sent]));
+    });
 }

@@ -54,7 +54,7 @@ internal sealed class SegmentStore(IBackupStore store, string stack, string depl
 
     private async Task<SegmentFile?> TryReadAsync(SegmentName name, CancellationToken stop)
     {
-        var file = EntrySpool.CreateFile();
+        var file = SpoolFile.Create();
         SegmentFile? segment = null;
         try
         {

@@ -1,4 +1,5 @@
 using System.Text;
+using RedisInfra.Client;
 
 namespace RedisInfra.Backups;
 
@@ -7,14 +8,10 @@ namespace RedisInfra.Backups;
 /// <param name="onCommand">Gets each command's name in capitals, when the command is complete and before <see cref="Boundary"/> passes it.</param>
 internal sealed class CommandScanner(long start, CommandScanner.Handler onCommand)
 {
-    private const int LineEndBytes = 2;
-
+    private readonly RespParser _parser = new();
     private readonly byte[] _name = new byte[16];
     private int _nameLength;
-    private byte _headerType;
-    private long _headerNumber;
     private long _wordsLeft;
-    private long _bodyLeft;
     private bool _isInName;
     private bool _isInTransaction;
 
@@ -27,60 +24,42 @@ internal sealed class CommandScanner(long start, CommandScanner.Handler onComman
     public long Boundary { get; private set; } = start;
 
     /// <exception cref="HistoryLostException">The bytes are not commands.</exception>
+    /// <exception cref="RespProtocolException">The bytes are not even RESP.</exception>
     public void Scan(ReadOnlySpan<byte> bytes)
     {
-        while (!bytes.IsEmpty)
-            bytes = bytes[(_bodyLeft > 0 ? ScanBody(bytes) : ScanHeader(bytes[0]))..];
+        Received += bytes.Length;
+        while (_parser.TryRead(ref bytes, out var token))
+        {
+            switch (token.Kind)
+            {
+                case RespTokenKind.ArrayHeader when _wordsLeft == 0 && token.Type == '*':
+                    (_wordsLeft, _isInName, _nameLength) = (token.Length, true, 0);
+                    break;
+                case RespTokenKind.BulkHeader when _wordsLeft > 0 && token is { Type: '$', Length: not RespToken.UnknownLength }:
+                    break;
+                case RespTokenKind.BulkPart:
+                    KeepIfName(token.Bytes);
+                    break;
+                case RespTokenKind.BulkEnd:
+                    KeepIfName(token.Bytes);
+                    EndWord(offset: Received - bytes.Length);
+                    break;
+                default:
+                    throw HistoryLostException.NotCommands();
+            }
+        }
     }
 
-    private int ScanHeader(byte next)
+    private void KeepIfName(ReadOnlySpan<byte> part)
     {
-        Received++;
-        if (_headerType == 0)
-        {
-            if (next != (_wordsLeft == 0 ? '*' : '$'))
-                throw new HistoryLostException("the replication stream has something other than commands");
-            (_headerType, _headerNumber) = (next, 0);
-        }
-        else if (next == '\n')
-        {
-            EndHeader();
-        }
-        else if (next != '\r')
-        {
-            _headerNumber = (10 * _headerNumber) + (next - '0');
-        }
-
-        return 1;
+        if (!_isInName)
+            return;
+        var count = Math.Min(part.Length, _name.Length - _nameLength);
+        part[..count].CopyTo(_name.AsSpan(_nameLength));
+        _nameLength += count;
     }
 
-    private void EndHeader()
-    {
-        if (_headerType == '*')
-            (_wordsLeft, _isInName, _nameLength) = (_headerNumber, true, 0);
-        else
-            _bodyLeft = _headerNumber + LineEndBytes;
-        _headerType = 0;
-    }
-
-    private int ScanBody(ReadOnlySpan<byte> bytes)
-    {
-        var count = (int)Math.Min(bytes.Length, _bodyLeft);
-        if (_isInName)
-        {
-            var ofName = (int)Math.Clamp(_bodyLeft - LineEndBytes, 0, Math.Min(count, _name.Length - _nameLength));
-            bytes[..ofName].CopyTo(_name.AsSpan(_nameLength));
-            _nameLength += ofName;
-        }
-
-        Received += count;
-        _bodyLeft -= count;
-        if (_bodyLeft == 0)
-            EndWord();
-        return count;
-    }
-
-    private void EndWord()
+    private void EndWord(long offset)
     {
         _isInName = false;
         if (--_wordsLeft > 0)
@@ -90,6 +69,6 @@ internal sealed class CommandScanner(long start, CommandScanner.Handler onComman
         onCommand(name);
         _isInTransaction = name.SequenceEqual("MULTI"u8) || (_isInTransaction && !name.SequenceEqual("EXEC"u8));
         if (!_isInTransaction)
-            Boundary = Received;
+            Boundary = offset;
     }
 }

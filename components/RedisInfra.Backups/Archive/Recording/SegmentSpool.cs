@@ -32,7 +32,7 @@ internal sealed class SegmentSpool(SegmentStore segments, long capacity, TimePro
     /// <summary>Compresses the parts into a segment, and queues it.</summary>
     public SegmentName Add(SegmentIndex index, IEnumerable<IReadOnlyList<Stream>> parts, bool lacksBase)
     {
-        var file = EntrySpool.CreateFile();
+        var file = SpoolFile.Create();
         SegmentFile.Write(file, index, parts);
         file.Position = 0;
         var checksum = SegmentName.ChecksumOf(Convert.ToHexStringLower(SHA256.HashData(file)));

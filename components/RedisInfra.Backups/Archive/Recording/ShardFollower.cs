@@ -15,7 +15,7 @@ internal sealed class ShardFollower(ShardIndex previous, TimeProvider time) : IA
     private static readonly TimeSpan s_unrelatedGrace = TimeSpan.FromSeconds(10);
 
     private readonly Queue<NodeSample> _recent = [];
-    private ArchiveLink? _link;
+    private RecordingSession? _session;
     private long? _unrelatedSince;
     private long? _refusedAt;
 
@@ -32,13 +32,13 @@ internal sealed class ShardFollower(ShardIndex previous, TimeProvider time) : IA
     /// <exception cref="HistoryLostException">The chain cannot be continued.</exception>
     public async Task StepAsync(NodeWatch watch, ImmutableArray<NodeSample> samples, bool isPaused)
     {
-        if (_link is { Ended.IsCompleted: true })
+        if (_session is { Ended.IsCompleted: true })
         {
-            _refusedAt = _link.IsReceiving ? null : time.GetTimestamp();
-            await DisconnectAsync(await _link.Ended);
+            _refusedAt = _session.IsReceiving ? null : time.GetTimestamp();
+            await DisconnectAsync(await _session.Ended);
         }
 
-        if (_link is { IsReceiving: true })
+        if (_session is { IsReceiving: true })
             Problem = null;
 
         var shape = watch.Deployment.Shape;
@@ -58,11 +58,11 @@ internal sealed class ShardFollower(ShardIndex previous, TimeProvider time) : IA
         }
 
         var recentOffset = _recent.Count > SamplesOfLag ? _recent.Peek().Position.Offset : 0;
-        if (_link is { IsReceiving: true } && _link.Silence > s_longestSilence && Recorder.Received < recentOffset)
-            await DisconnectAsync($"{_link.Source.Node.Name} has stopped sending");
+        if (_session is { IsReceiving: true } && _session.Silence > s_longestSilence && Recorder.Received < recentOffset)
+            await DisconnectAsync($"{_session.Source.Node.Name} has stopped sending");
 
         var lineage = Recorder.Lineage;
-        var current = _link?.Source.Node.Name;
+        var current = _session?.Source.Node.Name;
         var source = SourceChoice.Choose(primary, samples, lineage, current, recentOffset, shape.LeastReplicas);
         if (source is null)
         {
@@ -109,22 +109,22 @@ internal sealed class ShardFollower(ShardIndex previous, TimeProvider time) : IA
 
     private async Task ConnectAsync(NodeWatch watch, NodeSample source, bool keepsLink)
     {
-        if (keepsLink && _link!.Source.Replication.IsPrimary == source.Replication.IsPrimary)
+        if (keepsLink && _session!.Source.Replication.IsPrimary == source.Replication.IsPrimary)
         {
-            _link.Source = source;
+            _session.Source = source;
             return;
         }
 
         await DisconnectAsync(Problem);
         if (_refusedAt is not { } refusedAt || time.GetElapsedTime(refusedAt) > s_retryPause)
-            _link = new(watch.Nodes, source, Recorder, time);
+            _session = new(watch.Nodes, source, Recorder, time);
     }
 
     private async Task DisconnectAsync(string? reason)
     {
         Problem = reason;
-        if (_link is not null)
-            await _link.DisposeAsync();
-        _link = null;
+        if (_session is not null)
+            await _session.DisposeAsync();
+        _session = null;
     }
 }

@@ -147,7 +147,7 @@ internal sealed class ShardRecorder : IDisposable
 
     private sealed record OpenPart(long Start)
     {
-        public FileStream Bytes { get; } = EntrySpool.CreateFile();
+        public FileStream Bytes { get; } = SpoolFile.Create();
 
         public List<TimeMark> Marks { get; } = [];
 

@@ -1,4 +1,4 @@
-using RedisInfra.Verification;
+using RedisInfra.Client;
 using StackExchange.Redis;
 
 namespace RedisInfra.Backups;
@@ -8,22 +8,20 @@ internal sealed class ChangeFeed : IDisposable
 {
     private const string Pong = "PONG";
 
-    private readonly Stream _connection;
-    private readonly RespReader _input;
+    private readonly RespConnection _connection;
     private readonly Lock _changesLock = new();
     private HashSet<RedisKey> _changed = [];
     private bool _flushed;
     private volatile TaskCompletionSource _answered = new();
     private Exception? _failure;
 
-    private ChangeFeed(Stream connection) => (_connection, _input) = (connection, new(connection));
+    private ChangeFeed(Stream connection) => _connection = new(connection);
 
     /// <exception cref="RefusedException">The server refused the login or client tracking. The message is the server's error.</exception>
     public static async Task<ChangeFeed> OpenAsync(Stream connection, string[] credentials, CancellationToken stop)
     {
         var feed = new ChangeFeed(connection);
-        await using var interruption = stop.Register(feed.Dispose);
-        await Task.Run(() => feed.EnableTracking(credentials), CancellationToken.None);
+        await feed.EnableTrackingAsync(credentials, stop);
         _ = Task.Factory.StartNew(feed.Listen, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         return feed;
     }
@@ -59,18 +57,17 @@ internal sealed class ChangeFeed : IDisposable
                 return false;
         }
 
-        await _connection.WriteAsync(RawConnection.Encode(["PING"]), stop);
+        await _connection.SendAsync(["PING"], stop);
         return await Task.WhenAny(answered.Task, Task.Delay(timeout, time, stop)) == answered.Task;
     }
 
     public void Dispose() => _connection.Dispose();
 
-    private void EnableTracking(string[] credentials)
+    private async Task EnableTrackingAsync(string[] credentials, CancellationToken stop)
     {
-        if (credentials.Length > 0)
-            _input.Ask(["AUTH", .. credentials]);
-        _input.Ask("HELLO", "3");
-        _input.Ask("CLIENT", "TRACKING", "ON", "BCAST");
+        await _connection.LogInAsync(credentials, stop);
+        await _connection.AskAsync(["HELLO", "3"], stop);
+        await _connection.AskAsync(["CLIENT", "TRACKING", "ON", "BCAST"], stop);
     }
 
     private void Listen()
@@ -79,7 +76,7 @@ internal sealed class ChangeFeed : IDisposable
         {
             while (true)
             {
-                var reply = _input.Read();
+                var reply = _connection.Read();
                 if (reply is Pong)
                     _answered.TrySetResult();
                 if (reply is not object?[] { Length: 2 } invalidation)

@@ -9,7 +9,7 @@ internal sealed class CommandSpool : IDisposable
     private const int ChunkBytes = 64 * 1024;
 
     private readonly Lock _lock = new();
-    private readonly FileStream _file = EntrySpool.CreateFile();
+    private readonly FileStream _file = SpoolFile.Create();
     private readonly Queue<int> _storedLengths = [];
     private readonly Queue<ReplicatedCommand> _oldest = [];
     private readonly MemoryStream _newest = new();
@@ -33,7 +33,7 @@ internal sealed class CommandSpool : IDisposable
             }
 
             if (_newest.Length >= ChunkBytes)
-                _storedLengths.Enqueue(EntrySpool.WrapErrors(StoreNewest));
+                _storedLengths.Enqueue(SpoolFile.WrapErrors(StoreNewest));
         }
     }
 
@@ -41,7 +41,7 @@ internal sealed class CommandSpool : IDisposable
     public ReplicatedCommand? Peek()
     {
         if (_oldest.Count == 0)
-            Decode(EntrySpool.WrapErrors(TakeChunk));
+            Decode(SpoolFile.WrapErrors(TakeChunk));
         return _oldest.TryPeek(out var command) ? command : null;
     }
 

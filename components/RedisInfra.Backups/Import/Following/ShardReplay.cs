@@ -4,7 +4,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Backups;
 
 /// <summary>Replays one shard's replication stream up to a chosen position, and no further.</summary>
-internal sealed class ShardReplay(ReplicationLink link, Predicate<DatabaseKey> isInShard, CommandAnalyzer analyzer, TimeProvider time)
+internal sealed class ShardReplay(SpooledStream stream, Predicate<DatabaseKey> isInShard, CommandAnalyzer analyzer, TimeProvider time)
     : IAsyncDisposable
 {
     // A batch costs one round trip to the deployment.
@@ -20,9 +20,9 @@ internal sealed class ShardReplay(ReplicationLink link, Predicate<DatabaseKey> i
     private readonly Queue<(long Offset, DatabaseKey Key)> _recent = [];
     private readonly HashSet<string> _endedHistories = new(StringComparer.Ordinal);
     private readonly List<KeyChange> _batch = [];
-    private ReplicationPosition _position = link.Start;
-    private long _sentOffset = link.Start.Offset;
-    private long _undoableFrom = link.Start.Offset;
+    private ReplicationPosition _position = stream.Start;
+    private long _sentOffset = stream.Start.Offset;
+    private long _undoableFrom = stream.Start.Offset;
     private long _batchReceivedAt = time.GetTimestamp();
     private int _database;
 
@@ -37,9 +37,9 @@ internal sealed class ShardReplay(ReplicationLink link, Predicate<DatabaseKey> i
             stop.ThrowIfCancellationRequested();
             if (_endedHistories.Contains(goal.History))
                 throw new IOException("a primary has changed");
-            var command = link.Commands.Peek() ?? await WaitForCommandAsync(stop);
+            var command = stream.Commands.Peek() ?? await WaitForCommandAsync(stop);
             await ApplyAsync(command, target, stop);
-            link.Commands.RemoveOldest();
+            stream.Commands.RemoveOldest();
             _position = _position with { Offset = command.Offset };
             _batchReceivedAt = command.ReceivedAt;
             if (_batch.Count >= BatchCommands || _position.Offset - _sentOffset >= BatchBytes)
@@ -52,22 +52,22 @@ internal sealed class ShardReplay(ReplicationLink link, Predicate<DatabaseKey> i
     /// <summary>Applies all that has arrived, without asking the source. Like a replica, it leaves out an unfinished transaction.</summary>
     public Task ApplyReceivedAsync(ChangeWriter target, CancellationToken stop)
     {
-        var goal = link.Complete;
+        var goal = stream.Complete;
         return AdvanceAsync(_endedHistories.Contains(goal.History) ? _position : goal, target, stop);
     }
 
-    public ValueTask DisposeAsync() => link.DisposeAsync();
+    public ValueTask DisposeAsync() => stream.DisposeAsync();
 
     private async Task<ReplicatedCommand> WaitForCommandAsync(CancellationToken stop)
     {
         async Task<ReplicatedCommand?> PeekAsync()
         {
-            await link.RequireAliveAsync();
-            return link.Commands.Peek();
+            await stream.RequireAliveAsync();
+            return stream.Commands.Peek();
         }
 
         return await Polling.UntilAsync(PeekAsync, command => command is not null, s_silence, s_poll, time, stop)
-            ?? throw new IOException(link.Failure ?? "the replication stream is silent");
+            ?? throw new IOException(stream.Failure ?? "the replication stream is silent");
     }
 
     private async ValueTask ApplyAsync(ReplicatedCommand command, ChangeWriter target, CancellationToken stop)

@@ -1,3 +1,4 @@
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 

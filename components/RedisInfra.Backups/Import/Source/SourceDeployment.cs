@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using StackExchange.Redis;

@@ -1,5 +1,4 @@
-using System.Net.Sockets;
-using System.Security.Authentication;
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -10,8 +9,8 @@ internal sealed class SourceNode(ImportSource source, NodeAddress address, strin
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
-    private Stream? _connection;
-    private RespReader? _reader;
+    private RespConnection? _connection;
+    private bool _isLoggedIn;
     private Task _retry = Task.CompletedTask;
     private volatile bool _isDisposed;
 
@@ -20,25 +19,19 @@ internal sealed class SourceNode(ImportSource source, NodeAddress address, strin
     /// <summary>Why the last <see cref="TryAskAsync"/> got no answer, or null.</summary>
     public string? Failure { get; private set; }
 
-    public static bool IsLinkFailure(Exception e) =>
-        e is IOException or SocketException or AuthenticationException or ObjectDisposedException or OperationCanceledException;
-
-    /// <summary>Runs blocking reads outside the thread pool.</summary>
-    public static Task<T> OnOwnThreadAsync<T>(Func<T> read) =>
-        Task.Factory.StartNew(read, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-
     /// <exception cref="IOException">The node refused, or did not answer.</exception>
     public async Task<object?> AskAsync(params string[] words)
     {
         while (true)
         {
-            var wasConnected = _reader is not null;
+            var wasConnected = _isLoggedIn;
             try
             {
-                var reader = _reader ??= await ConnectAsync();
-                return await OnOwnThreadAsync(() => reader.Ask(words));
+                if (!wasConnected)
+                    await ConnectAsync();
+                return await _connection!.AskAsync(words, CancellationToken.None);
             }
-            catch (Exception e) when (IsLinkFailure(e) && e is not RefusedException)
+            catch (Exception e) when (RedisFailure.IsLinkFailure(e) && e is not RefusedException)
             {
                 Disconnect();
                 // Sentinels and idle timeouts close the connections of a healthy node.
@@ -47,7 +40,7 @@ internal sealed class SourceNode(ImportSource source, NodeAddress address, strin
             }
             finally
             {
-                if (_isDisposed || _reader is null)
+                if (_isDisposed || !_isLoggedIn)
                     Disconnect();
             }
         }
@@ -87,32 +80,25 @@ internal sealed class SourceNode(ImportSource source, NodeAddress address, strin
         }
     }
 
-    private async Task<RespReader> ConnectAsync()
+    private async Task ConnectAsync()
     {
         using var timeout = new CancellationTokenSource(s_timeout, time);
-        _connection = await source.DialAsync(address, timeout.Token);
-        _connection.ReadTimeout = (int)s_timeout.TotalMilliseconds;
-        var reader = new RespReader(_connection);
+        _connection = new(await source.DialAsync(address, timeout.Token)) { StallTimeout = s_timeout };
         try
         {
-            if (credentials.Length > 0)
-                await OnOwnThreadAsync(() => reader.Ask(["AUTH", .. credentials]));
+            await _connection.LogInAsync(credentials, CancellationToken.None);
         }
         catch (RefusedException e) when (e.Message.Contains("without any password configured", StringComparison.Ordinal))
         {
             // A connection string has one password for data nodes and sentinels, even if the sentinels need none.
         }
-        catch (RefusedException e) when (e.Message.Contains("unknown command", StringComparison.Ordinal))
-        {
-            throw new RefusedException("the server does not know AUTH"); // its own message repeats the password
-        }
 
-        return reader;
+        _isLoggedIn = true;
     }
 
     private void Disconnect()
     {
-        _reader = null;
+        _isLoggedIn = false;
         _connection?.Dispose();
     }
 }

@@ -33,7 +33,7 @@ internal static class UnreachableSource
         {
             await using var connection = await RawConnectionFactory.OpenAsync(primary.Host, primary.Port, encryption: null, gateway: null, timeout.Token);
         }
-        catch (Exception e) when (SourceNode.IsLinkFailure(e))
+        catch (Exception e) when (RedisFailure.IsLinkFailure(e))
         {
             var failure = timeout.IsCancellationRequested ? "no answer" : e.Message;
             throw new BackupException($"{primary}: the sentinel at {sentinel} names this primary, which can't be reached from here ({failure}). {Remedy}", e);

@@ -1,11 +1,11 @@
 using System.Globalization;
-using RedisInfra.Backups;
+using RedisInfra.Client;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
 /// <summary>Lists and measures one node's keys. No query reads a value, or counts as a use of a key for eviction.</summary>
-internal sealed class KeyQueries(PipelinedConnection connection)
+internal sealed class KeyQueries(RespConnection connection, CancellationToken stop)
 {
     /// <summary>The cursor with which a scan begins and ends.</summary>
     public const string EndCursor = "0";
@@ -24,25 +24,24 @@ internal sealed class KeyQueries(PipelinedConnection connection)
     /// <exception cref="RefusedException">The node refused the connection or the login.</exception>
     public async Task LogInAsync(string[] credentials, bool isClusterReplica)
     {
-        if (credentials.Length > 0)
-            Require(await connection.AskAsync(["AUTH", .. credentials]));
+        await connection.LogInAsync(credentials, stop);
         if (isClusterReplica)
-            Require(await connection.AskAsync("READONLY"));
-        var replies = await connection.AskAllAsync([["CLIENT", "SETNAME", "redisinfra"], ["CLIENT", "NO-TOUCH", "ON"]]);
+            await connection.AskAsync(["READONLY"], stop);
+        var replies = await connection.AskAllAsync([["CLIENT", "SETNAME", "redisinfra"], ["CLIENT", "NO-TOUCH", "ON"]], stop);
         CanCountElements = replies[^1] is "OK";
     }
 
     public async Task SelectAsync(int database)
     {
         if (database != _database)
-            Require(await connection.AskAsync("SELECT", database));
+            await connection.AskAsync(["SELECT", database], stop);
         _database = database;
     }
 
     /// <summary>Returns the hash slots of the node, or of its primary.</summary>
     public async Task<IReadOnlyList<SlotRange>> ReadSlotsAsync()
     {
-        var cluster = ClusterNode.ParseAll(RespReader.TextOf(Require(await connection.AskAsync("CLUSTER", "NODES"))));
+        var cluster = ClusterNode.ParseAll(RespReader.TextOf(await connection.AskAsync(["CLUSTER", "NODES"], stop)));
         var owner = cluster.Where(node => node.IsMyself).Select(node => node.PrimaryId ?? node.Id).FirstOrDefault();
         return [.. cluster.Where(node => node.Id == owner).SelectMany(node => node.Slots)];
     }
@@ -51,28 +50,28 @@ internal sealed class KeyQueries(PipelinedConnection connection)
     public async Task<(string Cursor, byte[][] Names)> ScanAsync(string cursor, int count, string? type = null)
     {
         object[] filter = type is null ? [] : ["TYPE", type];
-        return Require(await connection.AskAsync(["SCAN", cursor, "COUNT", count, .. filter])) is object[] and [var next, object[] names]
+        return await connection.AskAsync(["SCAN", cursor, "COUNT", count, .. filter], stop) is object[] and [var next, object[] names]
             ? (RespReader.TextOf(next), [.. names.OfType<byte[]>()])
             : throw new IOException("the reply to SCAN has an unknown form");
     }
 
     public async Task<byte[][]> PickRandomAsync(int count)
     {
-        var names = await connection.AskAllAsync([.. Enumerable.Repeat<object[]>(["RANDOMKEY"], count)]);
+        var names = await connection.AskAllAsync([.. Enumerable.Repeat<object[]>(["RANDOMKEY"], count)], stop);
         return [.. names.Select(Require).OfType<byte[]>()];
     }
 
     /// <summary>Returns only the memory of each key, which takes a third of the commands of <see cref="MeasureAsync"/>.</summary>
     public async Task<IEnumerable<(byte[] Name, long Bytes)>> ReadBytesAsync(byte[][] names)
     {
-        var replies = await connection.AskAllAsync([.. names.Select(MemoryUsage)]);
+        var replies = await connection.AskAllAsync([.. names.Select(MemoryUsage)], stop);
         return names.Zip(replies, (name, reply) => (name, NumberOf(reply) ?? 0));
     }
 
     /// <summary>Leaves out the keys that no longer exist, or that are moving to another shard.</summary>
     public async Task<List<MeasuredKey>> MeasureAsync(byte[][] names)
     {
-        var replies = await connection.AskAllAsync([.. names.SelectMany(CommandsThatMeasure)]);
+        var replies = await connection.AskAllAsync([.. names.SelectMany(CommandsThatMeasure)], stop);
         var keys = new List<MeasuredKey>();
         foreach (var (name, reply) in names.Zip(replies.Chunk(3)))
         {
@@ -92,7 +91,7 @@ internal sealed class KeyQueries(PipelinedConnection connection)
     public async Task<List<MeasuredKey>> CountElementsAsync(IEnumerable<MeasuredKey> keys)
     {
         var countable = keys.Where(key => CanCountElements && HasElements(key)).ToList();
-        var counts = await connection.AskAllAsync([.. countable.Select(key => new object[] { LengthCommandOf(key)!, key.Name })]);
+        var counts = await connection.AskAllAsync([.. countable.Select(key => new object[] { LengthCommandOf(key)!, key.Name })], stop);
         return [.. countable.Zip(counts, (key, count) => key with { Elements = NumberOf(count) })];
     }
 

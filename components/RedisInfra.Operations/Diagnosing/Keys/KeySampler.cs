@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Client;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -83,10 +84,8 @@ internal static class KeySampler
     private static async Task RunAsync(
         RedisNodes nodes, RunningNode node, NodeSampler sampler, IReadOnlyList<string> suspects, CancellationToken stop)
     {
-        await using var stream = await nodes.OpenStreamAsync(node);
-        // Closing the connection also ends a read in the middle of a reply.
-        await using var closing = stop.Register(stream.Dispose);
-        await sampler.RunAsync(new(new PipelinedConnection(stream, stop)), nodes.OperatorCredentials, suspects, stop);
+        using var connection = new RespConnection(await nodes.OpenStreamAsync(node));
+        await sampler.RunAsync(new(connection, stop), nodes.OperatorCredentials, suspects, stop);
     }
 
     private static bool IsExpiringMany(NodeReading reading) =>

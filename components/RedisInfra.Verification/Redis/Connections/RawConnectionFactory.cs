@@ -7,6 +7,15 @@ namespace RedisInfra.Verification;
 /// <summary>Opens connections without StackExchange.Redis.</summary>
 internal static class RawConnectionFactory
 {
+    /// <summary>Connects to a deployment's node, through the deployment's gateway if it has one.</summary>
+    public static Task<Stream> OpenAsync(RunningDeployment deployment, RunningNode node, bool encrypted, CancellationToken stop)
+    {
+        // A managed service announces its shards by IP address, but its certificate names only the endpoint.
+        var certifiedHost = deployment.Service is null ? node.Host : deployment.Nodes[0].Host;
+        var encryption = encrypted ? ClientTlsOptions.OptionsFor(certifiedHost, deployment.Certificates) : null;
+        return OpenAsync(node.Host, node.Port, encryption, deployment.Gateway, stop);
+    }
+
     /// <param name="encryption">Null for a connection without TLS.</param>
     /// <param name="gateway">Null for a direct connection.</param>
     public static async Task<Stream> OpenAsync(string host, int port, SslClientAuthenticationOptions? encryption, INodeGateway? gateway, CancellationToken stop)

@@ -1,5 +1,5 @@
 using System.Globalization;
-using System.Text;
+using RedisInfra.Client;
 
 namespace RedisInfra.Verification;
 
@@ -9,27 +9,34 @@ namespace RedisInfra.Verification;
 /// </summary>
 internal sealed class SnapshotStream : ReadOnlyStream
 {
-    private const string EndMarkerPrefix = "$EOF:";
+    private const string CutShort = "the node closed the connection before the snapshot was complete";
+
+    /// <summary>A node sends a keepalive every second while it prepares the snapshot.</summary>
+    private static readonly TimeSpan s_stallTimeout = TimeSpan.FromSeconds(120);
 
     private readonly Stream _connection;
-    private readonly byte[] _buffer = new byte[256 * 1024];
-    private byte[] _endMarker = [];
-    private long _remaining = long.MaxValue;
+    private readonly byte[] _buffer = new byte[RespConnection.MaxBufferBytes];
+    private readonly byte[] _endMarker;
+    private long _remaining;
     private int _next;
     private int _end;
     private bool _ended;
 
-    private SnapshotStream(Stream connection) => _connection = connection;
-
-    /// <summary>The read timeout. A node sends a keepalive every second while it prepares the snapshot.</summary>
-    private const int ReadTimeoutMilliseconds = 120_000;
+    private SnapshotStream(RespConnection connection, (long Length, byte[] EndMarker) header)
+    {
+        (_remaining, _endMarker) = header;
+        (_connection, var received) = connection.Detach();
+        received.CopyTo(_buffer);
+        _end = received.Length;
+        LookForEnd(); // a small snapshot may already be in the buffer
+    }
 
     /// <summary>The replication ID of a snapshot from <see cref="OpenAsReplicaAsync"/>.</summary>
-    public string ReplicationId { get; private set; } = "";
+    public string ReplicationId { get; private init; } = "";
 
-    public long ReplicationOffset { get; private set; }
+    public long ReplicationOffset { get; private init; }
 
-    /// <inheritdoc cref="Open"/>
+    /// <exception cref="RefusedException">The server refused. The message is its reply.</exception>
     public static Task<SnapshotStream> OpenAsync(Stream connection, string[] credentials, CancellationToken stop) =>
         OpenAsync(connection, credentials, follows: false, stop);
 
@@ -37,40 +44,52 @@ internal sealed class SnapshotStream : ReadOnlyStream
     public static Task<SnapshotStream> OpenAsReplicaAsync(Stream connection, string[] credentials, CancellationToken stop) =>
         OpenAsync(connection, credentials, follows: true, stop);
 
-    /// <summary>Skips to the snapshot's end. Returns the connection, and the first bytes of the replication stream.</summary>
-    public (Stream Connection, byte[] Received) Detach()
+    /// <summary>Skips to the snapshot's end. Returns the connection, on which the replication stream follows.</summary>
+    public RespConnection Detach()
     {
         CopyTo(Null);
-        return (_connection, _buffer[_next.._end]);
+        return new(_connection, _buffer.AsMemory(_next.._end));
     }
 
-    private static async Task<SnapshotStream> OpenAsync(Stream connection, string[] credentials, bool follows, CancellationToken stop)
+    private static async Task<SnapshotStream> OpenAsync(Stream stream, string[] credentials, bool follows, CancellationToken stop)
     {
-        // Closing the connection is the only way to cancel a blocking read.
-        await using var interruption = stop.Register(connection.Dispose);
-        connection.ReadTimeout = ReadTimeoutMilliseconds;
-        return await Task.Run(() => Open(connection, credentials, follows), CancellationToken.None);
+        var connection = new RespConnection(stream) { StallTimeout = s_stallTimeout };
+        try
+        {
+            await IntroduceAsync(connection, credentials, follows, stop);
+            var (id, offset) = await RequestAsync(connection, follows, stop);
+            return new(connection, await connection.ReadSnapshotHeaderAsync(stop)) { ReplicationId = id, ReplicationOffset = offset };
+        }
+        catch (EndOfStreamException e)
+        {
+            throw new IOException(CutShort, e);
+        }
     }
 
-    /// <exception cref="RefusedException">The server refused. The message is its reply.</exception>
-    private static SnapshotStream Open(Stream connection, string[] credentials, bool follows)
+    private static async Task IntroduceAsync(RespConnection connection, string[] credentials, bool follows, CancellationToken stop)
     {
-        var snapshot = new SnapshotStream(connection);
-        if (credentials.Length > 0)
-            snapshot.SendOrThrow(["AUTH", .. credentials]);
-        snapshot.SendOrThrow("REPLCONF", "capa", "eof");
+        await connection.LogInAsync(credentials, stop);
+        await connection.AskAsync(["REPLCONF", "capa", "eof"], stop);
         // Before Redis 7.0, a server does not know this option and also sends later writes, which are ignored.
         if (!follows)
-            snapshot.Send("REPLCONF", "rdb-only", "1");
+            await connection.TryAskAsync(["REPLCONF", "rdb-only", "1"], stop);
         // Without a version, Valkey 9 writes RDB 11, and aborts at the first value that needs a later format. Redis does not know the option.
-        snapshot.Send("REPLCONF", "version", "255.255.255");
-        var head = follows ? snapshot.StartReplication() : snapshot.SendOrThrow("SYNC");
-        if (head.StartsWith(EndMarkerPrefix, StringComparison.Ordinal))
-            snapshot._endMarker = Encoding.ASCII.GetBytes(head[EndMarkerPrefix.Length..]);
-        else
-            snapshot._remaining = long.Parse(head.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture);
-        snapshot.LookForEnd(); // a small snapshot may already be in the buffer
-        return snapshot;
+        await connection.TryAskAsync(["REPLCONF", "version", "255.255.255"], stop);
+    }
+
+    /// <summary>Asks for the snapshot. Returns its position if the replication stream follows.</summary>
+    private static async Task<(string Id, long Offset)> RequestAsync(RespConnection connection, bool follows, CancellationToken stop)
+    {
+        if (!follows)
+        {
+            await connection.SendAsync(["SYNC"], stop);
+            return ("", 0);
+        }
+
+        var reply = RespReader.TextOf(await connection.AskAsync(["PSYNC", "?", "-1"], stop));
+        return reply.Split(' ') is ["FULLRESYNC", var id, var offset]
+            ? (id, long.Parse(offset, CultureInfo.InvariantCulture))
+            : throw new RefusedException(reply);
     }
 
     public override int Read(Span<byte> buffer)
@@ -94,59 +113,13 @@ internal sealed class SnapshotStream : ReadOnlyStream
         base.Dispose(disposing);
     }
 
-    /// <summary>Returns the line that precedes the snapshot.</summary>
-    private string StartReplication()
-    {
-        var reply = SendOrThrow("PSYNC", "?", "-1");
-        if (reply.Split(' ') is not ["+FULLRESYNC", var id, var offset])
-            throw new RefusedException(reply);
-        ReplicationId = id;
-        ReplicationOffset = long.Parse(offset, CultureInfo.InvariantCulture);
-        var head = ReadReply();
-        return head[0] == '$' ? head : throw new RefusedException(head[1..]);
-    }
-
-    /// <summary>Sends a command, and throws if the server refuses it.</summary>
-    private string SendOrThrow(params string[] words)
-    {
-        var answer = Send(words);
-        return answer[0] != '-' ? answer : throw new RefusedException(answer[1..]);
-    }
-
-    /// <summary>Sends a command, and returns the first line of the reply, which may be an error.</summary>
-    private string Send(params string[] words)
-    {
-        _connection.Write(RawConnection.Encode(words));
-        return ReadReply();
-    }
-
-    private string ReadReply()
-    {
-        // Skip the empty lines that a node sends as keepalives while it prepares the snapshot.
-        string line;
-        do
-            line = ReadLine();
-        while (line.Length == 0);
-        return line;
-    }
-
-    private string ReadLine()
-    {
-        int end;
-        while ((end = _buffer.AsSpan(_next, _end - _next).IndexOf((byte)'\n')) < 0)
-            Fill();
-        var line = Encoding.UTF8.GetString(_buffer, _next, end).TrimEnd('\r');
-        _next += end + 1;
-        return line;
-    }
-
     private void Fill()
     {
         _buffer.AsSpan(_next, _end - _next).CopyTo(_buffer);
         (_next, _end) = (0, _end - _next);
         var count = _connection.Read(_buffer, _end, _buffer.Length - _end);
         if (count == 0)
-            throw new IOException("the node closed the connection before the snapshot was complete");
+            throw new IOException(CutShort);
         _end += count;
         LookForEnd();
     }
