@@ -24,10 +24,17 @@ internal sealed class TemporaryJob(KubernetesAccess access, V1Job job, TimeProvi
     public static async Task<TemporaryJob> CreateAsync(KubernetesAccess access, string purpose, V1JobSpec spec, TimeProvider time) =>
         new(access, await SubmitAsync(access, new() { GenerateName = $"{access.Name}-{purpose}-" }, spec, SecondsKeptAfterEnd), time);
 
-    // Cannot be cancelled, because the caller must learn the name of a Job that exists.
+    /// <summary>Creates a Job that runs its pod once.</summary>
     public static Task<V1Job> SubmitAsync(KubernetesAccess access, V1ObjectMeta metadata, V1JobSpec spec, int secondsKeptAfterEnd)
     {
         spec.BackoffLimit = 0;
+        return SubmitWithRetriesAsync(access, metadata, spec, secondsKeptAfterEnd);
+    }
+
+    /// <summary>Creates a Job that keeps the spec's backoff limit.</summary>
+    /// <remarks>Cannot be cancelled, because the caller must learn the name of a Job that exists.</remarks>
+    public static Task<V1Job> SubmitWithRetriesAsync(KubernetesAccess access, V1ObjectMeta metadata, V1JobSpec spec, int secondsKeptAfterEnd)
+    {
         spec.TtlSecondsAfterFinished = secondsKeptAfterEnd;
         var planned = new V1Job { Metadata = metadata, Spec = spec };
         return access.Cluster.CallAsync(

@@ -14,9 +14,6 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
     // A node writes tls.sum when it loads its certificate.
     private const string IsCertificateLoaded = """cd "$PASSWORDS" && [ "$(cat tls.crt tls.key ca.crt | cksum)" = "$(cat "$DATA_DIR/tls.sum")" ]""";
 
-    // No manifest describes the rotation's Job, so nothing else would delete it.
-    private const int JobLifetimeSeconds = 600;
-
     // Up to nine sentinels restart for a new certificate, one each minute.
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
@@ -105,14 +102,13 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
         var job = KubernetesJson.Deserialize<V1Job>(manifest.ToJsonString());
         job.Metadata.Name = null;
         job.Metadata.GenerateName = $"{access.Name}-form-";
-        job.Spec.TtlSecondsAfterFinished = JobLifetimeSeconds;
-        job = await access.Cluster.CallAsync(
-            JobRight("create"),
-            (api, token) => api.BatchV1.CreateNamespacedJobAsync(job, access.Namespace, cancellationToken: token),
-            stop);
+        stop.ThrowIfCancellationRequested();
+        job = await TemporaryJob.SubmitWithRetriesAsync(access, job.Metadata, job.Spec, TemporaryJob.SecondsKeptAfterEnd);
         var name = job.Name();
-        Task<V1Job> ReadAsync() =>
-            access.Cluster.CallAsync(JobRight("get"), (api, token) => api.BatchV1.ReadNamespacedJobAsync(name, access.Namespace, cancellationToken: token), stop);
+        Task<V1Job> ReadAsync() => access.Cluster.CallAsync(
+            TemporaryJob.Right("get", access.Namespace),
+            (api, token) => api.BatchV1.ReadNamespacedJobAsync(name, access.Namespace, cancellationToken: token),
+            stop);
         static bool IsComplete(V1Job job) => job.Status is { Succeeded: > 0, Active: not > 0 };
         static bool HasFailed(V1Job job) => job.Status?.Conditions?.Any(condition => condition is { Type: "Failed", Status: "True" }) == true;
 
@@ -124,6 +120,4 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
         if (!IsComplete(last))
             throw CommandException.Failed("form-failed", $"{access.Name}: Job {name} did not complete. See `kubectl logs job/{name} -n {access.Namespace}`");
     }
-
-    private ApiRight JobRight(string verb) => new(verb, "jobs", access.Namespace) { Group = "batch" };
 }
