@@ -8,7 +8,7 @@ namespace RedisInfra.Backups;
 public sealed class RestoreDrill(TimeProvider time)
 {
     /// <summary>Replaces <see cref="RunningDeployment.Rehearsal"/> on a platform that has no such shell command.</summary>
-    internal SnapshotLoader? Loader { get; init; }
+    internal TemporaryServer? TemporaryServer { get; init; }
 
     /// <summary>Where to find the newest stored backup, which is then tested instead of a fresh one.</summary>
     internal (IBackupStore Store, string Stack)? Stored { get; init; }
@@ -22,13 +22,13 @@ public sealed class RestoreDrill(TimeProvider time)
     /// <summary>Runs the drill. The nodes keep serving, so there is no gap to measure.</summary>
     public async Task<DrillResult> RunAsync(RunningDeployment deployment, CancellationToken stop)
     {
-        if ((Loader ?? ShellLoader.Of(deployment, time)) is not { } loader)
+        if ((TemporaryServer ?? ShellTemporaryServer.Of(deployment, time)) is not { } server)
             return Result(VerificationStatus.NotApplicable, "this platform cannot start a temporary server for a test restore");
         var directory = Directory.CreateTempSubdirectory("redisinfra-restore-").FullName;
         try
         {
             if (IsContinuous && Stored is var (archive, owner))
-                return await ReplayAsync(deployment, new(archive, owner, deployment.Name), loader, stop);
+                return await ReplayAsync(deployment, new(archive, owner, deployment.Name), server, stop);
             var began = time.GetTimestamp();
             var copy = new DirectoryStore(directory);
             var backup = Stored is var (store, stack)
@@ -37,7 +37,7 @@ public sealed class RestoreDrill(TimeProvider time)
             var taken = time.GetElapsedTime(began);
             foreach (var shard in backup.Shards)
             {
-                await using var output = await ServerOutput.RunAsync(loader, Path.Combine(directory, backup.Path, shard.Name), [], stop);
+                await using var output = await ServerOutput.RunAsync(server, Path.Combine(directory, backup.Path, shard.Name), [], stop);
                 CheckLoad(output, shard);
             }
 
@@ -57,10 +57,10 @@ public sealed class RestoreDrill(TimeProvider time)
         }
     }
 
-    private async Task<DrillResult> ReplayAsync(RunningDeployment deployment, SegmentStore segments, SnapshotLoader loader, CancellationToken stop)
+    private async Task<DrillResult> ReplayAsync(RunningDeployment deployment, SegmentStore segments, TemporaryServer server, CancellationToken stop)
     {
         var (began, now) = (time.GetTimestamp(), time.GetUtcNow());
-        using var replayed = await new ArchiveReplay(segments, loader, time).RunAsync(RecoveryPoint.Latest, stop);
+        using var replayed = await new ArchiveReplay(segments, server, time).RunAsync(RecoveryPoint.Latest, stop);
         var elapsed = time.GetElapsedTime(began);
         var lag = ArchiveLag.Of(replayed.Manifest.At, now);
         string?[] findings = [lag.Problem, .. (await JudgeStoredAsync(deployment, stop))!.Problems];

@@ -20,7 +20,7 @@ internal sealed class ServerOutput : IAsyncDisposable
 
     public Stream? Snapshot { get; private set; }
 
-    public static async Task<ServerOutput> RunAsync(SnapshotLoader server, string file, ImmutableArray<string> options, CancellationToken stop)
+    public static async Task<ServerOutput> RunAsync(TemporaryServer server, string file, ImmutableArray<string> options, CancellationToken stop)
     {
         var output = new ServerOutput();
         try

@@ -125,7 +125,7 @@ internal static class InClusterBackupCommands
                 View = new LogProgressView(Console.WriteLine, TimeProvider.System) { Title = JobLog.ProgressTitle },
                 Print = Console.WriteLine,
                 Warn = Console.Error.WriteLine,
-                Server = sidecar is null ? null : sidecar.LoadAsync,
+                TemporaryServer = sidecar is null ? null : sidecar.LoadAsync,
             };
             await restore.RunAsync(request, confirm: () => true, stop);
             return null;

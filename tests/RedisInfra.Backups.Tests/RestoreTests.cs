@@ -218,7 +218,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
     public async Task The_drill_fails_if_the_newest_stored_backup_is_missing_or_damaged()
     {
         var deployment = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteAsync(10));
-        var drill = new RestoreDrill(TimeProvider.System) { Stored = (_folder.Store, "test"), Loader = (_, _, _, _) => throw new InvalidOperationException() };
+        var drill = new RestoreDrill(TimeProvider.System) { Stored = (_folder.Store, "test"), TemporaryServer = (_, _, _, _) => throw new InvalidOperationException() };
         Assert.Equal(VerificationStatus.Failed, (await drill.RunAsync(deployment, CancellationToken.None)).Status);
 
         await TakeAsync(deployment);
@@ -255,7 +255,7 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         var drill = new RestoreDrill(TimeProvider.System)
         {
             Stored = (_folder.Store, "test"),
-            Loader = (_, _, output, _) =>
+            TemporaryServer = (_, _, output, _) =>
             {
                 output.Write("rdb_last_load_keys_loaded:1"u8);
                 return Task.FromResult<string?>(null);

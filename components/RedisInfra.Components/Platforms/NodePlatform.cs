@@ -69,10 +69,10 @@ public abstract record NodePlatform : RedisPlatform
         [.. new[] { node.Address.Host, "localhost", "127.0.0.1" }.Distinct(StringComparer.Ordinal)];
 
     /// <summary>Returns the command that test-restores a snapshot into a temporary server (<see cref="RunningDeployment.Rehearsal"/>).</summary>
-    private protected virtual string? RehearsalOf(RedisPlan plan, RedisSettings settings) => null;
+    private protected virtual string? TemporaryServerOf(RedisPlan plan, RedisSettings settings) => null;
 
     /// <summary>Returns the temporary server's options for databases and modules, to append to that command.</summary>
-    private protected static string RehearsalOptions(RedisSettings settings) =>
+    private protected static string TemporaryServerOptions(RedisSettings settings) =>
         (settings.Directives.TryGetValue("databases", out var databases) ? $" --databases {ShellWord.Of(databases.Text)}" : "")
         + string.Concat(settings.Modules.Select(module => $" --loadmodule {module}"));
 
@@ -178,7 +178,7 @@ public abstract record NodePlatform : RedisPlatform
             ? new() { Authority = client.Authority, Certificate = client.Certificate, Key = client.Key }
             : null,
         Exporter = plan.Exporter?.ToString(),
-        Rehearsal = RehearsalOf(plan, WithBundledModules(settings)),
+        Rehearsal = TemporaryServerOf(plan, WithBundledModules(settings)),
         Budgets = settings.Verification.Budgets,
         IsFastFailoverOff = new FastFailover(settings, plan.Shape).IsOff,
         DeferredDirectives = DeferredDirectivesOf(plan, settings),

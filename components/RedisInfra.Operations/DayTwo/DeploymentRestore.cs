@@ -13,7 +13,7 @@ internal sealed class DeploymentRestore(IBackupStore store, string stack, Runnin
     public required Action<string> Warn { get; init; }
 
     /// <summary>The temporary server that replays an archive. Null if the platform has none.</summary>
-    public required SnapshotLoader? Server { get; init; }
+    public required TemporaryServer? TemporaryServer { get; init; }
 
     /// <param name="confirm">Asked when the chosen backup or the reached moment has been printed.</param>
     /// <returns>Null if the restore was not confirmed.</returns>
@@ -34,7 +34,7 @@ internal sealed class DeploymentRestore(IBackupStore store, string stack, Runnin
 
     private async Task<KeyTally?> RunToMomentAsync(RestoreRequest request, RecoveryPoint point, Func<bool> confirm, CancellationToken stop)
     {
-        var server = Server ?? throw new BackupException(
+        var server = TemporaryServer ?? throw new BackupException(
             $"{target.Name}: the platform `{target.Platform}` cannot start a temporary server to replay an archive. Restore the moment to "
             + "a deployment on Docker or Kubernetes, and import from there [unsupported-on-platform]");
         var segments = request.Archive?.Split('/') is [var otherStack, var other]

@@ -17,7 +17,7 @@ internal class NodeMaintenance(RunningDeployment deployment, TimeProvider time)
     public virtual bool HasLogs => Deployment.Nodes.All(node => node.Control?.Log is not null);
 
     /// <summary>The platform's temporary server for the restore drill and for replaying an archive. Null if it has none.</summary>
-    public virtual SnapshotLoader? SnapshotLoader => ShellLoader.Of(deployment, Time);
+    public virtual TemporaryServer? TemporaryServer => ShellTemporaryServer.Of(deployment, Time);
 
     /// <summary>Returns null if the deployment has no scheduled backups.</summary>
     public virtual Task<BackupSchedule?> ReadBackupScheduleAsync(CancellationToken stop) => Task.FromResult<BackupSchedule?>(null);

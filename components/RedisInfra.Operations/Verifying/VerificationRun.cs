@@ -134,7 +134,7 @@ internal sealed class VerificationRun(
         var schedule = stored is null ? null : await maintenance.ReadBackupScheduleAsync(stop);
         var restore = new RestoreDrill(time)
         {
-            Loader = maintenance.SnapshotLoader,
+            TemporaryServer = maintenance.TemporaryServer,
             Stored = stored is null ? null : (stored.Store, stored.Stack),
             IsContinuous = stored?.IsContinuous == true,
             Schedule = schedule,

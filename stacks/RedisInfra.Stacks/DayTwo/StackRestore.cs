@@ -20,7 +20,7 @@ internal sealed class StackRestore(StackSession session, DeployedStack stack, Ac
             View = session.CreateView(json: false),
             Print = print,
             Warn = session.Warn,
-            Server = NodeMaintenance.Of(target, session.Time).SnapshotLoader,
+            TemporaryServer = NodeMaintenance.Of(target, session.Time).TemporaryServer,
         };
         return await restore.RunAsync(request, confirm, held.Stop);
     }

@@ -101,8 +101,8 @@ public sealed class ArchiveReplayTests(TestDeployments deployments) : IDisposabl
         _folder.Dispose();
     }
 
-    private static SnapshotLoader ServerOf(RunningDeployment deployment) =>
-        ShellLoader.Of(
+    private static TemporaryServer ServerOf(RunningDeployment deployment) =>
+        ShellTemporaryServer.Of(
             deployment with { Rehearsal = $"sh -c {ShellWord.Of(NodeScripts.All[NodeScripts.Rehearsal])} rehearse" },
             TimeProvider.System)!;
 

@@ -5,7 +5,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Backups;
 
 /// <summary>Turns a base and the archived stream into a backup of one moment. It touches no deployment.</summary>
-internal sealed class ArchiveReplay(SegmentStore segments, SnapshotLoader server, TimeProvider time)
+internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer server, TimeProvider time)
 {
     private const int ConcurrentDownloads = 16;
 

@@ -294,9 +294,9 @@ public sealed record DockerPlatform : NodePlatform
     private protected override string DataOf(RedisPlan plan, NodePlan node) => $"volume {NamesOf(plan.Deployment).Data(node.Name)}";
 
     // The test restore gets a node's memory limit, because it loads the same data.
-    private protected override string RehearsalOf(RedisPlan plan, RedisSettings settings) => Docker(string.Create(CultureInfo.InvariantCulture,
+    private protected override string TemporaryServerOf(RedisPlan plan, RedisSettings settings) => Docker(string.Create(CultureInfo.InvariantCulture,
         $"run --rm -i --network none --cap-drop ALL --user {DockerSandbox.NodeUser} --memory {settings.Memory.Limit.Bytes} --entrypoint sh {Image} ")
-        + $"-c {ShellWord.Of(NodeScripts.All[NodeScripts.Rehearsal])} {NodeScripts.Rehearsal}{RehearsalOptions(settings)}");
+        + $"-c {ShellWord.Of(NodeScripts.All[NodeScripts.Rehearsal])} {NodeScripts.Rehearsal}{TemporaryServerOptions(settings)}");
 
     /// <summary>The settings that apply to all containers, as text for fingerprints. A change replaces the containers.</summary>
     internal string ContainerSettingsOf(RedisPlan plan) =>

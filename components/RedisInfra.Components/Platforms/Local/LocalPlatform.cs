@@ -162,8 +162,8 @@ public sealed record LocalPlatform : NodePlatform
 
     private protected override string DataOf(RedisPlan plan, NodePlan node) => Path.Combine(LayoutOf(plan).Home(node.Name), "data");
 
-    private protected override string RehearsalOf(RedisPlan plan, RedisSettings settings) =>
-        LayoutOf(plan).Script("rehearse", LocalLayout.Form) + RehearsalOptions(settings);
+    private protected override string TemporaryServerOf(RedisPlan plan, RedisSettings settings) =>
+        LayoutOf(plan).Script("rehearse", LocalLayout.Form) + TemporaryServerOptions(settings);
 
     private string? ServerFact => Server is null ? null : $"SERVER_PROGRAM='{Server}'\n";
 

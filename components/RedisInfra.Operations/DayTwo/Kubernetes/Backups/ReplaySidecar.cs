@@ -58,7 +58,7 @@ internal sealed class ReplaySidecar(string directory, TimeProvider time) : IDisp
         pod.Volumes = [.. pod.Volumes, .. withoutSecrets, new() { Name = Name, EmptyDir = new() }];
     }
 
-    /// <inheritdoc cref="Backups.SnapshotLoader"/>
+    /// <inheritdoc cref="Backups.TemporaryServer"/>
     public async Task<string?> LoadAsync(string file, ImmutableArray<string> options, Stream output, CancellationToken stop)
     {
         var requestedAt = time.GetUtcNow().UtcDateTime;

@@ -34,7 +34,7 @@ internal sealed class RestoreDrillPod(KubernetesAccess access, TimeProvider time
         return template;
     }
 
-    /// <inheritdoc cref="Backups.SnapshotLoader"/>
+    /// <inheritdoc cref="Backups.TemporaryServer"/>
     public async Task<string?> LoadAsync(string file, ImmutableArray<string> options, Stream output, CancellationToken stop)
     {
         if (await FindIdleNodeAsync(access, stop) is not { } template)

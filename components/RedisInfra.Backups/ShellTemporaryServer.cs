@@ -5,12 +5,12 @@ using RedisInfra.Verification;
 namespace RedisInfra.Backups;
 
 /// <summary>Starts a temporary server with a deployment's <see cref="RunningDeployment.Rehearsal"/>.</summary>
-internal static class ShellLoader
+internal static class ShellTemporaryServer
 {
     private const int SnapshotMinutes = 30;
 
     /// <summary>Returns null if the platform has no such command.</summary>
-    public static SnapshotLoader? Of(RunningDeployment deployment, TimeProvider time) => deployment.Rehearsal is { } command
+    public static TemporaryServer? Of(RunningDeployment deployment, TimeProvider time) => deployment.Rehearsal is { } command
         ? (file, options, output, stop) => LoadAsync(command, file, options, output, time, stop)
         : null;
 

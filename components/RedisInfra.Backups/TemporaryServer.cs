@@ -5,4 +5,4 @@ namespace RedisInfra.Backups;
 /// <summary>Runs <c>rehearse.sh</c>, which loads a file into a temporary server. Returns why that failed, or null.</summary>
 /// <param name="options">Further options for the server.</param>
 /// <param name="output">Receives the script's output: see <see cref="ServerOutput"/>.</param>
-internal delegate Task<string?> SnapshotLoader(string file, ImmutableArray<string> options, Stream output, CancellationToken stop);
+internal delegate Task<string?> TemporaryServer(string file, ImmutableArray<string> options, Stream output, CancellationToken stop);
