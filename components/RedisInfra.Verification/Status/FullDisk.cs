@@ -13,8 +13,6 @@ internal static class FullDisk
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
 
-    private static readonly string[] s_failures = ["No space left on device", "uota exceeded", ": short write", "Short write"];
-
     // A start is not among them, because a server can start on a full volume.
     private static readonly string[] s_recoveries = ["terminated with success", "DB saved on disk", "write error looks solved", "sync: Finished with success"];
 
@@ -42,7 +40,7 @@ internal static class FullDisk
     {
         int LastOf(string[] phrases) => phrases.Max(phrase => log.LastIndexOf(phrase, StringComparison.Ordinal));
 
-        return LastOf(s_failures) > LastOf(s_recoveries) ? $"{node.Name}: its volume is full. Enlarge the volume, or free space {Code}" : null;
+        return LastOf(LogPhrases.OfFullDisk) > LastOf(s_recoveries) ? $"{node.Name}: its volume is full. Enlarge the volume, or free space {Code}" : null;
     }
 
     /// <summary>Returns whether one of a status's problems says that this node's disk is full.</summary>

@@ -1,4 +1,5 @@
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -51,7 +52,7 @@ internal sealed class ServerRun
     public Explanation? ExplainEnd()
     {
         var oomKill = Exit is { Exit.IsOomKill: true } ? Exit : _entries.Find(entry => entry.HasCode("killed"));
-        var crash = _entries.Find(entry => entry.Says("Out Of Memory allocating", "ASSERTION FAILED", "crashed by signal"));
+        var crash = _entries.Find(entry => entry.Says(LogPhrases.OfCrash));
         return Explanation.From(EventCause.OomKill, oomKill)
             ?? Explanation.From(EventCause.Crash, crash)
             ?? Explanation.From(EventCause.Rollout, _entries.Find(entry => entry.Says("is now ready to exit")))
