@@ -52,9 +52,13 @@ internal sealed class BackupStatusReader(StackSession session, DeployedStack sta
 
         var opening = new StackBackups(session).OpenIfReadableAsync(config, target);
 
-        async Task<IReadOnlyList<BackupManifest>?> ReadStoreAsync(CancellationToken limited) => await opening is { } stored
+        async Task<IReadOnlyList<BackupManifest>?> ListAsync(CancellationToken limited) => await opening is { } stored
             ? await new BackupCatalog(stored.Store, session.Warn).ListAsync(BackupManifest.PathOf(session.Stack, target.Name), limited)
             : null;
+
+        // A systemd timer is judged by the same list.
+        Task<IReadOnlyList<BackupManifest>?>? listing = null;
+        Task<IReadOnlyList<BackupManifest>?> ReadStoreAsync(CancellationToken limited) => listing ??= ListAsync(limited);
 
         async Task<ArchiveLag?> ReadArchiveAsync(CancellationToken limited) => await opening is { } stored
             ? await ArchiveLag.ReadAsync(new(stored.Store, session.Stack, target.Name), session.Time, limited)
