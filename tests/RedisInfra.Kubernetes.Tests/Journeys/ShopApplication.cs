@@ -22,22 +22,13 @@ internal sealed class ShopApplication(TestClient client, Variant variant)
     private static readonly string[] s_lists = ["orders{b}", "orders{c}", "orders{a}"];
 
     private List<string> _checksums = [];
+    private int _ordersPerList;
 
     /// <summary>Stores 60 MB.</summary>
-    public async Task StoreOrdersAsync()
-    {
-        await AskForEachListAsync("-r", "20", "EVAL", AppendOrders, "1");
-        _checksums = await AskForEachListAsync("EVAL", Checksum, "1");
-        Assert.All(_checksums, checksum => Assert.StartsWith("200 ", checksum, StringComparison.Ordinal));
-    }
+    public Task StoreOrdersAsync() => AppendOrdersAsync(megabytesPerList: 20);
 
     /// <summary>Stores 3 MB more.</summary>
-    public async Task AddOrdersAsync()
-    {
-        await AskForEachListAsync("EVAL", AppendOrders, "1");
-        _checksums = await AskForEachListAsync("EVAL", Checksum, "1");
-        Assert.All(_checksums, checksum => Assert.StartsWith("210 ", checksum, StringComparison.Ordinal));
-    }
+    public Task AddOrdersAsync() => AppendOrdersAsync(megabytesPerList: 1);
 
     public async Task AssertHasAllOrdersAsync() => Assert.Equal(_checksums, await AskForEachListAsync("EVAL", Checksum, "1"));
 
@@ -55,6 +46,14 @@ internal sealed class ShopApplication(TestClient client, Variant variant)
         var writes = await client.WriteWhileAsync(work, variant.HasPrimaryService ? "sessions-primary" : null);
         await AssertHasAllOrdersAsync();
         return writes;
+    }
+
+    private async Task AppendOrdersAsync(int megabytesPerList)
+    {
+        await AskForEachListAsync("-r", $"{megabytesPerList}", "EVAL", AppendOrders, "1");
+        _ordersPerList += 10 * megabytesPerList;
+        _checksums = await AskForEachListAsync("EVAL", Checksum, "1");
+        Assert.All(_checksums, checksum => Assert.StartsWith($"{_ordersPerList} ", checksum, StringComparison.Ordinal));
     }
 
     private async Task<List<string>> AskForEachListAsync(params string[] command)

@@ -5,6 +5,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>From <c>redisinfra image</c> to the runbook "Recover lost data", with TLS and the default server.</summary>
 public sealed class RecoveryTests
 {
+    // A port of its own, so that this test can run beside one with continuous backups.
     private const int StoragePort = 4568;
 
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
@@ -13,12 +14,8 @@ public sealed class RecoveryTests
         Requires.That(Programs.Find("docker-registry") is not null, "needs docker-registry");
         await using var data = await TestDeployment.CreateAsync();
         var ns = data.Namespace;
-        var host = new Uri(await ns.KubectlAsync("config", "view", "--minify", "--output", "jsonpath={.clusters[0].cluster.server}")).Host;
-        using var storage = new RunningServer(ns.Cluster.StartBesideApiServer(
-            $"{await Npm.GetAsync("s3rver@3.7.1")}/.bin/s3rver", "--directory", Directory.CreateDirectory($"{data.Project.Root}/s3").FullName,
-            "--address", host, "--port", $"{StoragePort}", "--configure-bucket", "backups"));
-        await storage.UntilListeningAsync(host, StoragePort);
-        var backup = $"backup: {{ schedule: '* * * * *', to: {{ s3: backups/redis, endpoint: 'http://{host}:{StoragePort}', credentials: storage }} }}";
+        using var bucket = await TestBucket.StartAsync(ns, StoragePort);
+        var backup = $"backup: {{ schedule: '* * * * *', to: {bucket.Location} }}";
         data.WriteStack(Stacks.Of(Stacks.Sentinel, $"{Stacks.Small}, {Stacks.Tls}, {backup}", verification: $"{{ drills: [graceful], {NoBudget.Setting} }}"));
         var stack = await PushImageAsync(data);
 
