@@ -83,7 +83,7 @@ internal sealed class RedisSetup
         if (_ownUpdate is not var (coordinator, memory, next))
             return;
         var verification = Args.Settings.Verification;
-        var outcome = coordinator.FinishWhenRunning([redis], new(verification.Drills) { Budgets = verification.Budgets });
+        var outcome = coordinator.FinishWhenRunning([redis], new(verification.Drills) { Settings = verification });
         _ = outcome.Apply(finished =>
         {
             memory.Finish(next);

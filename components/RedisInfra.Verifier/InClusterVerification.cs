@@ -44,6 +44,8 @@ internal static class InClusterVerification
             progress.Report($"running the {WireName.Of(kind)} drill");
             var drill = await verifier.DrillAsync(deployment, kind, stop);
             failed |= Report(deployment, drill.Name, drill.Status, DetailOf(drill));
+            foreach (var line in ApplicationText.LinesOf(drill))
+                Console.WriteLine($"{deployment.Name}: {line}");
         }
 
         if (!failed && !drills.IsEmpty)
@@ -57,7 +59,8 @@ internal static class InClusterVerification
         if (drill.WriteGapMs is not { } gap)
             return detail;
         var limit = DrillNumber.WriteGap.LimitIn(drill);
-        return $"{detail}; write gap {gap:0} ms (limit {limit:0} ms), {drill.TotalLost} of {drill.TotalAcknowledged} acknowledged writes lost";
+        var probe = drill.ProbeGapMs is { } probeGap ? $"; probe gap {probeGap:0} ms" : "";
+        return $"{detail}{probe}; write gap {gap:0} ms (limit {limit:0} ms), {drill.TotalLost} of {drill.TotalAcknowledged} acknowledged writes lost";
     }
 
     private static Task<ImmutableArray<CheckResult>> CheckAsync(Verification.Verifier verifier, RunningDeployment deployment, CancellationToken stop) =>

@@ -11,9 +11,11 @@ var drill = new Option<DrillKind[]>("--drill")
     Description = "Also run this drill, while a client writes",
     HelpName = string.Join('|', Enum.GetValues<DrillKind>().Select(WireName.Of)),
 };
+var probe = new Option<FileInfo?>("--probe") { Description = "File with a URL that the drills poll", HelpName = "FILE" };
 var command = new RootCommand("Checks a Redis deployment, and drills its failover")
 {
     drill,
+    probe,
     InClusterImportCommands.Import(),
     InClusterImportCommands.Compare(),
     InClusterBackupCommands.Take(),
@@ -23,7 +25,12 @@ var command = new RootCommand("Checks a Redis deployment, and drills its failove
 };
 target.AddTo(command);
 command.SetAction(async (parsed, stop) =>
-    await InClusterVerification.RunAsync(await target.ReadAsync(parsed, stop), [.. parsed.GetValue(drill) ?? []], stop));
+{
+    var deployment = await target.ReadAsync(parsed, stop);
+    if (parsed.GetValue(probe) is { } file)
+        deployment = deployment with { Probe = await File.ReadAllTextAsync(file.FullName, stop) };
+    return await InClusterVerification.RunAsync(deployment, [.. parsed.GetValue(drill) ?? []], stop);
+});
 
 // By default, the library exits 2 s after SIGTERM. An interrupted cut-over may need longer to make its source take writes again,
 // and the archiver to upload its last segments.

@@ -50,7 +50,7 @@ public sealed class BudgetsTests
     [Theory]
     [InlineData("""{ "writeGapp": "4s" }""", "writeGapp", null, "`writeGap` ... [unknown-key]")]
     [InlineData("""{ "crush": {} }""", "crush", null, "`crash` ... [unknown-key]")]
-    [InlineData("""{ "crash": { "graceful": {} } }""", "crash.graceful", null, "acknowledgedLost, readGap, ... [unknown-key]")]
+    [InlineData("""{ "crash": { "graceful": {} } }""", "crash.graceful", null, "acknowledgedLost, applicationGap, probeGap, readGap, ... [unknown-key]")]
     [InlineData("""{ "crash": "4s" }""", "crash", "4s", "[wrong-type]")]
     [InlineData("""{ "writeGap": 4 }""", "writeGap", "4", "4s ... [wrong-type]")]
     [InlineData("""{ "writeGap": "-1s" }""", "writeGap", "-1s", "5s ... [wrong-type]")]
@@ -71,6 +71,22 @@ public sealed class BudgetsTests
         ["crash.staleReads", "crush", "readGap", "writeGap"],
         Errors("""{ "writeGap": "0s", "readGap": "soon", "crush": {}, "crash": { "staleReads": -2 } }""")
             .Select(e => e.Path["redisinfra:verification.budgets.".Length..]).Order(StringComparer.Ordinal));
+
+    [Theory]
+    [InlineData("""{ "hold": "3m" }""", "hold", "out-of-range")]
+    [InlineData("""{ "probe": "ftp://shop:s3cret@example.com" }""", "probe", "invalid-probe")]
+    [InlineData("""{ "probe": "/health?token=s3cret" }""", "probe", "invalid-probe")]
+    [InlineData("""{ "budgets": { "crash": { "probeGap": "9s" } } }""", "probe", "missing")]
+    public void An_invalid_hold_or_probe_is_refused_without_showing_the_URL(string verification, string key, string code)
+    {
+        var config = Config("{}");
+        config["redisinfra:verification"] = verification;
+
+        var error = Assert.Single(Assert.Throws<SettingsException>(() => SchemaCheckedConfig.Read(config, FileSystem.Root, "test")).Errors);
+
+        Assert.Equal(($"redisinfra:verification.{key}", code), (error.Path, error.Code));
+        Assert.DoesNotContain("s3cret", error.Describe(), StringComparison.Ordinal);
+    }
 
     private static DrillBudgets Read(string budgets) => SchemaCheckedConfig.Read(Config(budgets), FileSystem.Root, "test").Verification.Budgets;
 

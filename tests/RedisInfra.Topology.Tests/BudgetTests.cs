@@ -34,6 +34,8 @@ public sealed class BudgetTests
             ReadGap = time,
             Redundancy = time,
             TwoPrimaries = time,
+            ApplicationGap = time,
+            ProbeGap = time,
             StaleReads = bound,
             AcknowledgedLost = bound,
             TotalLost = bound,

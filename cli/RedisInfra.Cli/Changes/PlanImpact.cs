@@ -43,7 +43,7 @@ internal sealed class PlanImpact(Plan plan, StackState state, StackFile file, IR
         return impact with
         {
             Outline = now is null || impact.ChangesDeployment ? DeploymentOutline.Of(described, secrets) : null,
-            Drills = DrillForecast.Of(described, drills.Due, isOwed: drills.Unchanged is not null),
+            Drills = DrillForecast.Of(described, next.Verification, drills.Due, isOwed: drills.Unchanged is not null),
         };
     }
 

@@ -40,7 +40,8 @@ internal static class JUnitReport
         var name = summary.IsRepeated ? string.Create(CultureInfo.InvariantCulture, $"{summary.Name} {number} of {summary.Runs.Length}") : summary.Name;
         string?[] warnings = [ResultText.LossOf(run), .. run.Warnings ?? []];
         var warning = string.Join('\n', warnings.OfType<string>());
-        var drill = Case(deployment, "drills", name, run.Status, run.Detail, warning.Length > 0 ? warning : null);
+        var detail = string.Join('\n', ApplicationText.LinesOf(run).Prepend(run.Detail));
+        var drill = Case(deployment, "drills", name, run.Status, detail, warning.Length > 0 ? warning : null);
         var figures = DrillNumber.All.SelectMany(n => new (string Name, double? Value)[] { (n.Name, n.Of(run)), ($"{n.Name}.limit", n.LimitIn(run)) });
         drill.AddFirst(Properties(figures.Select(figure => (figure.Name, figure.Value?.ToString(CultureInfo.InvariantCulture)))));
         return drill;

@@ -10,7 +10,7 @@ internal static class MarkdownReport
     private static readonly DrillNumber[] s_numbers =
     [
         DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.ServerGap, DrillNumber.ReadGap, DrillNumber.MessageGap,
-        DrillNumber.Redundancy, DrillNumber.TotalAcknowledged, DrillNumber.TotalLost, DrillNumber.ConfirmedLost,
+        DrillNumber.Redundancy, DrillNumber.TotalAcknowledged, DrillNumber.TotalLost, DrillNumber.ConfirmedLost, DrillNumber.ProbeGap,
     ];
 
     public static string Write(VerificationReport report)
@@ -58,8 +58,24 @@ internal static class MarkdownReport
             MarkdownText.Row(text, [MarkdownText.Escaped(drill.Name), Outcome(drill), .. numbers.Select(n => Cell(drill, n))]);
         if (drills.Any(d => d.IsRepeated))
             text.AppendLine().AppendLine("Repeated drills show the median, with the maximum in parentheses.");
+        foreach (var run in deployment.Drills)
+            AppendApplications(text, run);
         foreach (var warning in deployment.DrillWarnings)
             text.AppendLine().AppendLine($"Warning: {MarkdownText.Escaped(warning)}");
+    }
+
+    private static void AppendApplications(StringBuilder text, DrillResult run)
+    {
+        if (run.Applications is not { } applications)
+            return;
+        text.AppendLine().AppendLine($"**{MarkdownText.Escaped(ApplicationText.HeadingOf(run))}**").AppendLine();
+        MarkdownText.Row(text, ["Application", "Client", "Outcome"]);
+        MarkdownText.Row(text, ["---", "---", "---"]);
+        foreach (var application in applications)
+        {
+            string[] cells = [application.Title, ApplicationText.ClientOf(application), ApplicationText.OutcomeOf(application)];
+            MarkdownText.Row(text, cells.Select(MarkdownText.Escaped));
+        }
     }
 
     private static void AppendWorkloads(StringBuilder text, ImmutableArray<WorkloadResult> workloads)

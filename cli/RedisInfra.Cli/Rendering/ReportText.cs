@@ -10,7 +10,7 @@ internal static class ReportText
     private static readonly DrillNumber[] s_numbers =
     [
         DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.ServerGap, DrillNumber.ReadGap, DrillNumber.Redundancy,
-        DrillNumber.TotalLost,
+        DrillNumber.TotalLost, DrillNumber.ProbeGap,
     ];
 
     /// <summary>The measurements that are left out, in this order, if the table is too wide.</summary>
@@ -22,6 +22,8 @@ internal static class ReportText
             console.WriteLine(DisplayText.TitleOf(report));
         console.Write(ChecksAndDrills(report, PageWidth.Of(console)).Draw());
         console.Write(Workloads(report).Draw());
+        foreach (var (name, deployment) in report.Deployments)
+            WriteApplications(console, name, deployment);
         foreach (var (name, deployment) in report.Deployments)
             WriteDetails(console, name, deployment);
         foreach (var (name, deployment) in report.Deployments)
@@ -72,6 +74,12 @@ internal static class ReportText
         foreach (var number in WorkloadNumber.All)
             table.AddNumbers(number.Title, rows.Select(row => new TableCell(DisplayText.Of(number, row.Workload))));
         return table;
+    }
+
+    private static void WriteApplications(IAnsiConsole console, string name, DeploymentReport deployment)
+    {
+        foreach (var (index, line) in deployment.Drills.SelectMany(drill => ApplicationText.LinesOf(drill).Index()))
+            console.WriteLine(index == 0 ? $"{name}: {line}" : line);
     }
 
     /// <summary>Prints the reasons that the tables have no room for: failures, warnings, and why a drill or workload did not apply.</summary>

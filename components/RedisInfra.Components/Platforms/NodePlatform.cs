@@ -180,6 +180,7 @@ public abstract record NodePlatform : RedisPlatform
         Exporter = plan.Exporter?.ToString(),
         Rehearsal = TemporaryServerOf(plan, WithBundledModules(settings)),
         Budgets = settings.Verification.Budgets,
+        DrillHold = settings.Verification.Hold,
         IsFastFailoverOff = new FastFailover(settings, plan.Shape).IsOff,
         DeferredDirectives = DeferredDirectivesOf(plan, settings),
     };

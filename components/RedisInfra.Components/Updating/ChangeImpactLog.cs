@@ -18,7 +18,7 @@ internal sealed class ChangeImpactLog(PreflightRequest request)
         Write(new(next.Name)
         {
             Outline = DeploymentOutline.Of(next, args.References!.SecretPaths),
-            Drills = DrillForecast.Of(next, args.Verify ? [.. inside, .. fromHere] : inside, isOwed: false),
+            Drills = DrillForecast.Of(next, args.Settings.Verification, args.Verify ? [.. inside, .. fromHere] : inside, isOwed: false),
         });
     }
 

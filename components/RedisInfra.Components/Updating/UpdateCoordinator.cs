@@ -152,7 +152,8 @@ internal sealed class UpdateCoordinator
         var isChanged = schedule.Unchanged is null;
         var inside = isChanged ? redis.Args.Platform.DrillsOf(redis.Args.Settings.Verification).Inside : [];
         var fromHere = redis.Args.Verify ? schedule.Due : [];
-        _impactWriters[update.Name](DrillForecast.Of(PlanOf(update.Name), [.. inside, .. fromHere], isOwed: !isChanged));
+        var forecast = DrillForecast.Of(PlanOf(update.Name), redis.Args.Settings.Verification, [.. inside, .. fromHere], isOwed: !isChanged);
+        _impactWriters[update.Name](forecast);
         return member;
     }
 

@@ -9,7 +9,7 @@ namespace RedisInfra.Components;
 internal static class VerificationSummary
 {
     private static readonly DrillNumber[] s_summarizedNumbers =
-        [DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.TotalLost];
+        [DrillNumber.Detect, DrillNumber.Promote, DrillNumber.WriteGap, DrillNumber.TotalLost, DrillNumber.ApplicationGap, DrillNumber.ProbeGap];
 
     /// <summary>Says how many checks passed, and which deployments were not verified and why.</summary>
     /// <param name="report">Holds the deployments that this machine can reach.</param>
@@ -51,6 +51,9 @@ internal static class VerificationSummary
                 Log.Warn($"{name} is not verified, and its drills run in the next update that reaches it: {reason} [not-verified]");
             foreach (var check in deployment.Checks.Where(c => c.Warning is not null))
                 Log.Warn($"{name}: {check.Name}: {check.Warning}");
+            // One message for each drill, because the SDK does not keep separate ones in order.
+            foreach (var drill in deployment.Drills.Where(drill => drill.Applications is not null))
+                Log.Info($"{name}: {string.Join('\n', ApplicationText.LinesOf(drill))}");
             foreach (var warning in deployment.DrillWarnings)
                 Log.Warn($"{name}: {warning}");
             foreach (var waiver in deployment.Facts?.WaiverNotes ?? [])

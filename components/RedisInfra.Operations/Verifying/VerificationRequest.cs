@@ -13,8 +13,11 @@ internal sealed record VerificationRequest(ImmutableArray<DrillKind> Drills, int
     /// <summary>The minimum duration of the workloads. They run longer if the drills take longer.</summary>
     public TimeSpan MinimumWorkloadDuration { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The drill budgets from the current stack file. If null, each deployment's own budgets apply.</summary>
-    public DrillBudgets? Budgets { get; init; }
+    /// <summary>The current budgets, hold and probe. If null, those that each deployment was deployed with apply.</summary>
+    public VerificationSettings? Settings { get; init; }
+
+    /// <summary>Whether the stack is production, even if its deployments do not say so.</summary>
+    public bool IsProduction { get; init; }
 
     /// <summary>Records the nodes that drills disturb. Null if no later run could read the journal.</summary>
     public IDrillJournal? Journal { get; init; }
@@ -27,6 +30,14 @@ internal sealed record VerificationRequest(ImmutableArray<DrillKind> Drills, int
 
     /// <summary>The key counts from the end of the last successful run, by deployment.</summary>
     public ImmutableDictionary<string, KeyCensus> Recorded { get; init; } = ImmutableDictionary<string, KeyCensus>.Empty;
+
+    /// <summary>Returns the deployment with this request's settings for the drills.</summary>
+    public RunningDeployment ApplyTo(RunningDeployment deployment)
+    {
+        if (IsProduction)
+            deployment = deployment with { IsProduction = true };
+        return Settings is null ? deployment : deployment with { Budgets = Settings.Budgets, DrillHold = Settings.Hold, Probe = Settings.Probe };
+    }
 
     /// <summary>Returns the workloads that apply to one deployment.</summary>
     public ImmutableSortedDictionary<WorkloadKind, WorkloadSettings> WorkloadsOf(string deployment)

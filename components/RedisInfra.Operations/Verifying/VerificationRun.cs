@@ -61,7 +61,7 @@ internal sealed class VerificationRun(
             if (kind == DrillKind.Restore)
                 return await DrillRestoreAsync(request, deployment, time, stop);
             var signedIn = await entra.ApplyAsync(deployment, stop);
-            return await new Verifier(time, request.Budgets, request.Journal).DrillAsync(signedIn, kind, stop);
+            return await new Verifier(time, journal: request.Journal).DrillAsync(request.ApplyTo(signedIn), kind, stop);
         }
 
         async Task<ImmutableArray<WorkloadResult>> RunWorkloadsSignedInAsync(
@@ -114,8 +114,9 @@ internal sealed class VerificationRun(
         IEnumerable<(RunningDeployment Deployment, VerificationRequest Request)> requests, VerificationReporter reporter, CancellationToken stop)
     {
         var began = time.GetUtcNow();
+        using var turn = new SemaphoreSlim(1);
         var reports = await Task.WhenAll(requests.Select(
-            async each => (each.Deployment, Report: await VerifyAsync(each.Deployment, each.Request, drills(each.Request), reporter, stop))));
+            async each => (each.Deployment, Report: await VerifyAsync(each.Deployment, each.Request, DrillsOf(each.Request, turn), reporter, stop))));
         return new()
         {
             Stack = reports.Select(r => r.Deployment.Stack).FirstOrDefault(stack => stack is not null),
@@ -123,6 +124,26 @@ internal sealed class VerificationRun(
             Version = Version,
             Deployments = reports.ToImmutableSortedDictionary(r => r.Deployment.Name, r => r.Report, StringComparer.Ordinal),
         };
+    }
+
+    /// <summary>With a probe, the deployments take turns, because the probe cannot tell which fault made it fail.</summary>
+    private Func<RunningDeployment, DrillKind, CancellationToken, Task<DrillResult>> DrillsOf(VerificationRequest request, SemaphoreSlim turn)
+    {
+        var drill = drills(request);
+        return request.Settings?.Probe is null ? drill : DrillInTurnAsync;
+
+        async Task<DrillResult> DrillInTurnAsync(RunningDeployment deployment, DrillKind kind, CancellationToken stop)
+        {
+            await turn.WaitAsync(stop);
+            try
+            {
+                return await drill(deployment, kind, stop);
+            }
+            finally
+            {
+                turn.Release();
+            }
+        }
     }
 
     private static async Task<DrillResult> DrillRestoreAsync(VerificationRequest request, RunningDeployment deployment, TimeProvider time, CancellationToken stop)
@@ -164,7 +185,7 @@ internal sealed class VerificationRun(
                 var result = await DrillAsync(() => drill(deployment, kind, stop), kind, stop);
                 var loss = ResultText.LossOf(result) is { } lost ? $", {lost}" : "";
                 var stack = deployment.Stack is null ? "" : $", in stack {deployment.Stack}";
-                var outcome = $"{ResultText.Of(result)}{loss}{ResultText.FiguresOf(result)}{stack}";
+                var outcome = $"{ResultText.Of(result)}{loss}{ResultText.FiguresOf(result, DrillNumber.ProbeGap)}{stack}";
                 reporter.ReportResult($"drilled {deployment.Name}: {result.Name}: {outcome}");
                 drilled.Add(result);
             }

@@ -95,6 +95,13 @@ public sealed record RunningDeployment
     /// <summary>The drill budgets at the time of deployment.</summary>
     public DrillBudgets Budgets { get; init; } = new();
 
+    /// <summary>The setting <c>verification.hold</c> at the time of deployment. Null for the default.</summary>
+    public TimeSpan? DrillHold { get; init; }
+
+    /// <summary>The URL that drills poll. It may hold a secret, so it is never stored with the deployment.</summary>
+    [JsonIgnore]
+    public string? Probe { get; init; }
+
     /// <summary>Whether the fast failover is off, so that a dead primary is replaced only after the detection time.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsFastFailoverOff { get; init; }

@@ -30,6 +30,7 @@ public static class SettingsRules
         var otherErrors = Limits.Validate("", settings)
             .Concat(ValidateFailover(settings.Failover))
             .Concat(BudgetRules.Validate(settings.Verification.Budgets))
+            .Concat(VerificationRules.Validate(settings.Verification).Select(error => error.Under("verification")))
             .Concat(UserRules.Validate(settings.Auth))
             .Concat(ModuleAclRules.Validate(settings))
             .Concat(TlsRules.Validate(settings.Tls))

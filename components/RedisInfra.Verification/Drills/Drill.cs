@@ -69,18 +69,21 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         foreach (var shard in target.Shards)
             await pause.WaitAsync(context.Shape, shard.Primary, cancellation);
         var before = await CountAsync(cancellation);
+        await using var teamProbe = await ProbeWatch.StartAsync(context, cancellation);
         await using var note = await LogNote.BeginAsync(context.Nodes, context.Deployment.DataNodes, $"the {WireName.Of(kind)} drill");
         await using var application = await DrillApplication.StartAsync(context, shards, target.Shards, time);
         var disturbed = _script.DisturbedNodes(context.Deployment, target).ToList();
         await using var path = new PathWatch(context, HasRealClock ? context.Deployment.Nodes.Except(disturbed) : []);
         await using var restarts = new RestartWatch(context, HasRealClock && _script.Faults.HasFlag(Fault.Kill) ? disturbed : []);
-        await using var probe = new ShardProbe(context, targetShard, application, time);
-        await using var run = new DrillRun(context, _checks, target, application, probe, time, cancellation);
+        await using var probe = new ShardProbe(context, targetShard, application, _script.Faults.HasFlag(Fault.Freeze), time);
+        await using var connected = new ApplicationWatch(context, shards, disturbed);
+        var witnesses = new Witnesses(context, _script, budget, connected, teamProbe, cancellation);
+        await using var run = new DrillRun(context, _checks, target, application, probe, witnesses, time, cancellation);
         using var held = new HeldConnection(context, targetShard.Primary, $"{probe.KeyPrefix}:held", time);
 
         await run.StepAsync(run.WaitForWritesOnAllShardsAsync);
         await run.StepAsync(held.OpenAsync);
-        await Task.Delay(s_baseline, time, cancellation);
+        await run.StepAsync(() => witnesses.TakeBaselineAsync(s_baseline));
         await _script.RunAsync(run);
         await run.StepAsync(() => held.RequireNotStrandedAsync(cancellation));
         await run.ReturnRoleAsync();
@@ -94,9 +97,10 @@ internal sealed class Drill(VerificationContext context, DrillKind kind, DrillBu
         await probe.StopAsync();
 
         var measurements = new DrillMeasurements(run, targetShard, application, probe, time);
-        var measured = measurements.Measure(Result(VerificationStatus.Failed, ""), path.FindStalls(), restart);
+        var witnessed = await witnesses.FinishAsync(run, probe.ResumedAfter(run.FaultAt));
+        var measured = measurements.Measure(witnessed.AddTo(Result(VerificationStatus.Failed, "")), path.FindStalls(), restart);
         var count = await CountLossesAsync(measurements, measured, before, cancellation);
-        return new DrillVerdict(_script, run, measurements, path.FindStalls(), restart).Judge(count, budget);
+        return new DrillVerdict(_script, run, measurements, witnessed, path.FindStalls(), restart).Judge(count, budget);
     }
 
     private Task<KeyCensus> CountAsync(CancellationToken cancellation) =>

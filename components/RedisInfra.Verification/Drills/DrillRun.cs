@@ -13,6 +13,7 @@ internal sealed class DrillRun(
     DrillTarget target,
     DrillApplication application,
     ShardProbe probe,
+    Witnesses witnesses,
     TimeProvider time,
     CancellationToken cancellation)
     : IAsyncDisposable
@@ -70,6 +71,11 @@ internal sealed class DrillRun(
     /// <summary>When the drill stopped waiting for the subscribers of the recovered deployment.</summary>
     public long? ListenedUntil { get; private set; }
 
+    /// <inheritdoc cref="Witnesses.HeldFor"/>
+    public TimeSpan? HeldFor => witnesses.HeldFor;
+
+    public bool RestartsAutomatically => TargetNode.Control?.Return is not null;
+
     public long? DetectedAt => _watch?.Detected;
 
     public long? PromotedAt => _watch?.Promoted?.At;
@@ -101,11 +107,15 @@ internal sealed class DrillRun(
     {
         var requested = time.GetTimestamp();
         (RequestedAt, FaultAt) = (requested, requested);
+        witnesses.BeginFault();
         await inject();
         // A command can also outlast its fault, if it starts the node again.
         var inPlaceBy = DetectedAt ?? PromotedAt ?? time.GetTimestamp();
         FaultAt = probe.LastWriteToPrimary(requested, inPlaceBy) ?? requested;
     });
+
+    /// <summary>Keeps the fault while an application or the probe is not back. Ending it would hide that they wait for the old primary.</summary>
+    public Task HoldFaultAsync() => witnesses.HoldAsync();
 
     public void EndFault() => EndedAt = time.GetTimestamp();
 
@@ -282,8 +292,6 @@ internal sealed class DrillRun(
 
     /// <summary>Returns whether the write is in the snapshots. It must be old enough to have reached the replicas before they saved.</summary>
     private bool IsSaved(Write write) => _savedAt is { } saved && time.GetElapsedTime(write.Ended, saved) > s_replicationDelay;
-
-    private bool RestartsAutomatically => TargetNode.Control?.Return is not null;
 
     private async Task WaitUntilHealthyAsync()
     {

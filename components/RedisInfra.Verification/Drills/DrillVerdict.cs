@@ -6,7 +6,7 @@ namespace RedisInfra.Verification;
 
 /// <summary>Decides whether one run of a drill passed, failed, or measured only a stall of its own connection.</summary>
 internal sealed class DrillVerdict(
-    DrillScript script, DrillRun run, DrillMeasurements measurements, PathStalls stalls, RestartTimes? restart)
+    DrillScript script, DrillRun run, DrillMeasurements measurements, WitnessReport witnessed, PathStalls stalls, RestartTimes? restart)
 {
     private RestartTimes? AwaitedRestart => run.PromotedAt is null ? restart : null;
 
@@ -24,9 +24,10 @@ internal sealed class DrillVerdict(
             (budget, durableLost) = (budget with { StaleReads = null }, null);
         result = result with { Limits = budget.LimitsOf(result, durableLost) };
 
-        List<string> problems = [.. Problems(count), .. budget.ExceededBy(result, durableLost)];
+        List<string> problems = [.. Problems(count), .. budget.ExceededBy(result, durableLost), .. witnessed.Problems(budget)];
         var failsWithoutStalls = (run.HasFailed && !stalls.Covers(run.FailedAt))
             || (count.Problem is not null && !stalls.Covers(count.FailedAt))
+            || witnessed.Problems(budget).Any()
             || budget.ExceededBy(measurements.MeasureOutage(result, except: stalls), durableLost).Any();
         if (problems.Count > 0 && !failsWithoutStalls)
         {
@@ -35,7 +36,7 @@ internal sealed class DrillVerdict(
             return result with { Inconclusive = true, Detail = string.Join("; ", [detail, .. Problems(count)]) };
         }
 
-        ImmutableArray<string> warnings = [.. Warnings(result)];
+        ImmutableArray<string> warnings = [.. Warnings(result), .. witnessed.Warnings(budget)];
         return result with
         {
             Status = problems.Count == 0 ? VerificationStatus.Passed : VerificationStatus.Failed,
@@ -67,6 +68,8 @@ internal sealed class DrillVerdict(
     {
         if (result.StalledMs is not null)
             yield return $"{Stalled}, so the measured times may be too long [measurement-stalled]";
+        if (measurements.PipelineFailure is { } failure)
+            yield return $"the writes that the resuming primary loses were not counted: {failure}";
         if (script.FailsOver && restart?.AdviseOn(run.Deployment) is { } advice)
             yield return advice;
     }

@@ -30,6 +30,10 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
         {
             return await MeasureAsync(command, cancellation);
         }
+        catch (DrillStepException e)
+        {
+            return Result(VerificationStatus.Failed, e.Message);
+        }
         catch (Exception e) when (RedisFailure.Is(e, cancellation))
         {
             return Result(VerificationStatus.Failed, RedisFailure.ReasonOf(e));
@@ -39,10 +43,12 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
     private async Task<DrillResult> MeasureAsync(string command, CancellationToken cancellation)
     {
         var shards = await Shard.FindAsync(context.Deployment, context.Nodes);
+        await using var probe = await ProbeWatch.StartAsync(context, cancellation);
         await using var application = await DrillApplication.StartAsync(context, shards, targets: shards, time);
         if (!await WaitForWritesAsync(application, time.GetTimestamp(), cancellation))
             return Result(VerificationStatus.Failed, "not started: the application can't write");
 
+        probe?.RequireNoFailure();
         var fault = time.GetTimestamp();
         if (await context.Commands.RunAsync(command, s_requestTimeout, cancellation) is { } failed)
             return Result(VerificationStatus.Failed, $"the request to fail a primary was not accepted: {failed} [fault-command-failed]");
@@ -55,7 +61,15 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
         await application.StopAsync();
         var tally = recovered ? await application.TallyAsync(_ => false) : null;
         var failures = string.Join("; ", shards.SelectMany(shard => DescribeFailedWrites(application, shard, fault)));
-        return Evaluate(recovered, Gap(ended), tally, failures);
+        return Evaluate(recovered, Gap(ended), tally, failures, await WaitForProbeAsync(probe, fault, ended, cancellation));
+    }
+
+    private async Task<WitnessReport> WaitForProbeAsync(ProbeWatch? probe, long fault, long recovered, CancellationToken cancellation)
+    {
+        if (probe is null)
+            return new();
+        var problem = await probe.WaitForRecoveryAsync(recovered, FaultHold.PatienceOf(budget), cancellation);
+        return new() { ProbeGap = probe.Gap(fault, time.GetTimestamp()), ProbeProblem = problem };
     }
 
     private static IEnumerable<string> DescribeFailedWrites(DrillApplication application, Shard shard, long since)
@@ -65,14 +79,14 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
             yield return shard.Slots.IsEmpty ? failures : $"{failures} (slots {string.Join(", ", shard.Slots)})";
     }
 
-    private DrillResult Evaluate(bool recovered, TimeSpan gap, WriteTally? tally, string failures)
+    private DrillResult Evaluate(bool recovered, TimeSpan gap, WriteTally? tally, string failures, WitnessReport witnessed)
     {
         var problems = new List<string>();
         if (!recovered)
             problems.Add("the application can't write any more");
         else if (failures.Length == 0 && gap <= MinFaultGap)
             problems.Add($"the service accepted the request, but no fault was observed within {ObservationTimeout.TotalSeconds:0} s: no write failed, and none took a second [fault-not-observed]");
-        var seen = Result(VerificationStatus.Failed, "") with
+        var seen = witnessed.AddTo(Result(VerificationStatus.Failed, "")) with
         {
             WriteGapMs = Math.Round(gap.TotalMilliseconds, 1),
             TotalAcknowledged = tally?.Acknowledged,
@@ -82,6 +96,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
             UnacknowledgedFound = tally?.UnacknowledgedFound,
         };
         problems.AddRange(budget.ExceededBy(seen, tally?.DurableLost));
+        problems.AddRange(witnessed.Problems(budget));
         var effect = failures.Length > 0 ? $"failed writes: {failures}" : "no write failed, but some had to wait";
         var summary = $"the service took a primary down, {effect}";
         var unmeasured = UnmeasurableBudgets();
@@ -90,6 +105,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
         return seen with
         {
             Status = problems.Count == 0 ? VerificationStatus.Passed : VerificationStatus.Failed,
+            Warnings = witnessed.Warnings(budget).ToList() is [_, ..] warnings ? [.. warnings] : null,
             Limits = budget.LimitsOf(seen, tally?.DurableLost),
             Detail = problems.Count == 0 ? summary : string.Join("; ", problems),
         };
@@ -100,6 +116,7 @@ internal sealed class ServiceDrill(VerificationContext context, DrillKind kind, 
     [
         .. from bound in typeof(DrillBudget).GetProperties()
            where bound.Name is not (nameof(DrillBudget.WriteGap) or nameof(DrillBudget.AcknowledgedLost) or nameof(DrillBudget.TotalLost))
+           where bound.Name is not nameof(DrillBudget.ProbeGap)
            where bound.GetValue(budget) is not null
            select WireName.OfKey(bound),
     ];

@@ -25,6 +25,7 @@ internal sealed class ApplicationClient : IApplicationClient
     {
         var options = ConfigurationOptions.Parse(deployment.ConnectionString).WithTlsAndGatewayOf(deployment);
         options.CommandMap = CommandMap.Create([.. ClientOptions.DeniedProbes(deployment)], available: false);
+        options.ClientName = ConnectedClient.OwnName;
         var connection = await DeploymentConnection.OpenAsync(options).WaitAsync(s_connectTimeout);
         await RedisConnector.RequireConnectedAsync(connection.Multiplexer, options, owner: connection);
         return connection;

@@ -21,6 +21,9 @@ internal interface IRedisNodes
     /// <summary>Returns the expiry time of the certificate that the node presents.</summary>
     Task<DateTimeOffset> ReadCertificateExpiryAsync(RunningNode node);
 
+    /// <summary>Opens a connection that is not yet authenticated, for a caller that speaks the protocol itself.</summary>
+    Task<Stream> OpenStreamAsync(RunningNode node);
+
     /// <summary>Opens a raw connection that is authenticated as the default user.</summary>
     Task<IRawConnection> DialAsync(RunningNode node, TimeSpan timeout);
 

@@ -18,13 +18,13 @@ public sealed record DrillNumber(string Name, string Title, string Meaning, bool
         new("promoteMs", "Promoted", "Time from the fault until another node is the primary", IsTime: true, d => d.PromoteMs);
 
     public static DrillNumber WriteGap { get; } =
-        new("writeGapMs", "Write gap", "Longest time without an acknowledged write, as the application sees it", IsTime: true, d => d.WriteGapMs);
+        new("writeGapMs", "Write gap", "Longest time without an acknowledged write, as the drill's own client sees it", IsTime: true, d => d.WriteGapMs);
 
     public static DrillNumber ServerGap { get; } =
         new("serverGapMs", "Server gap", "Longest time in which no server acknowledged a write", IsTime: true, d => d.ServerGapMs);
 
     public static DrillNumber ReadGap { get; } =
-        new("readGapMs", "Read gap", "Longest time without a successful read, as the application sees it", IsTime: true, d => d.ReadGapMs);
+        new("readGapMs", "Read gap", "Longest time without a successful read, as the drill's own client sees it", IsTime: true, d => d.ReadGapMs);
 
     public static DrillNumber MessageGap { get; } =
         new("messageGapMs", "Message gap", "Longest time in which a subscriber received no message", IsTime: true, d => d.MessageGapMs);
@@ -71,11 +71,20 @@ public sealed record DrillNumber(string Name, string Title, string Meaning, bool
     internal static DrillNumber Stalled { get; } =
         new("stalledMs", "Stalled", "How long the drill's own connection stalled", IsTime: true, d => d.StalledMs);
 
+    internal static DrillNumber ApplicationGap { get; } =
+        new("applicationGapMs", "Applications back", "Time from the fault until the slowest connected application worked again", IsTime: true, d => d.ApplicationGapMs);
+
+    internal static DrillNumber ProbeGap { get; } =
+        new("probeGapMs", "Probe gap", "Longest time without a successful request to your probe", IsTime: true, d => d.ProbeGapMs);
+
+    internal static DrillNumber Held { get; } =
+        new("heldMs", "Held", "How much longer the fault stayed, for the applications and the probe", IsTime: true, d => d.HeldMs);
+
     public static ImmutableArray<DrillNumber> All { get; } =
     [
         Detect, Promote, WriteGap, ServerGap, ReadGap, MessageGap, Redundancy, TwoPrimaries,
         TotalAcknowledged, TotalLost, Acknowledged, Lost, DirectLost, Confirmed, ConfirmedLost, Found, Reads, StaleReads,
-        Load, Stalled,
+        Load, Stalled, ApplicationGap, ProbeGap, Held,
     ];
 
     internal double? LimitIn(DrillResult run) => run.Limits is { } limits && limits.TryGetValue(Name, out var limit) ? limit : null;

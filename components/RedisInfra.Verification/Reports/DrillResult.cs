@@ -17,19 +17,19 @@ public sealed record DrillResult
     /// <summary>The time from the fault until another node is the primary.</summary>
     public double? PromoteMs { get; init; }
 
-    /// <summary>The longest time without an acknowledged write, as the application's client sees it.</summary>
+    /// <summary>The longest time without an acknowledged write, as the drill's own client sees it.</summary>
     public double? WriteGapMs { get; init; }
 
     /// <summary>The longest time in which no node acknowledged a write on a raw connection: the servers' part of the write gap.</summary>
     public double? ServerGapMs { get; init; }
 
-    /// <summary>The longest time without a successful read, as the application's client sees it.</summary>
+    /// <summary>The longest time without a successful read, as the drill's own client sees it.</summary>
     public double? ReadGapMs { get; init; }
 
     /// <summary>The longest time in which a subscriber received no message from another client; null if the server refuses Pub/Sub.</summary>
     public double? MessageGapMs { get; init; }
 
-    /// <summary>The time from the fault until the deployment is healthy and every replica is connected.</summary>
+    /// <summary>The time from the fault until the deployment is healthy and every replica is connected, without <see cref="HeldMs"/>.</summary>
     public double? RedundancyMs { get; init; }
 
     /// <summary>How long two nodes accepted writes for the same keys; 0 if that never happened.</summary>
@@ -72,6 +72,18 @@ public sealed record DrillResult
 
     /// <summary>How long the drill's own connection to the deployment stalled; null if no stall was seen.</summary>
     public double? StalledMs { get; init; }
+
+    /// <summary>The applications that were connected before the fault; null if the drill saw none.</summary>
+    public ImmutableArray<ApplicationResult>? Applications { get; init; }
+
+    /// <summary>The time from the fault until the slowest application was back; null if none came back, or one is stuck.</summary>
+    public double? ApplicationGapMs { get; init; }
+
+    /// <summary>The longest time without a successful request to the probe; null without a probe.</summary>
+    public double? ProbeGapMs { get; init; }
+
+    /// <summary>How much longer the drill kept its fault, because an application or the probe was not back.</summary>
+    public double? HeldMs { get; init; }
 
     /// <summary>True if the drill failed only because its own connection stalled, and otherwise null.</summary>
     public bool? Inconclusive { get; init; }

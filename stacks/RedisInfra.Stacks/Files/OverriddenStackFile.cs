@@ -10,7 +10,9 @@ internal static class OverriddenStackFile
     /// <exception cref="CommandException">An override holds a secret, which Pulumi would keep unencrypted in the stack's history.</exception>
     public static string Text(ProjectFile project, string stack, IReadOnlyList<ConfigOverride> overrides, StackConfig config)
     {
-        var secrets = config.Deployments.SelectMany(d => d.Written.Values).Where(setting => setting.IsSecret && setting.Value.Length > 0);
+        var secrets = config.Deployments.SelectMany(d => d.Written.Values)
+            .Append(new(config.Verification.Probe ?? "", "redisinfra:verification.probe", IsSecret: true, IsText: true))
+            .Where(setting => setting.IsSecret && setting.Value.Length > 0);
         bool IsInOverride(WrittenSetting secret) => overrides.Any(each => each.Value.Contains(secret.Value, StringComparison.Ordinal));
 
         if (secrets.FirstOrDefault(IsInOverride) is { } exposed)

@@ -41,7 +41,7 @@ internal static class ContractStacks
             "platform": { "kind": "docker", "host": "ssh://redis.example.com" }, "monitoring": { "ui": { "enabled": true } }
             """),
         ["kubernetes"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" } """, """ "platform": { "kind": "kubernetes" } """),
-        ["kubernetes-features"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" } """, $$"""
+        ["kubernetes-features"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" }, "verification": { "probe": "http://shop.example.com" } """, $$"""
             "platform": { "kind": "kubernetes", "scrape": "podMonitor", "verificationImage": "registry.example.com/verifier:1.0.0", "drillHandover": true, "drillPods": true },
             {{NodeFeatures}}, "monitoring": { "enabled": true }, "backup": { "schedule": "0 3 * * *", "continuous": true, "to": { "pvc": "backups" } }
             """),

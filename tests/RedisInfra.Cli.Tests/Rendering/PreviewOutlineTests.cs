@@ -30,8 +30,22 @@ public sealed class PreviewOutlineTests
     [InlineData("sentinel", WithJob, "graceful restore")]
     public void Only_drills_that_can_run_are_announced(string topology, string settings, string expected)
     {
-        var forecast = DrillForecast.Of(Planned(topology, settings), Enum.GetValues<DrillKind>(), isOwed: false);
+        var forecast = DrillForecast.Of(Planned(topology, settings), new(), Enum.GetValues<DrillKind>(), isOwed: false);
         Assert.Equal(expected, string.Join(' ', forecast.Kinds.Select(WireName.Of).Order(StringComparer.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData(DrillKind.Freeze, null, "15s")]
+    [InlineData(DrillKind.Crash, 40, "40s")]
+    [InlineData(DrillKind.Freeze, 0, null)]
+    [InlineData(DrillKind.Graceful, 40, null)]
+    public void A_drill_that_may_hold_its_fault_says_for_how_long(DrillKind drill, int? hold, string? limit)
+    {
+        var settings = new VerificationSettings { Hold = hold is null ? null : TimeSpan.FromSeconds(hold.Value) };
+
+        var fact = DrillForecast.Of(Planned("sentinel", Local), settings, [drill], isOwed: false).Facts().Last().Fact;
+
+        Assert.Equal(limit is not null, fact.Contains($"hold the fault up to {limit}", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -136,6 +136,23 @@ public sealed class KubernetesDrillTests
             MessageAssert.Verify(expectedAdvice, Assert.Single(advice));
     }
 
+    [Fact]
+    public async Task The_hold_and_the_probe_reach_the_Job_and_only_one_Secret_has_the_URL()
+    {
+        const string Url = "http://shop.example.com/health?token=s3cret";
+        var settings = new RedisSettings { Verification = new() { Drills = [DrillKind.Freeze], Hold = TimeSpan.FromSeconds(30), Probe = Url } };
+
+        var deployed = await Of("sentinel 2 3", settings, s_granted);
+
+        Assert.Equal(TimeSpan.FromSeconds(30), Targets(deployed).DrillHold);
+        var secret = Assert.Single(Manifests(deployed, "Secret"), each => each.ToJsonString().Contains("s3cret", StringComparison.Ordinal));
+        Assert.Equal(("orders-probe", Url), (NameOf(secret), (string)secret["stringData"]!["url"]!));
+        var job = Verification(deployed).ToJsonString();
+        Assert.DoesNotContain("s3cret", job, StringComparison.Ordinal);
+        Assert.All(["\"--probe\",\"/etc/redis-probe/url\"", "\"/etc/redis-probe\"", "\"orders-probe\""], text => Assert.Contains(text, job, StringComparison.Ordinal));
+        Assert.Contains(Manifests(deployed, "NetworkPolicy"), policy => NameOf(policy) == "orders-probe");
+    }
+
     private static RedisSettings WithDrills(params DrillKind[] drills) => new() { Verification = new() { Drills = [.. drills] } };
 
     private static JsonNode Verification(Deployed deployed) =>

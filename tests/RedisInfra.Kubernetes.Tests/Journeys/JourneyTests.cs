@@ -120,6 +120,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
             var drill = JsonNode.Parse(report)!["deployments"]!["sessions"]!["drills"]![0]!;
             var limit = (double)drill["limits"]!["writeGapMs"]!;
             output.WriteLine($"      {name}: {writes}; the drill measured {drill["writeGapMs"]} of {limit} ms");
+            output.WriteLine($"      {name}: applications: {drill["applications"]?.ToJsonString()}");
             Assert.Equal("passed", (string?)drill["status"]);
             Assert.InRange(writes.LongestGap.TotalMilliseconds, 0, limit);
             Assert.InRange(writes.Lost, 0, name == "graceful" ? 0 : RecentWrites);

@@ -46,6 +46,9 @@ internal sealed class FakeNodes : IRedisNodes
     /// <summary>The reply on a raw connection, except for the key of a check. Default: an error that takes no effect.</summary>
     public string RawReply { get; set; } = "-ERR fake nodes store nothing";
 
+    public Task<Stream> OpenStreamAsync(RunningNode node) =>
+        Task.FromException<Stream>(new RedisNodeException(node.Name, "can't be reached", refused: false));
+
     public Task<IRawConnection> DialAsync(RunningNode node, TimeSpan timeout) => Task.FromResult<IRawConnection>(new FixedReply(RawReply));
 
     public Task<IRawConnection> LogInAsync(RunningNode node, string user, string password) =>

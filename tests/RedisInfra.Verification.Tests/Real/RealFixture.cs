@@ -20,8 +20,9 @@ public abstract class RealFixture(RedisTopology topology, RedisSettings settings
     public async Task<IReadOnlyCollection<CheckResult>> CheckAsync() =>
         await Verifier.CheckAsync(await RunningAsync(), CancellationToken.None);
 
+    /// <summary>Runs a drill that does not hold its fault, which would only make a test wait for its slowest client.</summary>
     public async Task<DrillResult> DrillAsync(DrillKind kind) =>
-        await Verifier.DrillAsync(await RunningAsync(), kind, CancellationToken.None);
+        await Verifier.DrillAsync(await RunningAsync() with { DrillHold = TimeSpan.Zero }, kind, CancellationToken.None);
 
     /// <summary>Runs an action while a node hangs, and then waits until the deployment is healthy again.</summary>
     public async Task WhileFrozenAsync(RunningNode node, Func<Task> action)

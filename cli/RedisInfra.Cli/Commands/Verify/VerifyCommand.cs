@@ -97,13 +97,14 @@ internal static class VerifyCommand
     {
         var runsOnlyChecks = request.Drills.IsEmpty && request.Workloads.IsEmpty;
         var config = runsOnlyChecks || stack.Source == StackSource.TargetsFile ? null : session.ReadSettingsOf(stack);
-        if (!allowsProductionDrills && IsProduction(stack, config))
+        request = request with { IsProduction = IsProduction(stack, config) };
+        if (!allowsProductionDrills && request.IsProduction)
             DrillRules.RefuseWithoutConsent(session.Stack, request.Drills);
         if (config?.Verification is not { } configured)
             return request;
 
         var workloadSettings = configured.Workloads.Where(workload => request.Workloads.ContainsKey(workload.Key));
-        return request with { Budgets = configured.Budgets, Workloads = request.Workloads.SetItems(workloadSettings) };
+        return request with { Settings = configured.ToSettings(), Workloads = request.Workloads.SetItems(workloadSettings) };
     }
 
     /// <param name="print">Formats the report for standard output. Null prints the table.</param>

@@ -19,7 +19,8 @@ internal static class DrillSection
         var warnings = from run in drills.SelectMany(drill => drill.Runs)
                        from warning in run.Warnings ?? []
                        select Element.Of("p", "warning", $"Warning: {run.Name}: {warning}");
-        return Element.Section("Drills", table, notes, warnings, Figures(applicable, id));
+        var applications = drills.SelectMany(drill => drill.Runs).Select(ApplicationTable.Of);
+        return Element.Section("Drills", table, applications, notes, warnings, Figures(applicable, id));
     }
 
     /// <summary>Renders a row per measurement and a column per drill. A repeated drill has two columns: the median and the maximum.</summary>

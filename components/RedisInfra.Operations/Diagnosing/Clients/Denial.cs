@@ -21,7 +21,7 @@ internal sealed record Denial(string Node, bool IsLogin, string User, string Add
                 node,
                 IsLogin: fields["reason"] is "auth",
                 KnownUser(deployment, fields["username"]),
-                PrintableText.Of(ClientList.HostOf(InfoReply.ParseClient(fields["client-info"])["addr"])),
+                PrintableText.Of(ConnectedClient.HostOf(InfoReply.ParseClient(fields["client-info"])["addr"])),
                 fields["reason"] is "command" ? PrintableText.Of(fields["object"]) : null,
                 fields.Number("count") ?? 1);
         return [.. denials.OrderByDescending(denial => denial.Count)];

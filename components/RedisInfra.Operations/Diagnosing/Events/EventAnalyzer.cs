@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using RedisInfra.Verification;
 using StackExchange.Redis;
 
 namespace RedisInfra.Operations;

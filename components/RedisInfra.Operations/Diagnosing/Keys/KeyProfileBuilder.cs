@@ -1,3 +1,5 @@
+using RedisInfra.Verification;
+
 namespace RedisInfra.Operations;
 
 /// <summary>Sums measured keys into a <see cref="KeyProfile"/>, in bounded memory.</summary>

@@ -1,3 +1,5 @@
+using RedisInfra.Verification;
+
 namespace RedisInfra.Operations;
 
 /// <param name="Key">The name as <see cref="PrintableText"/> shows it.</param>

@@ -1,3 +1,5 @@
+using RedisInfra.Verification;
+
 namespace RedisInfra.Operations;
 
 /// <param name="Prefix">A pattern such as <c>session:*</c>, as <see cref="PrintableText"/> shows it.</param>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -33,7 +34,7 @@ internal sealed record SlowLogEntry(long Seconds, long Microseconds, byte[][] Ar
         var key = KeyOf(firstKey);
         if (IsOwn(key))
             return null;
-        var host = ClientList.HostOf(Address);
+        var host = ConnectedClient.HostOf(Address);
         var client = PrintableText.Of(ClientName.Length > 0 ? $"{ClientName} at {host}" : host);
         return new(DateTimeOffset.FromUnixTimeSeconds(Seconds), node, Microseconds / 1000.0, Title(), key, client)
         {
@@ -42,7 +43,7 @@ internal sealed record SlowLogEntry(long Seconds, long Microseconds, byte[][] Ar
     }
 
     private bool IsOwn(string? key) =>
-        ClientList.IsOwnName(ClientName)
+        ConnectedClient.IsOwnName(ClientName)
         || (ClientName.Length == 0 && s_maintenanceCommands.Contains(Name))
         || (IsScript && TextAt(1)?.StartsWith(OwnScriptMark, StringComparison.Ordinal) == true)
         || key?.StartsWith("redisinfra:", StringComparison.Ordinal) == true;

@@ -33,6 +33,15 @@ public sealed record DrillBudget
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] // the names of Kubernetes Jobs are a hash of the settings
     public long? TotalLost { get; init; }
 
+    /// <summary>The longest time from the fault until every connected application works again. Without it, a stuck application is only a warning.</summary>
+    /// <remarks><para>An application that is idle or has ended does not count.</para></remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TimeSpan? ApplicationGap { get; init; }
+
+    /// <summary>The longest time without a successful request to <c>verification.probe</c>. Without it, a probe that stays down is only a warning.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TimeSpan? ProbeGap { get; init; }
+
     /// <summary>Returns this budget, with each unset limit taken from the other budget.</summary>
     public DrillBudget OrElse(DrillBudget other) => new()
     {
@@ -44,5 +53,7 @@ public sealed record DrillBudget
         AcknowledgedLost = AcknowledgedLost ?? other.AcknowledgedLost,
         TotalLost = TotalLost ?? other.TotalLost,
         StaleReads = StaleReads ?? other.StaleReads,
+        ApplicationGap = ApplicationGap ?? other.ApplicationGap,
+        ProbeGap = ProbeGap ?? other.ProbeGap,
     };
 }

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
 /// <summary>The drills that run in addition to the checks, and their budgets.</summary>
 public sealed record VerificationSettings
 {
+    internal static readonly TimeSpan DefaultHold = TimeSpan.FromSeconds(15);
+
     /// <summary>
     /// Drills that a Kubernetes Job runs after a change, because the nodes are reachable only inside the cluster. On other platforms, the deploying
     /// process runs the drills. Default: none, because drills disturb clients.
@@ -13,4 +16,17 @@ public sealed record VerificationSettings
 
     /// <summary>Upper limits on what drills measure. A drill that exceeds its budget fails.</summary>
     public DrillBudgets Budgets { get; init; } = new();
+
+    /// <summary>
+    /// How long a drill may keep its fault after the failover, while a connected application or the probe is not back. That prolongs a stuck
+    /// application's outage. The maximum is 2m. Default: 15s, or a larger <c>applicationGap</c> or <c>probeGap</c>; in production, 0s.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TimeSpan? Hold { get; init; }
+
+    /// <summary>A URL of your application that each drill polls. A status from 200 to 299 is a success. If it fails before the fault, the drill does not start.</summary>
+    /// <remarks><para>A user and password in the URL are sent as basic authentication. No report or log shows any part of the URL.</para></remarks>
+    [Secret]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Probe { get; init; }
 }

@@ -32,6 +32,8 @@ internal static class DrillBudgetEvaluator
             (DrillNumber.ReadGap, budget.ReadGap?.TotalMilliseconds),
             (DrillNumber.Redundancy, budget.Redundancy?.TotalMilliseconds),
             (DrillNumber.TwoPrimaries, budget.TwoPrimaries?.TotalMilliseconds),
+            (DrillNumber.ApplicationGap, budget.ApplicationGap?.TotalMilliseconds),
+            (DrillNumber.ProbeGap, budget.ProbeGap?.TotalMilliseconds),
             (DrillNumber.Lost, budget.AcknowledgedLost + excusedByPersistence),
             (DrillNumber.TotalLost, durableLost is null ? null : budget.TotalLost),
             (DrillNumber.StaleReads, budget.StaleReads),
@@ -52,6 +54,8 @@ internal static class DrillBudgetEvaluator
             (result.ReadGapMs, budget.ReadGap, "no read succeeded for"),
             (result.RedundancyMs, budget.Redundancy, "redundancy was not restored for"),
             (result.TwoPrimariesMs, budget.TwoPrimaries, "two nodes accepted writes for"),
+            (result.ApplicationGapMs, budget.ApplicationGap, "an application was not back for"),
+            (result.ProbeGapMs, budget.ProbeGap, "the probe did not succeed for"),
         ];
         foreach (var (took, bound, what) in times.Where(t => t.Took > t.Bound?.TotalMilliseconds))
             yield return $"{what} {took:0} ms, the budget is {bound!.Value.TotalMilliseconds:0} ms";

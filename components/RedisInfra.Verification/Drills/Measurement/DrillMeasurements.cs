@@ -8,6 +8,9 @@ internal sealed class DrillMeasurements(DrillRun run, Shard targetShard, DrillAp
     public string Summary => $"healthy again after {Since(run.HealthyAt)?.TotalSeconds:0.0} s, "
         + (application.FailuresOf(targetShard) is { Length: > 0 } failures ? $"failed writes: {failures}" : "no write failed");
 
+    /// <inheritdoc cref="ShardProbe.PipelineFailure"/>
+    public string? PipelineFailure => probe.PipelineFailure;
+
     public DrillResult Measure(DrillResult result, PathStalls stalls, RestartTimes? restart)
     {
         if (run is not { FaultAt: { } fault, RequestedAt: { } requested })
@@ -19,6 +22,7 @@ internal sealed class DrillMeasurements(DrillRun run, Shard targetShard, DrillAp
             DetectMs = Milliseconds(Since(run.DetectedAt)),
             PromoteMs = Milliseconds(Since(run.PromotedAt)),
             StalledMs = stalled > TimeSpan.Zero ? Milliseconds(stalled) : null,
+            HeldMs = Milliseconds(run.HeldFor),
             LoadMs = Milliseconds(restart?.Load),
             MessageGapMs = Milliseconds(application.MessageGap(requested, run.ListenedUntil ?? _until)),
             TwoPrimariesMs = Milliseconds(PrimaryInterval.Overlap(intervals.Select(r => r.Interval), time)),
@@ -33,13 +37,17 @@ internal sealed class DrillMeasurements(DrillRun run, Shard targetShard, DrillAp
     {
         if (run is not { FaultAt: { } fault, RequestedAt: { } requested })
             return result;
+        var excused = (except?.Explain(fault, run.HealthyAt ?? _until) ?? TimeSpan.Zero) + (run.HeldFor ?? TimeSpan.Zero);
+        // The applications are listed over the same path as the drill's own clients use.
+        var stalled = except?.Explain(fault, _until).TotalMilliseconds ?? 0;
         // Gaps count from the request, so that they include a switchover's failed attempts. A late fault adds no gap.
         return result with
         {
             WriteGapMs = Milliseconds(run.Target.Shards.Max(shard => application.WriteGapOf(shard, requested, _until, except))),
             ServerGapMs = Milliseconds(probe.Gap(requested, _until, except)),
             ReadGapMs = Milliseconds(run.Target.Shards.Max(shard => application.ReadGapOf(shard, requested, _until, except))),
-            RedundancyMs = Milliseconds(Since(run.HealthyAt) - (except?.Explain(fault, run.HealthyAt ?? _until) ?? TimeSpan.Zero)),
+            RedundancyMs = Milliseconds(Since(run.HealthyAt) - excused),
+            ApplicationGapMs = result.ApplicationGapMs - stalled,
         };
     }
 

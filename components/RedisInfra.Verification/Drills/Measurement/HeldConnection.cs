@@ -13,7 +13,7 @@ internal sealed class HeldConnection(VerificationContext context, RunningNode pr
 
     private IRawConnection? _connection;
 
-    public async Task OpenAsync() => _connection = await context.Nodes.DialAsync(primary, s_timeout);
+    public async Task OpenAsync() => _connection = await context.DialNamedAsync(primary, s_timeout);
 
     /// <exception cref="DrillStepException">The connection is still open, and rejects writes as read-only.</exception>
     public async Task RequireNotStrandedAsync(CancellationToken cancellation)

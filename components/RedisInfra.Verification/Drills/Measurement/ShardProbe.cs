@@ -14,10 +14,12 @@ internal sealed class ShardProbe : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly ImmutableArray<NodeProbe> _plain;
     private readonly ImmutableArray<NodeProbe> _confirming;
+    private readonly ImmutableArray<PipelinedProbe> _pipelined;
     private readonly BackgroundTasks _running;
     private (NodeProbe Probe, BackgroundTasks Running)? _isolated;
 
-    public ShardProbe(VerificationContext context, Shard shard, DrillApplication application, TimeProvider time)
+    /// <param name="freezes">Whether the fault suspends the primary, which may acknowledge pending writes when it resumes.</param>
+    public ShardProbe(VerificationContext context, Shard shard, DrillApplication application, bool freezes, TimeProvider time)
     {
         (_context, _primary, _time) = (context, shard.Primary, time);
         KeyPrefix = $"redisinfra:drill:{{{application.TagOf(shard)}}}:{application.Run}";
@@ -26,7 +28,7 @@ internal sealed class ShardProbe : IAsyncDisposable
         ImmutableArray<NodeProbe> Probes(string kind, RunningDeployment? confirmedBy) =>
         [
             .. shard.Members.Select(node =>
-                new NodeProbe(node, () => context.Nodes.DialAsync(node, timeout), $"{KeyPrefix}:{kind}", confirmedBy, time)
+                new NodeProbe(node, () => context.DialNamedAsync(node, timeout), $"{KeyPrefix}:{kind}", confirmedBy, time)
                 {
                     Timeout = timeout,
                     RetryPause = Pace.ForObserving(context.Deployment, Pace.Pause),
@@ -36,14 +38,19 @@ internal sealed class ShardProbe : IAsyncDisposable
         // A lower count is not safe, because the replica that confirms may not be the one that is promoted. Nothing is confirmed while a node is down, so
         // the gaps come from the plain probes alone.
         _confirming = shard.Replicas.IsEmpty ? [] : Probes("confirmed", context.Deployment);
-        _running = new(_plain.Concat(_confirming).Select(p => (Func<CancellationToken, Task>)p.RunAsync));
+        _pipelined = freezes ? [new(context, _primary, $"{KeyPrefix}:pipelined")] : [];
+        var loops = _plain.Concat(_confirming).Select(p => (Func<CancellationToken, Task>)p.RunAsync);
+        _running = new(loops.Concat(_pipelined.Select(p => (Func<CancellationToken, Task>)p.RunAsync)));
     }
 
     /// <summary>The prefix of this drill's keys in the shard.</summary>
     public string KeyPrefix { get; }
 
     /// <summary>The writes of the probes that do not wait for a replica.</summary>
-    public IEnumerable<Write> Writes => All.SelectMany(p => p.Log.Snapshot());
+    public IEnumerable<Write> Writes => All.Select(p => p.Log).Concat(_pipelined.Select(p => p.Log)).SelectMany(log => log.Snapshot());
+
+    /// <summary>Why the writes that a resuming primary loses were not counted. Null if they were, or if no primary was frozen.</summary>
+    public string? PipelineFailure => _pipelined.FirstOrDefault()?.Failure;
 
     /// <summary>The writes of the client that is isolated with the primary; null until that client starts.</summary>
     public WriteLog? IsolatedWrites => _isolated?.Probe.Log;
@@ -72,13 +79,18 @@ internal sealed class ShardProbe : IAsyncDisposable
            select (probes.Key, interval),
     ];
 
+    /// <summary>Returns when a node first began to accept writes after the fault; null if none did.</summary>
+    public long? ResumedAfter(long? fault) =>
+        PrimaryIntervals.Where(each => each.Interval.From > fault).Min(each => (long?)each.Interval.From);
+
     private IEnumerable<NodeProbe> All => _isolated is { } isolated ? [.. _plain, isolated.Probe] : _plain;
 
     /// <summary>Starts a client that writes to the primary from its side of the partition, and so keeps reaching it while it is isolated.</summary>
     public void StartIsolatedClient()
     {
         var partition = _primary.Control!.Partition!;
-        Task<IRawConnection> ConnectAsync() => IsolatedNodeConnection.OpenAsync(partition.Aside, _context.Deployment.AuthArguments);
+        Task<IRawConnection> ConnectAsync() => _context.NameAsync(
+            IsolatedNodeConnection.OpenAsync(partition.Aside, _context.Deployment.AuthArguments), Timeout.InfiniteTimeSpan);
         var probe = new NodeProbe(_primary, ConnectAsync, $"{KeyPrefix}:aside", confirmedBy: null, _time);
         _isolated = (probe, new([probe.RunAsync]));
     }

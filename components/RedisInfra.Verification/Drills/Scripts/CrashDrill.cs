@@ -17,6 +17,8 @@ internal sealed class CrashDrill : DrillScript
 
     public override bool FailsOver => true;
 
+    public override bool HoldsFault => true;
+
     // Lost writes are reported but not limited, because replication is asynchronous.
     public override DrillBudget DefaultBudget(RunningDeployment deployment) => new() { WriteGap = WriteGapOf(deployment) };
 
@@ -29,6 +31,8 @@ internal sealed class CrashDrill : DrillScript
             await run.StepAsync(run.PromoteManuallyAsync);
             await run.StepAsync(run.WaitForPromotionOrRestartAsync);
             await run.StepAsync(run.WaitForWritesOnAllShardsAsync);
+            if (!run.RestartsAutomatically)
+                await run.StepAsync(run.HoldFaultAsync);
         }
 
         await run.StepAsync(() => run.Faults.ReviveAsync(run.TargetNode));

@@ -34,6 +34,9 @@ internal abstract class DrillDefinition
     /// <summary>Whether the drill cannot lose writes, so that production allows it.</summary>
     public virtual bool IsAllowedInProduction => false;
 
+    /// <summary>Whether the drill can keep its fault after the failover, while an application is not back.</summary>
+    public virtual bool HoldsFault => false;
+
     public static DrillDefinition Of(DrillKind kind) => All.Single(drill => drill.Kind == kind);
 
     /// <summary>Returns the limits that apply if the user sets none. By default, no durable write may be lost.</summary>

@@ -18,6 +18,8 @@ internal sealed class FreezeDrill : DrillScript
 
     public override bool FailsOver => true;
 
+    public override bool HoldsFault => true;
+
     public override DrillBudget DefaultBudget(RunningDeployment deployment) => new() { WriteGap = FailoverTimes.AfterSilentFailure(deployment.Shape) };
 
     public override async Task RunAsync(DrillRun run)
@@ -34,6 +36,7 @@ internal sealed class FreezeDrill : DrillScript
         await run.StepAsync(run.WaitForWritesOnAllShardsAsync);
         await run.StepAsync(run.WaitForSentinelsAsync);
         await run.StepAsync(run.WaitForMessagesAsync);
+        await run.StepAsync(run.HoldFaultAsync);
         await run.StepAsync(() => run.Faults.ThawAsync(nodes));
         run.EndFault();
         await run.WaitForRecoveryAsync();

@@ -20,6 +20,8 @@ internal sealed class PartitionDrill : DrillScript
 
     public override bool FailsOver => true;
 
+    public override bool HoldsFault => true;
+
     public override DrillBudget DefaultBudget(RunningDeployment deployment) => new()
     {
         WriteGap = FailoverTimes.AfterSilentFailure(deployment.Shape),
@@ -36,6 +38,7 @@ internal sealed class PartitionDrill : DrillScript
         await run.StepAsync(run.WaitForSentinelsAsync);
         await run.StepAsync(run.WaitForMessagesAsync);
         await run.StepAsync(run.WaitForRejectedWritesAsync);
+        await run.StepAsync(run.HoldFaultAsync);
         await run.StepAsync(() => run.Faults.ReconnectAsync(run.TargetNode));
         run.EndFault();
         await run.WaitForRecoveryAsync();

@@ -18,6 +18,8 @@ internal sealed class ZoneDrill : DrillScript
 
     public override bool FailsOver => true;
 
+    public override bool HoldsFault => true;
+
     public override DrillBudget DefaultBudget(RunningDeployment deployment) => Of(DrillKind.Freeze).DefaultBudget(deployment);
 
     public override async Task<Applicability> CheckApplicabilityAsync(VerificationContext context, CancellationToken cancellation)

@@ -18,7 +18,7 @@ internal static class ClientOptions
             AllowAdmin = true,
             AsyncTimeout = (int)connectTimeout.TotalMilliseconds,
             BacklogPolicy = BacklogPolicy.FailFast,
-            ClientName = "redisinfra",
+            ClientName = ConnectedClient.OwnName,
             CommandMap = CommandMap.Create(["SUBSCRIBE", "PSUBSCRIBE", "QUIT", .. RejectedCommands(node, login), .. denied], available: false),
             ConfigurationChannel = "",
             ConnectRetry = 1,

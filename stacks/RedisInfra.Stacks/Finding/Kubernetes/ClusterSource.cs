@@ -39,6 +39,7 @@ internal sealed class ClusterSource(StackSession session, ClusterSelector select
             {
                 IsProduction = known.IsProduction,
                 Budgets = known.Budgets,
+                DrillHold = known.DrillHold,
                 Waivers = known.Waivers,
                 DefaultMayFlush = known.DefaultMayFlush,
             };
@@ -63,6 +64,7 @@ internal sealed class ClusterSource(StackSession session, ClusterSelector select
             {
                 IsProduction = config.Environment == StackEnvironment.Production,
                 Budgets = planned.Verification.Budgets,
+                DrillHold = planned.Verification.Hold,
                 Waivers = ProductionRules.WaiversOf(planned.Topology, platform, settings),
                 DefaultMayFlush = settings.Auth.DefaultMayFlush,
             };

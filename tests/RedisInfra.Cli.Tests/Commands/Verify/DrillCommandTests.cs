@@ -20,15 +20,24 @@ public sealed class DrillCommandTests : IDisposable
     {
         WriteStack("redisinfra:verification: { budgets: { writeGap: 4s } }");
         Assert.Equal(0, await _rig.RunAsync("up"));
-        Assert.Equal(TimeSpan.FromSeconds(4), _rig.Request!.Budgets!.All.WriteGap);
+        Assert.Equal(TimeSpan.FromSeconds(4), _rig.Request!.Settings!.Budgets.All.WriteGap);
 
         WriteStack("redisinfra:verification: { budgets: { crash: { writeGap: 6s } } }");
         Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "crash"));
-        Assert.Null(_rig.Request.Budgets!.All.WriteGap);
-        Assert.Equal(TimeSpan.FromSeconds(6), _rig.Request.Budgets!.Own[DrillKind.Crash].WriteGap);
+        Assert.Null(_rig.Request.Settings!.Budgets.All.WriteGap);
+        Assert.Equal(TimeSpan.FromSeconds(6), _rig.Request.Settings!.Budgets.Own[DrillKind.Crash].WriteGap);
 
         Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "crash", "-c", "redisinfra:verification.budgets.writeGap=1s"));
-        Assert.Equal(TimeSpan.FromSeconds(1), _rig.Request.Budgets!.All.WriteGap);
+        Assert.Equal(TimeSpan.FromSeconds(1), _rig.Request.Settings!.Budgets.All.WriteGap);
+    }
+
+    [Fact]
+    public async Task A_drill_gets_the_probe_and_the_output_and_the_state_do_not()
+    {
+        WriteStack("redisinfra:verification: { probe: 'http://shop.example.com/?token=s3cret' }");
+        Assert.Equal(0, await _rig.RunAsync("up"));
+        Assert.EndsWith("s3cret", _rig.Request!.Settings!.Probe, StringComparison.Ordinal);
+        Assert.DoesNotContain("s3cret", _rig.Out + await File.ReadAllTextAsync(_rig[".redisinfra/local.json"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -62,7 +71,7 @@ public sealed class DrillCommandTests : IDisposable
         _rig.Write("targets.json", """{ "cache": "as the rig says" }""");
 
         Assert.Equal(0, await _rig.RunAsync("verify", "--targets", "targets.json", "--drill", "crash"));
-        Assert.Null(_rig.Request!.Budgets); // the budgets in the targets apply
+        Assert.Null(_rig.Request!.Settings); // the budgets in the targets apply
     }
 
     [Fact]
@@ -74,6 +83,7 @@ public sealed class DrillCommandTests : IDisposable
         MessageAssert.Contains("--disturb-production ... [production-rule]", _rig.Error);
         Assert.Empty(_rig.DrillsRun);
         Assert.Equal(0, await _rig.RunAsync("verify", "--targets", "targets.json", "--stack", "prod", "--drill", "crash", "--disturb-production"));
+        Assert.True(_rig.Request!.IsProduction); // so the drill holds no fault
     }
 
     [Fact]

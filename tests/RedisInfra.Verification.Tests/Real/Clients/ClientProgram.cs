@@ -25,6 +25,10 @@ internal sealed class ClientProgram : IDisposable
         _process.BeginErrorReadLine();
     }
 
+    public long HighestOf(string part) => _highest[part];
+
+    public Task WaitUntilWritingAsync() => Eventually.Equal(true, () => _highest["writes"] > 5, story: () => $"\n{string.Join('\n', _errors.TakeLast(30))}");
+
     /// <summary>Waits until every part has handled a higher number.</summary>
     public Task WaitUntilPastAsync(long number, string after) => Eventually.Equal(
         "",

@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Batch.V1;
 using Pulumi.Utilities;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Components.Kubernetes;
 
@@ -17,7 +18,12 @@ internal static class JobProgress
         var selector = new ClusterObjects(access).SelectorOf(purpose);
 
         // A message that names the Job as its resource would wait for the Job's URN, and so for its end.
-        void Show(string line) => Log.Info($"Job {job.GetResourceName()}: {line}", ephemeral: true);
+        var hasRun = false;
+        void Show(string line)
+        {
+            hasRun |= line.Length > 0;
+            Log.Info($"Job {job.GetResourceName()}: {line}", ephemeral: true);
+        }
 
         await using var progress = new ProgressWatch(stop => log.ReadProgressAsync(selector, stop), Show, TimeProvider.System);
 
@@ -30,6 +36,19 @@ internal static class JobProgress
         await finished.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await ended.CancelAsync();
         await pulls.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // The log of a Job that an earlier update ran is not news.
+        if (hasRun && purpose == "verification" && await log.ReadNewestResultAsync(selector, CancellationToken.None) is { } result)
+            ShowDrills(update.Name, result);
+    }
+
+    /// <summary>Prints the verifier's lines about drills. Those about a drill's applications are indented.</summary>
+    private static void ShowDrills(string deployment, string result)
+    {
+        string[] prefixes = [$"{deployment}:  ", .. DrillDefinition.All.Select(drill => $"{deployment}: {drill.Name}: ")];
+        var lines = result.Split('\n').Where(line => Array.Exists(prefixes, prefix => line.StartsWith(prefix, StringComparison.Ordinal)));
+        if (string.Join('\n', lines) is { Length: > 0 } drills)
+            Log.Info(drills);
     }
 
     // Until a stack on AKS has had a successful update, the preflight does not know its cluster.

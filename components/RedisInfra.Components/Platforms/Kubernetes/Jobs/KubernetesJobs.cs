@@ -67,10 +67,20 @@ internal sealed class KubernetesJobs(
         var drills = kinds.SelectMany(d => new[] { "--drill", WireName.Of(d) });
         // The provider takes only a fixed timeout, and after each drill the nodes may have to load and synchronize their data.
         var timeout = TimeSpan.FromHours(1) + (kinds.Count * plan.Shape.Rollout);
+        var container = Verifier(VerificationPurpose, image, [TargetsFile, .. drills]);
+        List<VolumeArgs> volumes = [Targets()];
+        List<Resource> after = [secret, .. platform.DrillPods ? new PodDrillRights(request, plan, platform, names, metadata).Register() : []];
+        if (_settings.Verification.Probe is { } url && kinds.Count > 0)
+        {
+            var probe = new JobProbe(request, platform, names, metadata);
+            JobProbe.AddTo(container);
+            volumes.Add(probe.Volume());
+            after.AddRange(probe.Register(url));
+        }
+
         // No retries, because a drill that fails once has failed even if a retry would pass.
         var job = Run(
-            VerificationPurpose, "Never", tries: 0, Verifier(VerificationPurpose, image, [TargetsFile, .. drills]), [Targets()],
-            [secret, .. platform.DrillPods ? new PodDrillRights(request, plan, platform, names, metadata).Register() : []],
+            VerificationPurpose, "Never", tries: 0, container, [.. volumes], after,
             Revision, timeout, platform.DrillPods ? names.Verification : null);
         if (_settings.Backup is { To: { } to, Schedule: not null } backup)
             new KubernetesBackup(request, platform, names, metadata).Register(this, image, backup, to, secret, job);

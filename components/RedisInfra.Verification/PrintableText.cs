@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 
-namespace RedisInfra.Operations;
+namespace RedisInfra.Verification;
 
 /// <summary>Shows a name that a client chose, such as a key, so that it cannot act on a terminal.</summary>
 internal static class PrintableText

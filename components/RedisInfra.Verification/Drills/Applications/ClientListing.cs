@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>Some or all of a node's connections at one moment.</summary>
+/// <param name="At">The timestamp at which the list was requested.</param>
+internal sealed record ClientListing(RunningNode Node, long At, bool IsPrimary, ImmutableArray<ListedClient> Clients)
+{
+    /// <summary>Whether the server has restarted since its first listing.</summary>
+    public bool HasRestarted { get; init; }
+
+    /// <summary>Whether the server rejects commands, because it is loading its data.</summary>
+    public bool IsLoading { get; init; }
+}

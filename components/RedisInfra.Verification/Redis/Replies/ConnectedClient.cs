@@ -1,0 +1,95 @@
+using System.Text.RegularExpressions;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification;
+
+/// <summary>One line of <c>CLIENT LIST</c>. Drills and <c>diagnose</c> both read it. The client chose its texts.</summary>
+internal sealed partial record ConnectedClient
+{
+    /// <summary>The name that this program gives its connections.</summary>
+    public const string OwnName = "redisinfra";
+
+    public required long Id { get; init; }
+
+    /// <summary>The client's address, without its port.</summary>
+    public required string Host { get; init; }
+
+    public required string User { get; init; }
+
+    /// <summary>Empty if the client has set none.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>Empty if the client has not sent it, and before Redis 7.2.</summary>
+    public required string Library { get; init; }
+
+    public required string LibraryVersion { get; init; }
+
+    /// <summary>The last command, as ACL rules name it, such as <c>client|id</c>.</summary>
+    public required string Command { get; init; }
+
+    public required string Flags { get; init; }
+
+    public required long IdleSeconds { get; init; }
+
+    /// <summary>Null if the server does not count them.</summary>
+    public required long? CommandCount { get; init; }
+
+    /// <summary>The bytes of requests that the server has not run yet, and of replies that are not read yet.</summary>
+    public required long BufferBytes { get; init; }
+
+    public bool IsSubscriber => Flags.Contains('P', StringComparison.Ordinal);
+
+    /// <summary>Whether the client is silent by design, as a subscriber, a blocked client or a monitor is.</summary>
+    public bool IsWaiting => Flags.AsSpan().ContainsAny('P', 'b', 'O');
+
+    /// <summary>Whether the connection belongs to the deployment itself, or to this program.</summary>
+    public bool IsOwn
+    {
+        get
+        {
+            var isReplication = Flags.AsSpan().ContainsAny('S', 'M');
+            var isMonitorLoop = User is AclUsers.Operator && Name is "" && Command is "info" or "subscribe";
+            return isReplication || isMonitorLoop || IsOwnName(Name) || IsOwnUser(User);
+        }
+    }
+
+    public static IEnumerable<ConnectedClient> ParseAll(string reply) =>
+        reply.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => Of(InfoReply.ParseClient(line)));
+
+    /// <summary>Returns whether a client's name is one that this program or a sentinel gives its connections.</summary>
+    public static bool IsOwnName(string name) =>
+        name is OwnName or "redis_exporter"
+        || name.StartsWith("redisinfra-monitor:", StringComparison.Ordinal)
+        || SentinelName().IsMatch(name);
+
+    // People use the operator too.
+    public static bool IsOwnUser(string user) => user is AclUsers.Replication or AclUsers.Monitor;
+
+    public static string HostOf(string address) =>
+        address.LastIndexOf(':') is > 0 and var colon ? address[..colon] : address;
+
+    /// <summary>Replaces a name's final number by <c>*</c>, because many libraries number their connections.</summary>
+    /// <remarks>monitor-clients.sh has the same rule.</remarks>
+    public static string WithoutNumber(string name) => FinalNumber().Replace(name, "*");
+
+    private static ConnectedClient Of(InfoReply fields) => new()
+    {
+        Id = fields.Number("id") ?? 0,
+        Host = HostOf(fields["addr"]),
+        User = fields["user"],
+        Name = fields["name"],
+        Library = fields["lib-name"],
+        LibraryVersion = fields["lib-ver"],
+        Command = fields["cmd"],
+        Flags = fields["flags"],
+        IdleSeconds = fields.Number("idle") ?? 0,
+        CommandCount = fields.Number("tot-cmds"),
+        BufferBytes = (fields.Number("omem") ?? 0) + (fields.Number("qbuf") ?? 0),
+    };
+
+    [GeneratedRegex(@"[0-9]+\z", RegexOptions.NonBacktracking)]
+    private static partial Regex FinalNumber();
+
+    [GeneratedRegex(@"^sentinel-[0-9a-f]{8}-(?:cmd|pubsub)\z", RegexOptions.NonBacktracking)]
+    private static partial Regex SentinelName();
+}

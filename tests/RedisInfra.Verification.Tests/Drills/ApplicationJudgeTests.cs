@@ -1,0 +1,206 @@
+using System.Collections.Immutable;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Verification.Tests;
+
+/// <summary>Tests the verdicts on applications. The fault freezes d-0 at second 0, d-1 is promoted, and the hold expires at second 20.</summary>
+public sealed class ApplicationJudgeTests
+{
+    private const string Writer = "cmd=set";
+    private const string Subscriber = "cmd=subscribe flags=P idle=900";
+    private const string Worker = "cmd=blpop flags=b idle=900";
+    private const string Proxy = "cmd=info user=replication";
+
+    private static readonly ImmutableArray<RunningNode> s_nodes = Deployments.Cluster.Nodes;
+    private static readonly ImmutableArray<Shard> s_shards = [new(s_nodes[0], [s_nodes[1]]), new(s_nodes[2], [s_nodes[3]])];
+
+    private ApplicationTracker _tracker = null!;
+    private int _lastId;
+
+    [Theory]
+    [InlineData(Writer)]
+    [InlineData(Subscriber)]
+    [InlineData(Worker)]
+    [InlineData("cmd=json.set")]
+    public void An_application_is_back_when_it_works_on_the_new_primary(string client)
+    {
+        Before((0, client), (0, client));
+        At(6, node: 1, "cmd=hello");
+        At(7, node: 1, "cmd=ping");
+        At(8, node: 1, client);
+
+        Assert.True(_tracker.AreAllBack);
+        var result = Judge();
+        Assert.Equal((ApplicationState.Back, 8000, 2), (result.State, result.BackMs, result.Connections));
+    }
+
+    [Theory]
+    [InlineData(Writer, 0)]
+    [InlineData(Writer, 1)]
+    [InlineData(Subscriber, 0)]
+    [InlineData(Worker, 0)]
+    public void An_application_that_appears_only_after_the_hold_is_stuck(string client, int node)
+    {
+        Before((0, client));
+        At(21, node, client);
+
+        Assert.Equal(ApplicationState.Stuck, Judge().State);
+    }
+
+    [Theory]
+    [InlineData(Writer, null)]
+    [InlineData(Writer, "cmd=set idle=21")]
+    [InlineData("cmd=set idle=60", Writer)]
+    [InlineData("cmd=ping", "cmd=ping")]
+    public void An_idle_or_ended_application_is_unknown(string before, string? after)
+    {
+        Before((0, before));
+        At(21, node: 0, after is null ? [] : [after]);
+
+        Assert.Equal(ApplicationState.Unknown, Judge().State);
+    }
+
+    [Fact]
+    public void An_application_is_not_stuck_if_the_new_primary_was_never_listed()
+    {
+        Before((0, Writer));
+        At(21, node: 1, Writer);
+        var judge = new ApplicationJudge(_tracker, Period, new JumpingTime());
+
+        Assert.Equal((ApplicationState.Unknown, true), (Assert.Single(judge.Judge()).State, judge.HasMissedPrimary));
+    }
+
+    [Theory]
+    [InlineData(Subscriber, "subscriber")]
+    [InlineData(Worker, "worker")]
+    [InlineData("cmd=set addr=10.0.0.8:1", "10.0.0.8")]
+    public void One_stuck_part_makes_an_application_stuck(string part, string named)
+    {
+        Before((0, Writer), (0, part));
+        At(8, node: 1, Writer);
+        At(21, node: 0, part);
+
+        Assert.Equal(ApplicationState.Stuck, Judge().State);
+        Assert.Contains(named, Judge().Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_application_is_not_back_while_the_new_primary_rejects_writes()
+    {
+        Before((0, Writer));
+        At(6, node: 1, Writer);
+        var judge = new ApplicationJudge(_tracker, Period with { Writable = (0, Timestamp(9)) }, new JumpingTime());
+
+        Assert.Equal(9000, Assert.Single(judge.Judge()).BackMs);
+    }
+
+    [Fact]
+    public void A_return_that_needed_the_switchover_back_says_so()
+    {
+        Before((0, Writer));
+        At(1, node: 1);
+        _tracker.Observe(Listing(2, node: 0, isPrimary: false, [Writer]));
+        At(9, node: 0, Writer);
+
+        MessageAssert.Contains("9.0 s ... role back", Judge().Detail);
+    }
+
+    [Fact]
+    public void A_client_may_come_back_through_another_proxy()
+    {
+        Before((0, $"{Proxy} addr=10.0.0.1:1"), (0, $"{Proxy} addr=10.0.0.2:1"), (0, $"{Writer} addr=10.0.0.1:2"));
+        At(8, node: 1, $"{Writer} addr=10.0.0.2:2");
+
+        Assert.Equal(ApplicationState.Back, Judge().State);
+    }
+
+    [Fact]
+    public void A_subscriber_may_come_back_on_another_shard_but_not_with_a_subscription_that_it_had_there()
+    {
+        Before((0, Subscriber), (2, $"id=900 {Subscriber}"));
+        At(6, node: 1);
+        At(7, node: 2, $"id=900 {Subscriber}");
+        At(9, node: 3, Subscriber);
+
+        Assert.Equal(9000, Judge().BackMs);
+    }
+
+    [Fact]
+    public void Reads_on_the_promoted_replica_do_not_hide_a_stuck_writer()
+    {
+        Before((0, Writer), (1, "cmd=get"));
+        At(8, node: 1, "cmd=get");
+        At(21, node: 0, Writer);
+
+        Assert.Equal(ApplicationState.Stuck, Judge().State);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_reader_that_keeps_its_replica_or_uses_another_shard_is_unaffected(int node)
+    {
+        Before((node, "id=900 cmd=get"));
+        At(8, node, "id=900 cmd=get");
+
+        Assert.Equal(ApplicationState.Unaffected, Judge().State);
+    }
+
+    [Fact]
+    public void The_deployments_own_connections_are_left_out()
+    {
+        Before((0, Writer), (0, "cmd=set name=redisinfra"), (0, "cmd=config|set user=operator"), (0, "cmd=replconf flags=S"), (0, Proxy));
+
+        Assert.Equal(1, Judge().Connections);
+    }
+
+    [Theory]
+    [InlineData("name=pool-17", "pool-*")]
+    [InlineData("name=shop-7d9f8c6b5-x2k4p", "shop-*")]
+    [InlineData("name=job:6f1c2a9e-0b3d-4c55-9a77-1e2f3a4b5c6d", "job:*")]
+    [InlineData("name=web-1(SE.Redis-v2.9.1)", "")]
+    [InlineData("name=checkout-queue", "checkout-queue")]
+    public void Instances_of_an_application_have_one_name(string client, string name) =>
+        Assert.Equal(name, ApplicationId.Of(Parse(client)).Name);
+
+    [Theory]
+    [InlineData(null, null, false, 15)]
+    [InlineData(null, 40, false, 40)]
+    [InlineData(null, 600, false, 120)]
+    [InlineData(0, 40, false, 0)]
+    [InlineData(null, 40, true, 0)]
+    [InlineData(30, null, true, 30)]
+    public void Production_holds_a_fault_only_if_it_asks(int? hold, int? budget, bool isProduction, int expected)
+    {
+        static TimeSpan? Seconds(int? count) => count is null ? null : TimeSpan.FromSeconds(count.Value);
+
+        Assert.Equal(Seconds(expected), FaultHold.LimitOf(Seconds(hold), new() { ApplicationGap = Seconds(budget) }, isProduction));
+    }
+
+    private static FaultPeriod Period => new(0, Timestamp(25)) { ReleasedAt = Timestamp(20), HasHoldExpired = true };
+
+    private static long Timestamp(int second) => second * TimeSpan.TicksPerSecond;
+
+    // The first value of a field wins.
+    private ConnectedClient Parse(string fields) =>
+        ConnectedClient.ParseAll($"{fields} id={++_lastId} addr=10.0.0.7:1 user=shop flags=N idle=0").Single();
+
+    private ClientListing Listing(int second, int node, bool isPrimary, IEnumerable<string> clients) =>
+        new(s_nodes[node], Timestamp(second), isPrimary, [.. clients.Select(fields => new ListedClient(Parse(fields), earlier: null))]);
+
+    private void Before(params (int Node, string Fields)[] clients)
+    {
+        List<ClientListing> listings =
+            [.. clients.GroupBy(client => client.Node, client => client.Fields).Select(node => Listing(0, node.Key, node.Key % 2 == 0, node))];
+        _tracker = new(new(Deployments.Cluster, s_shards, listings, listings), s_shards, [s_nodes[0]]);
+    }
+
+    // The old primary still calls itself the primary when it resumes.
+    private void At(int second, int node, params string[] clients) => _tracker.Observe(Listing(second, node, isPrimary: node < 3, clients));
+
+    private ApplicationResult Judge()
+    {
+        At(19, node: 1);
+        return Assert.Single(new ApplicationJudge(_tracker, Period, new JumpingTime()).Judge());
+    }
+}
