@@ -102,7 +102,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
                     before.Database.StringSet("last", "value");
                 RealDeployment.ShAsync(source.Nodes[0].Control!.Freeze!).Wait();
             }));
-            MessageAssert.Contains("100 ... --overwrite ... [source-lost]", failed.Message);
+            MessageAssert.Contains("the source took after ... --overwrite ... [source-lost]", failed.Message);
         }
         finally
         {
