@@ -44,5 +44,8 @@ else
 await app.StartAsync();
 Console.WriteLine(grpc!.IPEndPoint!.Port);
 
-// The engine kills its plugins when it is done. If the engine itself is killed, its end of this pipe closes.
-await Console.OpenStandardInput().CopyToAsync(Stream.Null, app.Lifetime.ApplicationStopping);
+// When it is done, the engine kills its plugins, or sends SIGINT and waits. If the engine itself is killed, its end of this pipe closes.
+// A read of that pipe cannot be cancelled, so only the wait for it is.
+await Console.OpenStandardInput().CopyToAsync(Stream.Null)
+    .WaitAsync(app.Lifetime.ApplicationStopping)
+    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -76,7 +76,8 @@ internal sealed class KubernetesProvider(Plugin plugin) : ResourceProvider.Resou
     public override Task<DiffResponse> Diff(DiffRequest request, ServerCallContext context) => ReportErrors(async () =>
     {
         var (stored, inputs) = (Checkpoint.From(request.Olds.ToJson()), request.News.ToJson().WithoutSecretMarks());
-        var diff = ObjectChanges.Between(stored.Inputs, inputs, ResourceUrn.Parse(request.Urn).IsPatch, _settings, request.IgnoreChanges);
+        var isPatch = ResourceUrn.Parse(request.Urn).IsPatch;
+        var diff = ObjectChanges.Between(LiveState.Pruned(stored), LiveState.Comparable(inputs), isPatch, _settings, request.IgnoreChanges);
         if (inputs.HasOption("replaceUnready") && inputs.Kind() is "Job" && await ExistsButIsNotReadyAsync(stored.Live))
         {
             diff.Changes = DiffResponse.Types.Changes.Some;

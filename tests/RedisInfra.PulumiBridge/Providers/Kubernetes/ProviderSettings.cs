@@ -24,10 +24,15 @@ internal sealed class ProviderSettings(JsonObject values)
 
     private Kubeconfig? OwnKubeconfig => Kubeconfig.Load(_values.TextAt("kubeconfig"), _values.TextAt("context"));
 
-    /// <summary>The configured kubeconfig, or the one that <c>KUBECONFIG</c> names. Unlike the real provider, this never reads <c>~/.kube/config</c>.</summary>
+    /// <summary>
+    /// The configured kubeconfig, which is one path or a text, or else the first file in <c>KUBECONFIG</c> that has the context. Unlike the real
+    /// provider, this merges no files and never reads <c>~/.kube/config</c>.
+    /// </summary>
     public Kubeconfig? LoadKubeconfig() => _values.TextAt("kubeconfig").Length > 0
         ? OwnKubeconfig
-        : Kubeconfig.Load(Environment.GetEnvironmentVariable("KUBECONFIG") ?? "", _values.TextAt("context"));
+        : (Environment.GetEnvironmentVariable("KUBECONFIG") ?? "").Split(Path.PathSeparator)
+            .Select(path => Kubeconfig.Load(path, _values.TextAt("context")))
+            .FirstOrDefault(found => found is not null);
 
     /// <summary>Compares two configurations. Replacing the provider replaces all its objects, which is right only if the cluster may be another one.</summary>
     public DiffResponse DiffTo(ProviderSettings next)
