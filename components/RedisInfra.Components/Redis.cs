@@ -175,6 +175,9 @@ public sealed class Redis : ComponentResource
     /// <inheritdoc cref="RedisSetup.Record"/>
     internal ComponentRecord? Record => _setup.Record;
 
+    /// <inheritdoc cref="RedisSetup.Review"/>
+    internal IChildReview? Review => _setup.Review;
+
     /// <inheritdoc cref="RedisSetup.HasOutputs"/>
     internal bool HasOutputArgs => _setup.HasOutputs;
 

@@ -49,8 +49,13 @@ internal sealed class RedisSetup
 
     public GuardedResources Guarded => _children.Guarded;
 
-    public ComponentResourceOptions Options =>
-        _children.AddTo(ChildProtection.AddTo(_options, Args.Platform, runsGuards: IsDeferred), (child, args) => Args.Platform.Patch(Args, child, args));
+    /// <summary>Null until the children are registered, without a real engine, and on most platforms.</summary>
+    public IChildReview? Review { get; private set; }
+
+    public ComponentResourceOptions Options => _children.AddTo(
+        ChildProtection.AddTo(_options, Args.Platform, runsGuards: IsDeferred),
+        (child, args) => Args.Platform.Patch(Args, child, args),
+        child => Review?.Add(child));
 
     private bool IsDeferred { get; }
 
@@ -126,7 +131,9 @@ internal sealed class RedisSetup
 
     private PlatformDeployment Register(Redis redis)
     {
+        Review = Args.Checked is { } passed && Record is not null ? Args.Platform.CreateReview(passed, Record) : null;
         Deployed = _children.Register(Args.References!, () => Args.Platform.Deploy(new(_name, redis, Args)));
+        Review?.Start();
         if (Record is null)
             return Deployed;
         _children.AddLast(Record.RegisterMarker(Verified));

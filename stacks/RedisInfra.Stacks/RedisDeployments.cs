@@ -75,7 +75,9 @@ public sealed class RedisDeployments
             AdviceLog.Write(advice);
         }
 
-        var cluster = new ClusterResources(config.Cluster, config.Deployments, isUnderPulumi ? AksCustomResources.MissingOnNewCluster(config) : [], shared);
+        var errorsOnNewCluster = isUnderPulumi ? AksCustomResources.MissingOnNewCluster(config) : [];
+        var adoptsObjects = update is { Coordinator.AdoptsResources: true, Cluster.KeepsProvider: true };
+        var cluster = new ClusterResources(config.Cluster, config.Deployments, errorsOnNewCluster, shared, update?.Cluster?.Identifier, adoptsObjects);
         var dockerProviders = new DockerProviders(config.Deployments);
         var deployments = config.Deployments.Select(d =>
         {
@@ -93,12 +95,12 @@ public sealed class RedisDeployments
         var prometheus = new StackPrometheus(config.Deployments).Register(byName, dockerProviders, shared);
         return new(byName, OutputsOf(config, byName, cluster, prometheus), config)
         {
-            Verification = update is var (_, previous) ? new(config, previous, outcome!) : null,
+            Verification = update is var (_, previous, _) ? new(config, previous, outcome!) : null,
         };
     }
 
     /// <summary>Returns null in a unit test that has not asked for the guards.</summary>
-    private static async Task<(UpdateCoordinator Coordinator, PreviousUpdate Previous)?> BeginUpdateAsync(
+    private static async Task<(UpdateCoordinator Coordinator, PreviousUpdate Previous, ClusterMemory? Cluster)?> BeginUpdateAsync(
         StackConfig config, ComponentResourceOptions? options)
     {
         var hasEngine = await HostInspection.HasEngine;
@@ -117,7 +119,10 @@ public sealed class RedisDeployments
         if (hasEngine && options is null)
             config = config with { Deployments = [.. config.Deployments.Select(d => d with { Platform = d.Platform.WithDefaultProvider() })] };
         var previous = await PreviousUpdate.ReadAsync();
-        return (await UpdateCoordinator.BeginAsync(new StackFileSource(config, previous, checkHosts)), previous);
+        var source = new StackFileSource(config, previous, checkHosts);
+        var coordinator = await UpdateCoordinator.BeginAsync(source);
+        source.ClusterMemory?.Save();
+        return (coordinator, previous, source.ClusterMemory);
     }
 
     private static Dictionary<string, object?> OutputsOf(
@@ -141,6 +146,11 @@ public sealed class RedisDeployments
         if (config.Cluster.Aks is not null)
         {
             outputs["kubeconfig"] = cluster.Kubeconfig;
+        }
+
+        if (cluster.Identifier is not null)
+        {
+            outputs[ClusterMemory.OutputName] = cluster.Identifier;
         }
 
         if (config.Cluster.Aks is { Backups.Enabled: true })

@@ -13,6 +13,9 @@ internal sealed class StackFileSource(StackConfig config, PreviousUpdate previou
     public IEnumerable<(RedisPlatform Platform, RedisPlan Plan)> Planned =>
         Guarded.Deployments.Select(deployment => (deployment.Platform, deployment.Plan()));
 
+    /// <summary>Set by <see cref="CompleteAsync"/>.</summary>
+    public ClusterMemory? ClusterMemory { get; private set; }
+
     /// <summary>The deployments whose place a preview does not know yet.</summary>
     private IEnumerable<string> Postponed => config.Deployments.Where(d => d.References.PostponesGuards).Select(d => d.Name);
 
@@ -21,7 +24,11 @@ internal sealed class StackFileSource(StackConfig config, PreviousUpdate previou
     public async Task<PreflightRequest> CompleteAsync(PreflightRequest request)
     {
         var platforms = new KnownPlatforms(PulumiCli.ProjectDirectory(), request.Owner.Stack);
-        var cluster = await StackCluster.BeforeUpdateAsync(Guarded, previous);
+        var cluster = await StackCluster.BeforeUpdateAsync(config, previous);
+        ClusterMemory = cluster.Memory;
+
+        // In another cluster, the guards would only describe the consequences.
+        StackConfig.ThrowIfAny(ClusterMemory?.Validate() ?? []);
 
         // A deployment that is left out must not look like a removal.
         var remembered = previous.Deployments.RemoveAll(running => Postponed.Contains(running.Name, StringComparer.Ordinal));
@@ -29,7 +36,7 @@ internal sealed class StackFileSource(StackConfig config, PreviousUpdate previou
         {
             Deployments = StackPreflight.Describe(cluster.AddTo(Guarded)),
             SettingsPath = StackPreflight.Path,
-            Memory = new(remembered, previous.Settings),
+            Memory = new(remembered, previous.Settings) { Begun = ClusterMemory?.Begun ?? [], HasEveryDeployment = StackProgram.IsRunning },
             AccessOf = cluster.AccessOf,
             OtherLocations = platforms.LocationsOf,
             Unlisted = request.InspectsHosts && remembered.IsEmpty ? platforms.ListDeployments() : [],

@@ -75,6 +75,12 @@ internal sealed class DriftDetector(EngineSession session, DeployedStack stack, 
             if (unapplied is not null)
                 session.Warn($"{name}: the stack file or this release has unapplied changes ({unapplied.Text}), so missing objects and fields do not count as drift [changes-not-applied]");
             var counted = differences.Where(difference => unapplied is null || difference.Cause == DifferenceCause.Edited);
+            if (!stack.IsRendered && counted.Select(difference => difference.ConflictsWith).OfType<string>().FirstOrDefault() is { } manager)
+            {
+                session.Warn($"{name}: {manager} owns a changed field. To restore it, first add `{name}: {Confirmation.TakeBackFields}` to `redisinfra:confirm`. "
+                    + "`pulumi preview` says whether you can leave it to its owner instead [field-conflict]");
+            }
+
             drifted[name] = [.. counted.Select(difference => difference.Text)];
         }
 

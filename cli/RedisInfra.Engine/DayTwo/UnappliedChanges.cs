@@ -19,10 +19,14 @@ internal static class UnappliedChanges
             var plan = stack.Source == StackSource.Embedded
                 ? await PlanWithEmbeddedEngineAsync(session)
                 : (await new PulumiEngine(session).PlanQuietlyAsync(session.CreateView(json: true), refresh: false, stop)).Plan;
-            if (plan.Changes.Any())
+            if (plan.Changes.Any(change => !ReconfiguresProvider(change)))
                 throw CommandException.Failed("changes-not-applied", $"the stack file has unapplied changes{why}: run `{stack.UpCommand}` first");
         }
     }
+
+    // A provider's settings can differ between pipeline jobs, and after an update that adopted objects. That changes no deployment.
+    private static bool ReconfiguresProvider(Operation change) =>
+        change.Kind == OperationKind.Update && change.Resource.Type == "pulumi:providers:kubernetes";
 
     private static async Task<Plan> PlanWithEmbeddedEngineAsync(EngineSession session)
     {

@@ -254,6 +254,9 @@ public abstract record RedisPlatform
     /// <summary>Returns a child's arguments with the user's patches, or null if none applies.</summary>
     internal virtual ResourceArgs? Patch(RedisArgs deployment, Resource child, ResourceArgs args) => null;
 
+    /// <summary>Returns the guards that need the children's arguments. Null if the platform has none.</summary>
+    internal virtual IChildReview? CreateReview(CheckedUpdate passed, ComponentRecord record) => null;
+
     // Finding, guarding and verifying a deployment in an update.
 
     /// <summary>The namespace in which commands find a deployment without an engine's state. Null if the platform cannot describe its deployments.</summary>

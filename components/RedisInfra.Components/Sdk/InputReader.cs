@@ -1,6 +1,9 @@
 using System.Collections;
 using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Pulumi;
+using Pulumi.Utilities;
 
 namespace RedisInfra.Components;
 
@@ -35,6 +38,19 @@ internal static class InputReader
 
     /// <summary>Returns a copy of a list. It is empty for null.</summary>
     public static List<object?> ItemsOf(object? value) => value is IList list ? [.. list.Cast<object?>()] : [];
+
+    /// <summary>Waits for all values in an input, and returns them with sorted keys. An unknown value is left out.</summary>
+    public static async Task<JsonNode?> ToJsonAsync(object? input)
+    {
+        var value = await OutputUtilities.GetValueAsync(Resolve(input));
+        if (value is IList)
+            return new JsonArray(await Task.WhenAll(ItemsOf(value).Select(ToJsonAsync)));
+        if (value is not (IDictionary or InputArgs))
+            return JsonSerializer.SerializeToNode(value is Union<int, string> either ? either.Value : value);
+        var members = MembersOf(value).OrderBy(member => member.Key, StringComparer.Ordinal)
+            .Select(async member => KeyValuePair.Create(member.Key, await ToJsonAsync(member.Value)));
+        return new JsonObject((await Task.WhenAll(members)).Where(member => member.Value is not null));
+    }
 
     // The SDK has no public way to list the inputs. It finds them by this attribute, which is on a private field for a list or a map.
     private static IEnumerable<KeyValuePair<string, object?>> InputsOf(InputArgs args) =>

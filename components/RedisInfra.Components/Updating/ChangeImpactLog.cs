@@ -41,6 +41,7 @@ internal sealed class ChangeImpactLog(PreflightRequest request)
         var analyzer = new ChangeImpactAnalyzer(previous, next, settings)
         {
             Status = running is { Service: null } ? (await new Verifier(TimeProvider.System).StatusAsync(running)).Nodes : [],
+            Rules = update.Rules,
             DeletesData = previous is not null && !request.RetainsData(previous.Platform),
         };
         var impact = analyzer.Analyze(operations);
@@ -51,7 +52,7 @@ internal sealed class ChangeImpactLog(PreflightRequest request)
         string? caveat = null;
         if (impact.ChangesDeployment && !knowsRestarts)
         {
-            var missing = previous!.KeyId == RecordKey.None ? "the record has no hashes" : "the deployment has no record";
+            var missing = previous!.KeyId == RecordKey.None ? "the record has no hashes" : "the deployment has no record of its nodes";
             var cause = NodeOperationPredictor.CanPredict(update.Next) ? $"{missing} to compare with" : "they cannot be predicted on this platform";
             caveat = $"restarts and switchovers are not listed, because {cause} [restarts-unknown]";
         }

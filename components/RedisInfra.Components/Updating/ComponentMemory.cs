@@ -33,6 +33,7 @@ internal sealed class ComponentMemory(Redis redis)
             : null;
         return new(isInPlace ? [running!] : [], settings is null ? [] : [new(redis.GetResourceName(), settings)])
         {
+            Begun = name is null ? [] : [redis.GetResourceName()],
             Origins = name is null ? [] : [new(redis.GetResourceName(), new(name, stack, platform ?? "", dataName) { Directory = directory, Folder = folder })],
         };
     }

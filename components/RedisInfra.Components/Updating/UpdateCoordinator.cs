@@ -34,12 +34,15 @@ internal sealed class UpdateCoordinator
         return coordinator;
     }
 
+    /// <summary>Whether the update of any deployment may adopt resources that the state lacks.</summary>
+    public bool AdoptsResources => _request.InspectsHosts && _sequence.Updates.Any(update => update.Adoption != Adoption.None);
+
     /// <summary>Returns the guards' result for a deployment. Null under mocks, and if a preview postpones its guards.</summary>
     public CheckedUpdate? ResultFor(string deployment)
     {
         if (!_request.InspectsHosts || _sequence.Updates.FirstOrDefault(each => each.Name == deployment) is not { } update)
             return null;
-        return new(update, EngineCommand.IsUpdate ? _verification.Task.Unwrap() : Task.CompletedTask);
+        return new(update, EngineCommand.IsUpdate ? _verification.Task.Unwrap() : Task.CompletedTask, _request, _source);
     }
 
     /// <summary>Verifies the deployments once they run. The SDK waits for every output, so a failure fails the update.</summary>
@@ -58,6 +61,24 @@ internal sealed class UpdateCoordinator
             : Task.FromResult(OutcomeOf(members, member => member.Drills.Unchanged)));
         _verification.SetResult(OutputUtilities.GetIsKnownAsync(outcome));
         return outcome;
+    }
+
+    /// <summary>Prints the advice of guards that have passed.</summary>
+    /// <exception cref="RunException">There are errors, or a change lacks consent.</exception>
+    public static void Enforce(PreflightResult verdict, IUpdateSource source)
+    {
+        List<string> refusals =
+        [
+            .. verdict.Errors.Select(error => error.Describe()),
+            .. verdict.Unconfirmed.Select(confirmation => confirmation.ToString()),
+        ];
+        if (!verdict.Unconfirmed.IsEmpty)
+            refusals.Add($"Nothing was changed. To confirm, {source.InstructionsFor(verdict.Unconfirmed)}");
+        if (refusals.Count > 0)
+            throw new RunException(string.Join('\n', refusals));
+
+        foreach (var advice in verdict.Advice)
+            AdviceLog.Write(advice);
     }
 
     // Under mocks, the request touches no host.
@@ -90,18 +111,7 @@ internal sealed class UpdateCoordinator
         var verdict = await _sequence.GuardAsync();
         var guardsPassed = verdict.Errors.IsEmpty;
         var errors = verdict.Errors.Concat(_source.Validate(guardsPassed)).Concat(FindNodesOfOthers(guardsPassed));
-        List<string> refusals =
-        [
-            .. errors.Select(error => error.Describe()),
-            .. verdict.Unconfirmed.Select(confirmation => confirmation.ToString()),
-        ];
-        if (!verdict.Unconfirmed.IsEmpty)
-            refusals.Add($"Nothing was changed. To confirm, {_source.InstructionsFor(verdict.Unconfirmed)}");
-        if (refusals.Count > 0)
-            throw new RunException(string.Join('\n', refusals));
-
-        foreach (var advice in verdict.Advice)
-            AdviceLog.Write(advice);
+        Enforce(verdict with { Errors = [.. errors] }, _source);
         if (EngineCommand.IsRefreshOrDestroy)
             Log.Warn($"nothing is verified or recorded, because {EngineCommand.Variable} is set. Remove that variable before `pulumi up` [not-verified]");
         return verdict.Updates;

@@ -10,6 +10,14 @@ internal sealed record ChangeImpact(string Deployment)
     /// <summary>In the order of the update.</summary>
     public ImmutableArray<NodeChange> Nodes { get; init; } = [];
 
+    /// <inheritdoc cref="PlatformChangeRules.RestartGroup"/>
+    public string? RestartGroup { get; init; }
+
+    /// <summary>The nodes that need a restart, but keep running until the user restarts them.</summary>
+    public ImmutableArray<string> DeferredRestarts { get; init; } = [];
+
+    public bool RestartsProxies { get; init; }
+
     /// <summary>How often a replica takes over from a primary that is about to stop.</summary>
     public int Switchovers { get; init; }
 
@@ -28,7 +36,7 @@ internal sealed record ChangeImpact(string Deployment)
 
     public bool IsEmpty => !ChangesDeployment && Outline is null && Drills.Kinds.IsEmpty;
 
-    public bool ChangesDeployment => !Settings.IsEmpty || !Nodes.IsEmpty || Data != DataOutcome.Untouched;
+    public bool ChangesDeployment => !Settings.IsEmpty || !Nodes.IsEmpty || RestartsProxies || Data != DataOutcome.Untouched;
 
     public IEnumerable<string> NodesThat(NodeAction action) => Nodes.Where(node => node.Action == action).Select(node => node.Node);
 }

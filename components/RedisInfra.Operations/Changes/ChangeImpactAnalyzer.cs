@@ -18,15 +18,22 @@ internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentS
     /// <summary>Whether the data nodes that this update removes take their data with them.</summary>
     public bool DeletesData { get; init; }
 
+    public PlatformChangeRules Rules { get; init; } = new();
+
     /// <param name="operations">In the order of the update. Those on other deployments' nodes are ignored.</param>
     public ChangeImpact Analyze(IEnumerable<NodeOperation> operations)
     {
-        ImmutableArray<NodeChange> nodes = [.. operations.Select(ChangeOf).OfType<NodeChange>()];
+        var changes = operations.Select(ChangeOf).OfType<NodeChange>().ToList();
+        var deferred = changes.FindAll(node => Rules.DefersRestarts && !_restartsAllAtOnce && node.Action == NodeAction.Restarts);
+        ImmutableArray<NodeChange> nodes = [.. changes.Select(node => deferred.Contains(node) ? node with { Action = NodeAction.Adapts } : node)];
         var shards = previous is null || next is null || _restartsAllAtOnce ? [] : Simulate(previous, next, nodes);
         return new((next ?? previous)!.Name)
         {
             Settings = settings,
             Nodes = nodes,
+            RestartGroup = Rules.RestartGroup,
+            DeferredRestarts = [.. deferred.Select(node => node.Node)],
+            RestartsProxies = (previous?.ProxyRevision, next?.ProxyRevision) is ({ } before, { } after) && before != after,
             Switchovers = shards.Sum(shard => shard.Switchovers),
             Interrupts = next is null || shards.Any(shard => shard.Interrupts) || (_restartsAllAtOnce && nodes.Any(Stops)),
             Data = DataAfter(nodes),

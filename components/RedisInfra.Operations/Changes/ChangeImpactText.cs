@@ -15,6 +15,10 @@ internal static class ChangeImpactText
             yield return (path, $"{from ?? "default"} → {to ?? "default"}");
         if (!impact.Nodes.IsEmpty)
             yield return ("nodes", string.Join("; ", Nodes(impact)));
+        if (!impact.DeferredRestarts.IsEmpty)
+            yield return ("restart pending", $"{string.Join(", ", impact.DeferredRestarts)}, until you run `redisinfra restart`");
+        if (impact.RestartsProxies)
+            yield return ("proxies", "restart one at a time, so the primary Service's clients reconnect");
         if (impact.Nodes.Any(node => node.Action != NodeAction.Starts))
             yield return (ClientsFact, Clients(impact));
         if (impact.Data != DataOutcome.Untouched)
@@ -27,7 +31,8 @@ internal static class ChangeImpactText
         from action in Enum.GetValues<NodeAction>()
         let nodes = impact.NodesThat(action).ToList()
         where nodes.Count > 0
-        select $"{string.Join(", ", nodes)} {Of(action, nodes.Count == 1)}";
+        let isByGroup = action == NodeAction.Restarts && nodes.Count > 1 && impact.RestartGroup is not null
+        select $"{string.Join(", ", nodes)} {Of(action, nodes.Count == 1)}{(isByGroup ? $" in each {impact.RestartGroup}" : "")}";
 
     private static string Of(NodeAction action, bool one) => action switch
     {
@@ -49,6 +54,7 @@ internal static class ChangeImpactText
     {
         { Data: DataOutcome.Kept or DataOutcome.Deleted } => impact.NodesThat(NodeAction.Starts).Any() ? "connect to new, empty nodes" : "can no longer connect",
         { Interrupts: true } => "wait while nodes restart, because no replica can take over",
+        { Switchovers: 0, RestartsProxies: true } => "see no switchover",
         { Switchovers: 0, Drills.DisturbsClients: true } => "are affected only by the drills",
         { Switchovers: 0 } => "are not affected",
         _ => Switchovers(impact),

@@ -16,6 +16,12 @@ internal sealed record Confirmation(string Deployment, string Token, string Cons
     /// <summary>The consent that lets an update run although the guards cannot read the cluster, such as the update that renews an outdated kubeconfig.</summary>
     public const string Unguarded = "unguarded";
 
+    /// <summary>The consent that lets Pulumi adopt a deployment that its state lacks.</summary>
+    public const string TakeOver = "take-over";
+
+    /// <summary>The consent that lets Pulumi overwrite fields that other tools own.</summary>
+    public const string TakeBackFields = "take-back-fields";
+
     public static Confirmation OfRemoval(DeploymentRecord record, KeyCensus? keys) =>
         Create(record, "remove", "", $"the deployment is removed, and {DataOf(keys)} is deleted.");
 

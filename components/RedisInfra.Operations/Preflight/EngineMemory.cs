@@ -14,6 +14,12 @@ internal sealed record EngineMemory(
     /// <summary>What a component was last deployed as, by its current name. It follows aliases, and is empty for a stack file and for a new component.</summary>
     public ImmutableDictionary<string, DeploymentOrigin> Origins { get; init; } = [];
 
+    /// <summary>The deployments that an update with this state has begun, even if it failed. Filled only where a platform needs it.</summary>
+    public ImmutableHashSet<string> Begun { get; init; } = [];
+
+    /// <summary>Whether the program is known to export every deployment that an update has finished.</summary>
+    public bool HasEveryDeployment { get; init; }
+
     /// <summary>The embedded engine's copy of the key counts, which outlives the nodes' directories.</summary>
     public ImmutableDictionary<string, KeyCensus> Keys { get; init; } = ImmutableDictionary<string, KeyCensus>.Empty;
 

@@ -27,11 +27,14 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
     /// <summary>Adds the commands that control the nodes, which a record does not hold, to a running deployment.</summary>
     public Func<RunningDeployment, RunningDeployment> WithControls { get; init; } = running => running;
 
-    /// <summary>The platform's settings that restart nodes when they change, such as the image.</summary>
+    /// <summary>What changes the platform's resources besides the plan, such as the image.</summary>
     public string PlatformSettings { get; init; } = "";
 
     /// <summary>Returns a node's revision on this platform. Null if the platform stores no record.</summary>
     public Func<NodePlan, NodeRevision>? RevisionOf { get; init; }
+
+    /// <inheritdoc cref="DeploymentSpec.ProxyRevision"/>
+    public Func<string?> ProxyRevision { get; init; } = () => null;
 
     /// <inheritdoc cref="DeploymentSpec.Arguments"/>
     public ImmutableSortedDictionary<string, string>? Arguments { get; init; }
@@ -52,6 +55,7 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
             Topology = Plan.Topology,
             Shape = Plan.Shape,
             Nodes = [.. Plan.Nodes.Select(node => NodeSpec.Of(node) with { Revision = RevisionOf?.Invoke(node) })],
+            ProxyRevision = ProxyRevision(),
             SentinelMaster = Plan.SentinelMaster,
             Auth = Settings.Auth.Enabled,
             Tls = Settings.Tls.Enabled,

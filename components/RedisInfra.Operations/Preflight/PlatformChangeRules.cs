@@ -9,6 +9,12 @@ internal record PlatformChangeRules
     /// <summary>Whether a node's own resource carries its passwords and certificates, so that it is updated when they change.</summary>
     public virtual bool NodesCarrySecrets => false;
 
+    /// <summary>Whether a node that needs a restart keeps running until the user restarts it.</summary>
+    public virtual bool DefersRestarts => false;
+
+    /// <summary>The name for a group of nodes that restart one at a time, if a platform's groups restart side by side.</summary>
+    public virtual string? RestartGroup => null;
+
     /// <summary>Returns why the deployment cannot move to another place on this platform. Null if it can, with consent to start empty.</summary>
     public virtual SettingError? RefuseMove(PlatformAccess? from, PlatformAccess? to) => null;
 

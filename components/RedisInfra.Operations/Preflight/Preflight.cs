@@ -122,7 +122,7 @@ internal sealed class Preflight
         advice.AddRange(ofPlatform.Advice);
         if (consent is not null && !acceptsLoss)
             advice.Add(next.Rules.AdviseOnConsent(consent) ?? UnusedConsent(consent));
-        return new() { Errors = [.. errors], Advice = [.. advice], Updates = [update] };
+        return new() { Errors = [.. errors], Unconfirmed = ofPlatform.Unconfirmed, Advice = [.. advice], Updates = [update] };
     }
 
     /// <summary>Checks an update whose nodes all start empty, which needs the user's consent.</summary>

@@ -27,6 +27,12 @@ internal sealed record DeploymentRecord
     /// <summary>The settings of an update that began and did not finish. Each node may have these or the applied ones.</summary>
     public DeploymentSpec? Pending { get; init; }
 
+    /// <summary>Whether an update began to apply the resources and did not get to their end. Null on platforms that do not need this.</summary>
+    public bool? IsApplying { get; init; }
+
+    /// <summary>The paths of the fields that the platform stored with other values than the applied ones, by resource.</summary>
+    public ImmutableSortedDictionary<string, ImmutableArray<string>>? ChangedByAdmission { get; init; }
+
     /// <summary>The key counts that the next verification compares with.</summary>
     public KeyCensus? Keys { get; init; }
 

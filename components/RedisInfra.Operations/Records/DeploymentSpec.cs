@@ -29,6 +29,9 @@ internal sealed record DeploymentSpec
     /// <summary>Empty for a managed service.</summary>
     public required ImmutableArray<NodeSpec> Nodes { get; init; }
 
+    /// <summary>A hash that changes if the proxies in front of the nodes restart. Null without proxies.</summary>
+    public string? ProxyRevision { get; init; }
+
     /// <summary>The name by which sentinels know the primary; null without sentinels.</summary>
     public string? SentinelMaster { get; init; }
 

@@ -49,6 +49,7 @@ internal sealed class RecordKey(string password)
     {
         KeyId = Id,
         Fingerprint = Hash(spec.Fingerprint),
+        ProxyRevision = spec.ProxyRevision is null ? null : Hash(spec.ProxyRevision),
         Directives = spec.Directives.ToImmutableSortedDictionary(directive => directive.Key, directive => Hash(directive.Value), StringComparer.Ordinal),
         Nodes = [.. spec.Nodes.Select(node => node with { Revision = Apply(node.Revision) })],
     };
@@ -64,6 +65,7 @@ internal sealed class RecordKey(string password)
         return spec with
         {
             KeyId = None,
+            ProxyRevision = null,
             Fingerprint = Digest.Of(facts),
             Directives = spec.Directives.ToImmutableSortedDictionary(directive => directive.Key, _ => "", StringComparer.Ordinal),
             Nodes = nodes,

@@ -57,6 +57,13 @@ internal sealed record DeployedSecrets(JsonObject? Auth, JsonObject? Internal, J
         return new(found[0], found[1], found[2]);
     }
 
+    /// <summary>Reads the result of <see cref="ToJson"/>.</summary>
+    public static DeployedSecrets FromJson(string deployment, string json) =>
+        Among(deployment, JsonNode.Parse(json)!.AsArray().OfType<JsonObject>()) with { IsLive = true };
+
+    /// <summary>Returns the Secrets without what changes while their contents stay the same.</summary>
+    public string ToJson() => new JsonArray([.. All.Select(SecretLayout.Essentials)]).ToJsonString();
+
     public string? PasswordOf(string user) => (user switch
     {
         AclUsers.Application => SecretContent.Of(Auth).GetValueOrDefault(SecretLayout.PasswordKey),

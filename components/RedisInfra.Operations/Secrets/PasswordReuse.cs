@@ -43,8 +43,9 @@ internal static class PasswordReuse
             if (generation > deployedGeneration + 1 && auth.Users.ContainsKey(user) && !allUsersSkip)
                 throw SecretReuseErrors.Skipped(path, generation - offset, deployedGeneration - offset);
 
-            // The deployed password becomes the previous one, if the settings accept a previous one.
-            return [.. generated.Take(2), .. generated.Skip(2).Select(_ => current)];
+            // The deployed password becomes the previous one, if the settings accept a previous one. It has the form that the next
+            // run will find, which otherwise would see a change.
+            return [.. generated.Take(2), .. generated.Skip(2).Select(previous => previous == current ? current : HashOf(current))];
         }
 
         return [current, replacesNext ? generated[1] : Keep(1), .. generated.Skip(2).Select(_ => Keep(2))];

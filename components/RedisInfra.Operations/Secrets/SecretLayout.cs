@@ -39,6 +39,17 @@ internal static class SecretLayout
         return int.TryParse(entry.AsSpan(name.Length + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var generation) ? generation : null;
     }
 
+    /// <summary>Returns a copy of a live Secret with only its name, its generations and its contents.</summary>
+    public static JsonNode Essentials(JsonObject secret) => new JsonObject
+    {
+        ["metadata"] = new JsonObject
+        {
+            ["name"] = LiveObjects.NameOf(secret),
+            ["annotations"] = new JsonObject { [GenerationsAnnotation] = secret["metadata"]!["annotations"]?[GenerationsAnnotation]?.DeepClone() },
+        },
+        ["data"] = secret["data"]?.DeepClone(),
+    };
+
     /// <summary>Infers the deployed generation of a Secret that lacks the annotation.</summary>
     /// <param name="planned">The generation in the settings.</param>
     /// <param name="plannedIndex">Where the Secret lists the planned password or CA: 0 as the current, 1 as the next, 2 as the previous one.</param>

@@ -11,24 +11,38 @@ internal sealed class SecretReuse(DeployedSecrets deployed, SecretReuseMode mode
 
     public DeployedSecrets Deployed => deployed;
 
+    /// <summary>Whether any result so far differs from the generated secret.</summary>
+    public bool HasKeptAny { get; private set; }
+
     /// <summary>If there are errors, the run's secrets must not be used.</summary>
     public IEnumerable<SettingError> Errors => _errors.Distinct().OrderBy(error => error.Path, StringComparer.Ordinal);
 
     /// <inheritdoc cref="PasswordReuse.Choose"/>
     public ImmutableArray<string> Passwords(string user, ImmutableArray<string> generated, AuthSettings auth) => mode == SecretReuseMode.Read
         ? [deployed.PasswordOf(user) ?? generated[0]]
-        : Try(() => PasswordReuse.Choose(deployed, user, generated, auth, mode == SecretReuseMode.ReplaceNextPasswords), generated);
+        : Try(
+            () => PasswordReuse.Choose(deployed, user, generated, auth, Replaces(SecretReuseMode.ReplaceNextPasswords)),
+            generated,
+            chosen => chosen.SequenceEqual(generated, StringComparer.Ordinal));
 
     /// <inheritdoc cref="CertificateReuse.Choose"/>
     public RunningCertificates Certificate(RunningCertificates generated, int generation, IEnumerable<string> hosts) => mode == SecretReuseMode.Read
         ? deployed.Certificates ?? generated
-        : Try(() => CertificateReuse.Choose(deployed, generated, generation, hosts, mode == SecretReuseMode.ReplaceNextAuthority), generated);
+        : Try(
+            () => CertificateReuse.Choose(deployed, generated, generation, hosts, Replaces(SecretReuseMode.ReplaceNextAuthority)),
+            generated,
+            chosen => chosen == generated);
 
-    private T Try<T>(Func<T> choose, T generated)
+    private bool Replaces(SecretReuseMode next) => mode == next || mode == SecretReuseMode.ReplaceAllNext;
+
+    private T Try<T>(Func<T> choose, T generated, Func<T, bool> isGenerated)
     {
         try
         {
-            return choose();
+            var chosen = choose();
+            if (!isGenerated(chosen))
+                HasKeptAny = true;
+            return chosen;
         }
         catch (SettingsException e)
         {

@@ -12,6 +12,9 @@ internal enum SecretReuseMode
     /// <summary>Also makes the nodes trust this machine's next CA, so that this machine can rotate it.</summary>
     ReplaceNextAuthority,
 
+    /// <summary>Does both, for a Pulumi stack that has taken the deployment over.</summary>
+    ReplaceAllNext,
+
     /// <summary>Uses the existing secrets even if the stack file asks for a rotation, so that they can be displayed.</summary>
     Read,
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using RedisInfra.Verification;
 
@@ -34,6 +35,20 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
     /// <summary>Whether the deployment is new, or some of its nodes may have other settings than this update's.</summary>
     public bool ChangesSettings => previous is not { IsMissing: false, Record.Pending: null } || !KeepsAppliedSettings;
 
+    /// <summary>Whether the record has the hashes to show that the last update finished with these settings.</summary>
+    public bool RepeatsLastUpdate => !ChangesSettings && Align(previous!.Applied).Stored.KeyId != RecordKey.None;
+
+    /// <summary>The user's consent for this deployment, if any.</summary>
+    public string? Consent => request.Confirmed.GetValueOrDefault(Name);
+
+    public Adoption Adoption { get; set; }
+
+    /// <summary>Set once all resources are applied, on platforms whose record has <see cref="DeploymentRecord.ChangedByAdmission"/>.</summary>
+    public ImmutableSortedDictionary<string, ImmutableArray<string>>? ChangedByAdmission { get; set; }
+
+    /// <summary>Whether the platform reviews the planned resources first, and then calls <see cref="BeginAsync"/> itself.</summary>
+    public bool BeginsAfterReview => OfPlatform is not null;
+
     /// <summary>Whether the engine left out resources that needed a change.</summary>
     public bool IsPartial { get; set; }
 
@@ -51,6 +66,8 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
 
     /// <summary>Null unless the platform's guards have decided on changes of their own.</summary>
     public IPlatformUpdate? OfPlatform { get; set; }
+
+    private bool? IsApplyingAtEnd => ChangedByAdmission is null ? null : false;
 
     public void Expect(KeyCensus? recorded, KeyCensus? before, bool acceptsLoss)
     {
@@ -71,7 +88,11 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
     public async Task BeginAsync()
     {
         if (previous is { IsReadOnly: false })
-            await SaveAsync(previous.Access, Unfinished(previous.Record) with { Keys = Expected ?? previous.Record.Keys });
+        {
+            var isApplying = BeginsAfterReview ? true : default(bool?);
+            await SaveAsync(previous.Access, Unfinished(previous.Record) with { Keys = Expected ?? previous.Record.Keys, IsApplying = isApplying });
+        }
+
         try
         {
             await (OfPlatform?.PrepareAsync(message => request.Warn($"{Name}: {message}")) ?? Task.CompletedTask);
@@ -95,7 +116,7 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
         if (isApplied || previous is null || previous.IsMissing)
             await SaveAsync(Access, await AppliedAsync());
         else if (!StartsEmpty)
-            await SaveAsync(Access, Unfinished(previous.Record) with { Keys = Expected });
+            await SaveAsync(Access, Unfinished(previous.Record) with { Keys = Expected, IsApplying = IsApplyingAtEnd });
     }
 
     /// <summary>Returns the consent that would accept the lost keys in this report, or null if none were lost.</summary>
@@ -141,6 +162,8 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
             Parents = request.Parents,
             Applied = Protect(next, key),
             Keys = Expected,
+            IsApplying = IsApplyingAtEnd,
+            ChangedByAdmission = ChangedByAdmission,
         };
     }
 

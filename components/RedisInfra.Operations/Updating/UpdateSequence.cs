@@ -31,7 +31,8 @@ internal sealed class UpdateSequence(PreflightRequest request, UpdateVerifier ve
     /// <exception cref="CommandException">The platform refuses a change.</exception>
     public async Task BeginAsync()
     {
-        foreach (var update in _changesResources && !request.IsPreview ? Updates : [])
+        var begun = _changesResources && !request.IsPreview ? Updates : [];
+        foreach (var update in begun.Where(update => !update.BeginsAfterReview))
             await update.BeginAsync();
     }
 

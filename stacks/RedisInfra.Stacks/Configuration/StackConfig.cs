@@ -22,6 +22,9 @@ public sealed record StackConfig(
     /// <summary>The consent to deleting the stack's AKS cluster.</summary>
     internal string? ClusterConsent { get; init; }
 
+    /// <summary>The consent to deploying to another Kubernetes cluster than the last update did.</summary>
+    internal string? OtherClusterConsent { get; init; }
+
     internal const string ConfirmKey = "confirm";
 
     /// <summary>The prefix of all keys that RedisInfra reads.</summary>

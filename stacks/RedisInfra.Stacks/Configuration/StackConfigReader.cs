@@ -57,7 +57,8 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
         return new StackConfig(deployments, verification, cluster)
         {
             Environment = environment,
-            Confirm = confirm.Remove(ClusterDeletion.ConfirmKey),
+            Confirm = confirm.Remove(ClusterDeletion.ConfirmKey).Remove(ClusterMemory.ConfirmKey),
+            OtherClusterConsent = confirm.GetValueOrDefault(ClusterMemory.ConfirmKey),
             ClusterConsent = clusterConsent,
             Advice =
             [

@@ -15,8 +15,16 @@ internal sealed class ClusterResources
 
     /// <param name="errorsOnNewCluster">The errors that stop the update if it would create the AKS cluster.</param>
     /// <param name="shared">The options that the program gives to every component.</param>
-    public ClusterResources(ClusterConfig cluster, IEnumerable<DeploymentConfig> deployments, IEnumerable<SettingError> errorsOnNewCluster, ComponentResourceOptions? shared)
+    /// <param name="adoptsObjects">Whether the deployments' provider adopts objects that exist. The guards must have found them to be the stack's.</param>
+    public ClusterResources(
+        ClusterConfig cluster,
+        IEnumerable<DeploymentConfig> deployments,
+        IEnumerable<SettingError> errorsOnNewCluster,
+        ComponentResourceOptions? shared,
+        string? identifier,
+        bool adoptsObjects)
     {
+        Identifier = identifier;
         _aks = cluster.Aks is { } aks ? new AksCluster("aks", new AksClusterArgs { Settings = aks, ErrorsIfNew = errorsOnNewCluster }, shared) : null;
         Kubeconfig = _aks?.Kubeconfig ?? KubeconfigOf(cluster);
         if (!StackCluster.IsUsedBy(deployments))
@@ -25,7 +33,15 @@ internal sealed class ClusterResources
         }
 
         // Update ConfigMaps and Secrets in place so that running pods get the changes. A replacement would briefly remove them.
-        _provider = ProviderFor("cluster", cluster, new() { EnableConfigMapMutable = true, EnableSecretMutable = true });
+        var main = new ProviderArgs { EnableConfigMapMutable = true, EnableSecretMutable = true };
+        if (adoptsObjects)
+        {
+            // Each create has a new field manager, which would conflict with the one that made the object.
+            main.UpsertExistingObjects = true;
+            main.EnablePatchForce = true;
+        }
+
+        _provider = ProviderFor("cluster", cluster, main);
 
         // A namespace that the program supplies belongs to another resource.
         var platforms = deployments.Where(d => !d.References.Has("platform.namespace")).Select(d => d.Platform).OfType<KubernetesPlatform>();
@@ -35,14 +51,17 @@ internal sealed class ClusterResources
             return;
         }
 
-        // A namespace outlives its stack and may be shared, so it may already exist. Only this provider adopts existing objects: the other
-        // one must fail, or a second stack could take over a deployment's objects and later delete them.
+        // A namespace outlives its stack and may be shared, so it may already exist. Only this provider always adopts existing objects: the
+        // other one must fail, or a second stack could take over a deployment's objects and later delete them.
         var adopting = ProviderFor("namespaces", cluster, new() { UpsertExistingObjects = true });
         foreach (var name in names)
         {
             _namespaces[name] = SharedNamespace.Register(name, adopting, Kubeconfig, cluster.Context);
         }
     }
+
+    /// <inheritdoc cref="ClusterMemory.Identifier"/>
+    public string? Identifier { get; }
 
     /// <summary>The kubeconfig, as a secret. Null if this machine's kubeconfig is used.</summary>
     public Output<string>? Kubeconfig { get; }
@@ -116,14 +135,17 @@ internal sealed class ClusterResources
     private Provider ProviderFor(string name, ClusterConfig cluster, ProviderArgs args)
     {
         args.EnableServerSideApply = true;
+
+        // The SDK's default is the value of KUBECONFIG. The state would store that path, and the provider would not take it for a list.
+        args.KubeConfig = null;
         if (Kubeconfig is { } kubeconfig)
         {
             args.KubeConfig = kubeconfig;
         }
 
-        if (_aks is not null)
+        if ((_aks?.ClusterIdentifier ?? Identifier) is { } identifier)
         {
-            args.ClusterIdentifier = _aks.ClusterIdentifier;
+            args.ClusterIdentifier = identifier;
         }
 
         if (cluster.Context is { } context)

@@ -9,8 +9,15 @@ namespace RedisInfra.Stacks;
 /// <param name="cluster">Null under mocks, if the cluster does not exist yet, or if its kubeconfig is unreadable.</param>
 internal sealed class StackCluster(KubernetesCluster? cluster)
 {
+    /// <summary>Null under mocks, and for a stack without Kubernetes.</summary>
+    public ClusterMemory? Memory { get; private init; }
+
     /// <summary>Finds the cluster before any resource is registered.</summary>
-    public static async Task<StackCluster> BeforeUpdateAsync(StackConfig config, PreviousUpdate previous) => new(await FindAsync(config, previous));
+    public static async Task<StackCluster> BeforeUpdateAsync(StackConfig config, PreviousUpdate previous)
+    {
+        var found = await FindAsync(config, previous);
+        return new(found) { Memory = await ClusterMemory.ReadAsync(config, previous, found) };
+    }
 
     /// <summary>Returns whether any of the deployments runs in the stack's cluster.</summary>
     public static bool IsUsedBy(IEnumerable<DeploymentConfig> deployments) => deployments.Any(deployment => deployment.Platform is KubernetesPlatform);

@@ -21,6 +21,9 @@ internal sealed record PreviousUpdate
     /// <summary>The kubeconfig of the stack's AKS cluster. Secret.</summary>
     internal string? Kubeconfig { get; private init; }
 
+    /// <inheritdoc cref="ClusterMemory.OutputName"/>
+    public string? ClusterIdentifier { get; private init; }
+
     /// <summary>Null if the stack created no AKS cluster, or if an earlier release ran the last update.</summary>
     public OwnedCluster? OwnedCluster { get; private init; }
 
@@ -72,6 +75,7 @@ internal sealed record PreviousUpdate
         Records = outputs.GetValueOrDefault(UpdateRecord.OutputName) is string records ? UpdateRecord.Read(records) : [],
         Verification = outputs.GetValueOrDefault(VerificationOutputs.SummaryOutput) as string,
         Kubeconfig = outputs.GetValueOrDefault("kubeconfig") as string,
+        ClusterIdentifier = outputs.GetValueOrDefault(ClusterMemory.OutputName) as string,
         OwnedCluster = OwnedCluster.FromOutput(Texts(outputs.GetValueOrDefault(OwnedCluster.OutputName))),
     };
 

@@ -30,7 +30,7 @@ internal sealed record AzureDeployed(Redis Redis, AzureMocks Mocks, ImmutableArr
                 Memory = new([previous], ImmutableDictionary<string, ImmutableDictionary<string, string>>.Empty),
             };
             var update = (await new Preflight(request).RunAsync()).Updates.Single();
-            args = args.With(platform, passed: new(update, Task.CompletedTask));
+            args = args.With(platform, passed: new(update, Task.CompletedTask, request, Source: null!));
         }
 
         var resources = await Deployment.TestAsync(

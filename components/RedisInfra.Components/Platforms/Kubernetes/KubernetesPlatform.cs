@@ -285,6 +285,8 @@ public sealed record KubernetesPlatform : NodePlatform
 
     internal override ResourceArgs? Patch(RedisArgs deployment, Resource child, ResourceArgs args) => PatchedArgs.Of(Patches, deployment, child, args);
 
+    internal override IChildReview CreateReview(CheckedUpdate passed, ComponentRecord record) => new ObjectReview(this, passed, record);
+
     /// <summary>The cluster that the preflight reads. Null if it is not known, and always under mocks and the embedded engine.</summary>
     internal KubernetesCluster? Cluster { get; init; }
 
@@ -350,12 +352,23 @@ public sealed record KubernetesPlatform : NodePlatform
         .Concat(ServiceAliases.Of(this).Select(alias => new Claim(alias.Setting, $"Service {alias.Name} in namespace {Namespace}", plan.Deployment)))
         .Select(claim => claim with { OfProvider = true });
 
-    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) => base.Describe(topology, settings, plan) with
+    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan)
     {
-        Access = Cluster is null ? null : new KubernetesAccess(Cluster, Namespace, plan.Deployment),
-        DataName = plan.Deployment,
-        PlatformSettings = Image,
-        Rules = new KubernetesNeeds(Storage.Size, Storage.SentinelSize)
+        var release = VerificationRun.Version.Split('+')[0];
+        var revisions = new PodRevisions(this, plan, settings);
+        return base.Describe(topology, settings, plan) with
+        {
+            Access = Cluster is null ? null : new KubernetesAccess(Cluster, Namespace, plan.Deployment),
+            DataName = plan.Deployment,
+            PlatformSettings = $"{release} {JobRevision.TextOf(this, settings)} {string.Concat(Patches)}",
+            RevisionOf = revisions.Of,
+            ProxyRevision = revisions.OfProxies,
+            Rules = NeedsOf(settings, plan),
+        };
+    }
+
+    private KubernetesNeeds NeedsOf(RedisSettings settings, RedisPlan plan) =>
+        new(Storage.Size, Storage.SentinelSize)
         {
             StorageClass = Storage.Class,
             ExistingClaim = Storage.ExistingClaim,
@@ -367,8 +380,7 @@ public sealed record KubernetesPlatform : NodePlatform
             RequiresZoneSpread = ZoneSpread == Spread.Required,
             HistoryLimitOf = kind => PatchRules.HistoryLimitOf(this, kind),
             CustomKinds = [.. RequiredKinds.Of(this, settings, plan)],
-        },
-    };
+        };
 
     internal override async Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options)
     {
@@ -423,13 +435,13 @@ public sealed record KubernetesPlatform : NodePlatform
         if (VerificationImage is not { } image)
             return null;
         var names = new KubernetesNames(request.Name, Namespace, ClusterDomain);
-        var jobs = new KubernetesJobs(request, plan, credentials, this, names, new Metadata(this, plan, names));
+        var jobs = new KubernetesJobs(request, plan, credentials, this, names, Metadata.For(request, this, plan, names));
         var targets = running.Apply(deployment =>
         {
             var nodes = deployment.Nodes.Select(node => KubernetesDrills.WithFaultInjection(node, DrillPods));
             return BackupSecrets.Redact(deployment with { Stack = Stack, Nodes = [.. nodes] }).ToJson();
         });
-        return jobs.Verify(image, targets).Id;
+        return jobs.Verify(image, targets).Id.Apply(_ => "");
     }
 
     // A pod's commands need a kubeconfig, so KubernetesAccess adds them.

@@ -9,14 +9,15 @@ internal static class Certificates
 {
     /// <summary>Returns a certificate for each owner. Empty if TLS is off, or if a secret of the platform holds the certificates. Secret.</summary>
     /// <param name="hosts">The DNS names and IP addresses of each certificate's owner.</param>
+    /// <param name="existing">The secrets that take the place of generated ones, if any.</param>
     public static Output<ImmutableSortedDictionary<string, CertifiedKey>> Of(
-        PlatformRequest request, IReadOnlyDictionary<string, ImmutableArray<string>> hosts)
+        PlatformRequest request, IReadOnlyDictionary<string, ImmutableArray<string>> hosts, Output<SecretReuse?> existing)
     {
         var tls = request.Args.Settings.Tls;
         switch (tls)
         {
             case { Enabled: true, Issuer: TlsIssuer.SelfSigned }:
-                return IssueSelfSigned(request, hosts);
+                return IssueSelfSigned(request, hosts, existing);
             case { Enabled: true, Issuer: TlsIssuer.Files }:
                 var given = Read(tls.Files!);
                 return Output.CreateSecret(ByName(hosts.Keys.Select(name => (name, given))));
@@ -26,7 +27,7 @@ internal static class Certificates
     }
 
     private static Output<ImmutableSortedDictionary<string, CertifiedKey>> IssueSelfSigned(
-        PlatformRequest request, IReadOnlyDictionary<string, ImmutableArray<string>> hosts)
+        PlatformRequest request, IReadOnlyDictionary<string, ImmutableArray<string>> hosts, Output<SecretReuse?> existing)
     {
         // The current CA issues the certificates, and their owners trust every valid generation.
         var generations = Generations.Valid(request.Args.Settings.Tls.Rotation);
@@ -34,14 +35,16 @@ internal static class Certificates
         var trusted = Output.All(authorities.Select(a => (Input<string>)a.Certificate)).Apply(pems => string.Concat(pems));
         var names = hosts.Keys.Order(StringComparer.Ordinal).ToList();
         var issued = Output.All(names.Select(name => (Input<CertifiedKey>)authorities[0].Issue(name, hosts[name], trusted)));
-        return Output.CreateSecret(issued.Apply(keys => ByName(names.Zip(keys, (name, key) => (name, Choose(name, key))))));
+        return Output.CreateSecret(Output.Tuple(issued, existing).Apply(
+            t => ByName(names.Zip(t.Item1, (name, key) => (name, Choose(t.Item2, name, key))))));
 
-        CertifiedKey Choose(string owner, CertifiedKey generated) => Reuse(request, generated, owner == NodeSecrets.Client ? [] : hosts[owner]);
+        CertifiedKey Choose(SecretReuse? secrets, string owner, CertifiedKey generated) =>
+            Reuse(request, secrets, generated, owner == NodeSecrets.Client ? [] : hosts[owner]);
     }
 
-    private static CertifiedKey Reuse(PlatformRequest request, CertifiedKey generated, ImmutableArray<string> hosts)
+    private static CertifiedKey Reuse(PlatformRequest request, SecretReuse? secrets, CertifiedKey generated, ImmutableArray<string> hosts)
     {
-        var chosen = request.Args.Secrets?.Certificate(
+        var chosen = secrets?.Certificate(
             new() { Authority = generated.Authority, Certificate = generated.Certificate, Key = generated.Key },
             request.Args.Settings.Tls.Rotation,
             hosts);

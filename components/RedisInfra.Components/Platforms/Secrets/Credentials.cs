@@ -44,12 +44,14 @@ internal sealed class Credentials
             }
         }
 
+        var review = (request.Parent as Redis)?.Review;
+        var existing = Output.Create(review?.FindSecretsAsync() ?? Task.FromResult(request.Args.Secrets));
         var generated = Output.All(users.Select(u => (Input<ImmutableArray<string>>)u.Accepted));
-        Accepted = Output.CreateSecret(generated.Apply(accepted => users.Zip(accepted).ToImmutableSortedDictionary(
+        Accepted = Output.CreateSecret(Output.Tuple(generated, existing).Apply(t => users.Zip(t.Item1).ToImmutableSortedDictionary(
             pair => pair.First.Name,
-            pair => request.Args.Secrets?.Passwords(pair.First.Name, pair.Second, auth) ?? pair.Second,
+            pair => t.Item2?.Passwords(pair.First.Name, pair.Second, auth) ?? pair.Second,
             StringComparer.Ordinal)));
-        _certificates = Certificates.Of(request, hosts);
+        _certificates = Certificates.Of(request, hosts, existing);
         Secrets = Output.Tuple(Accepted, _certificates).Apply(t => new NodeSecrets(t.Item1, t.Item2, auth));
     }
 

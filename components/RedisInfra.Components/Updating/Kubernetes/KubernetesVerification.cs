@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Components.Kubernetes;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
@@ -14,6 +15,8 @@ internal static class KubernetesVerification
     {
         if (redis.Args.Checked?.Update is not { } update)
             return target;
+        if (redis.Review is ObjectReview review)
+            await AdmissionLog.RecordAsync(update, review.Objects);
         var name = target.Running.Name;
         var cluster = platform.ClusterAfterUpdate is { } ofStack ? await ofStack() : await ProviderCluster.OfResourceAsync(redis.Deployed.LastResource!, platform.Cluster);
         var access = cluster is null ? null : new KubernetesAccess(cluster, platform.Namespace, name);

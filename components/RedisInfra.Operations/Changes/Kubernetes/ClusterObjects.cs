@@ -13,7 +13,6 @@ internal sealed class ClusterObjects(KubernetesAccess access)
     private const string Version = "v1";
     private const string StatefulSets = "statefulsets";
     private const string Claims = "persistentvolumeclaims";
-    private const string FieldManager = "redisinfra";
     private const string DryRun = "All";
 
     private KubernetesCluster Cluster => access.Cluster;
@@ -51,7 +50,7 @@ internal sealed class ClusterObjects(KubernetesAccess access)
     public Task CreateStatefulSetAsync(JsonNode manifest, bool isDryRun) => Cluster.CallAsync(
         OnStatefulSets("create"),
         (api, stop) => api.CustomObjects.CreateNamespacedCustomObjectAsync(
-            JsonSerializer.SerializeToElement(manifest), Apps, Version, Namespace, StatefulSets, isDryRun ? DryRun : null, FieldManager,
+            JsonSerializer.SerializeToElement(manifest), Apps, Version, Namespace, StatefulSets, isDryRun ? DryRun : null, FieldManagers.Own,
             cancellationToken: stop));
 
     public Task PatchStatefulSetAsync(string name, object changes) => Cluster.CallAsync(
@@ -102,7 +101,7 @@ internal sealed class ClusterObjects(KubernetesAccess access)
         new("patch", Claims, Namespace),
         (api, stop) => api.CoreV1.PatchNamespacedPersistentVolumeClaimAsync(
             MergePatch(new { spec = new { resources = new { requests = new { storage = claim.Size.ToString() } } } }),
-            claim.Name, Namespace, isDryRun ? DryRun : null, FieldManager, cancellationToken: stop));
+            claim.Name, Namespace, isDryRun ? DryRun : null, FieldManagers.Own, cancellationToken: stop));
 
     /// <summary>Returns an empty class if there is none of that name, as is common for volumes that an administrator provisioned.</summary>
     public async Task<V1StorageClass> GetStorageClassAsync(string name)
@@ -137,35 +136,14 @@ internal sealed class ClusterObjects(KubernetesAccess access)
         return [.. list?.Resources.Select(resource => resource.Kind) ?? []];
     }
 
-    /// <summary>Returns whether Pulumi has created an object and never updated it, and the API server refuses a dry run of this manifest on top of it.</summary>
-    public async Task<bool> RefusesFirstApplyAsync(JsonNode manifest)
-    {
-        var (group, plural, name) = (manifest["apiVersion"]!.ToString().Split('/') is [var first, _] ? first : "", $"{manifest["kind"]}s".ToLowerInvariant(), NameOf(manifest));
-        manifest["spec"]!.AsObject().Remove("volumeClaimTemplates"); // the provider ignores their changes
-        var patch = new V1Patch(manifest.ToJsonString(), V1Patch.PatchType.ApplyPatch);
-        var isAsCreated = false;
-        try
-        {
-            var live = await Cluster.CallAsync(new("get", plural, Namespace) { Group = group }, async (api, stop) => group.Length == 0
-                ? await api.CoreV1.ReadNamespacedServiceAsync(name, Namespace, cancellationToken: stop)
-                : await api.CustomObjects.GetNamespacedCustomObjectAsync(group, Version, Namespace, plural, name, stop));
-            var managers = JsonNode.Parse(KubernetesJson.Serialize(live))!["metadata"]!["managedFields"] as JsonArray ?? [];
-            isAsCreated = managers.Any(entry => (string?)entry!["manager"] == "pulumi-kubernetes");
-            if (isAsCreated)
-            {
-                await Cluster.CallAsync(new("patch", plural, Namespace) { Group = group }, async (api, stop) => group.Length == 0
-                    ? await api.CoreV1.PatchNamespacedServiceAsync(patch, name, Namespace, DryRun, FieldManager, force: true, cancellationToken: stop)
-                    : await api.CustomObjects.PatchNamespacedCustomObjectAsync(patch, group, Version, Namespace, plural, name, DryRun, FieldManager, force: true, cancellationToken: stop));
-            }
-
-            return false;
-        }
-        catch (CommandException e)
-        {
-            // The provider's own dry run reports any other failure.
-            return isAsCreated && e.Code == ClusterErrors.Refused;
-        }
-    }
+    /// <summary>Deletes the form and verification Jobs with their pods.</summary>
+    public Task DeleteJobsAsync() => Cluster.CallAsync(
+        new("deletecollection", "jobs", Namespace) { Group = "batch" },
+        (api, stop) => api.BatchV1.DeleteCollectionNamespacedJobAsync(
+            Namespace,
+            labelSelector: $"{Selector},{KubernetesLabels.Component} in (form,verification)",
+            propagationPolicy: "Background",
+            cancellationToken: stop));
 
     private ApiRight OnStatefulSets(string verb) => new(verb, StatefulSets, Namespace) { Group = Apps };
 }

@@ -39,6 +39,10 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
     /// <summary>Null unless the deployment is rendered.</summary>
     public EarlierRendering? Earlier { get; init; }
 
+    public override bool DefersRestarts => RestartsOnDelete;
+
+    public override string? RestartGroup => "StatefulSet";
+
     public static string SizeSettingOf(NodeKind kind) => kind == NodeKind.Data ? "platform.storage.size" : "platform.storage.sentinelSize";
 
     public MemorySize SizeOf(NodeKind kind) => kind == NodeKind.Data ? Size : SentinelSize;
@@ -74,6 +78,10 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
             IsWarning: true),
         Confirmation.Unguarded => new(
             "", "updates run even if the guards cannot read the cluster. Remove this confirmation after the update [unguarded]", IsWarning: true),
+        Confirmation.TakeOver => new(
+            "", "updates adopt the deployment's objects if Pulumi's state lacks them. Remove this confirmation after the update [taking-over]", IsWarning: true),
+        Confirmation.TakeBackFields => new(
+            "", "updates overwrite fields that other tools own. Remove this confirmation unless you always want that [taking-fields-back]", IsWarning: true),
         _ => null,
     };
 

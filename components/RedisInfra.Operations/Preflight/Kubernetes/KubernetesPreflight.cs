@@ -20,8 +20,10 @@ internal sealed class KubernetesPreflight(PreflightRequest request, DeploymentUp
     /// <param name="counted">The key counts that the preflight has just taken, if any.</param>
     public async Task<PreflightResult> RunAsync(KubernetesAccess? access, KeyCensus? counted)
     {
+        var adoption = new AdoptionGuard(request, update);
         if (access is null)
         {
+            adoption.Presume();
             if (request.InspectsHosts && IsDeployed)
                 return WithWarning("it is not known before the update");
             return new() { Errors = [.. ErrorsFromPrevious()] };
@@ -29,12 +31,15 @@ internal sealed class KubernetesPreflight(PreflightRequest request, DeploymentUp
 
         var reading = new ClusterFactsReader(access).ReadAsync(Next, needs);
         var listing = new FormJobs(access).ListRunningAsync();
+        var checkingOwner = adoption.CheckAsync(access);
         try
         {
-            await Task.WhenAll(reading, listing);
+            await Task.WhenAll(reading, listing, checkingOwner);
         }
         catch (CommandException e)
         {
+            update.Adoption = Adoption.None;
+
             // Pulumi's state may still have the claim templates from before a volume expansion.
             update.OfPlatform = new KubernetesUpdate(access, [], [], [])
             {
@@ -48,6 +53,9 @@ internal sealed class KubernetesPreflight(PreflightRequest request, DeploymentUp
             return request.IsPreview || !IsDeployed || isConfirmed ? WithWarning(e.Message) : new() { Errors = [Unreadable(e.Message)] };
         }
 
+        var ofOwner = await checkingOwner;
+        if (!ofOwner.Errors.IsEmpty)
+            return ofOwner;
         var facts = await reading;
         var jobs = await listing;
         var guards = new KubernetesGuards(facts, Next, needs);
@@ -68,8 +76,10 @@ internal sealed class KubernetesPreflight(PreflightRequest request, DeploymentUp
         return new()
         {
             Errors = [.. errors],
+            Unconfirmed = ofOwner.Unconfirmed,
             Advice =
             [
+                .. ofOwner.Advice,
                 .. guards.Advice(),
                 .. guards.Shards.Advice(draining, isDrained),
                 .. facts.Interrupted.Select(Interrupted),

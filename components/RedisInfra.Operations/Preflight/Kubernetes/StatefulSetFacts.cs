@@ -21,6 +21,9 @@ internal sealed record StatefulSetFacts(string Name, string Namespace, string Cl
     /// <summary>The size of the volumes, on a rendered StatefulSet whose claim template has to keep a smaller size.</summary>
     public const string SizeAnnotation = "redisinfra.io/storage-size";
 
+    /// <summary>Updates leave this field alone. Volumes grow through their claims.</summary>
+    public const string ClaimTemplatesPath = "spec.volumeClaimTemplates";
+
     public const int DefaultHistoryLimit = 5;
 
     public int? HistoryLimit { get; init; }

@@ -15,8 +15,12 @@ internal static class JobRevision
     {
         var scripts = string.Concat(KubernetesFiles.AllScripts.Values);
         var patches = string.Concat(platform.Patches);
-        return credentials.Fingerprint($"{plan.Fingerprint} {JsonSerializer.Serialize(platform)} {JsonSerializer.Serialize(settings)} {scripts}{patches}");
+        return credentials.Fingerprint($"{plan.Fingerprint} {TextOf(platform, settings)} {scripts}{patches}");
     }
+
+    /// <summary>Returns the settings as one text, without the patches.</summary>
+    public static string TextOf(KubernetesPlatform platform, RedisSettings settings) =>
+        $"{JsonSerializer.Serialize(platform)} {JsonSerializer.Serialize(settings)}";
 
     /// <summary>Under the Pulumi CLI, returns a value that changes with <paramref name="revision"/> and never returns to an earlier one.</summary>
     /// <remarks>

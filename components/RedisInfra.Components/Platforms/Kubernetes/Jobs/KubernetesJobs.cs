@@ -37,7 +37,7 @@ internal sealed class KubernetesJobs(
     private readonly BackupSecrets _backupSecrets = new(platform, request.Args.Settings.Tls);
 
     /// <summary>Registers the Job that bootstraps, repairs and rescales the deployment.</summary>
-    public (Job Job, TrackedInput? Revision) Form(IEnumerable<Resource> after)
+    public (Job Job, Output<string> Revision, TrackedInput? Tracked) Form(IEnumerable<Resource> after)
     {
         var container = _pods.Container("form", platform.Image, platform.Resources.Form ?? new(), "64Mi", "50m");
         container.Command = ["sh", $"{Pods.ScriptsPath}/push.sh"];
@@ -47,7 +47,7 @@ internal sealed class KubernetesJobs(
         var job = Run(
             FormPurpose, "OnFailure", FormRetries + (int)plan.Shape.Stop.TotalMinutes, container, [], after,
             revision, timeout: TimeSpan.FromSeconds(DeadlineSeconds));
-        return (job, input);
+        return (job, revision, input);
     }
 
     /// <summary>

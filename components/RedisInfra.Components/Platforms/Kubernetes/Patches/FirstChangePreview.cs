@@ -1,6 +1,3 @@
-using System.Collections;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Utilities;
 
@@ -28,17 +25,24 @@ internal sealed class FirstChangePreview(KubernetesAccess access)
             members["metadata"], ["labels", KubernetesLabels.PartOf], label => fails.Apply(skips => skips ? OutputUtilities.CreateUnknown<object?>("") : InputReader.Resolve(label)));
     }
 
-    // An unknown value is left out. The provider skips its dry run then, whatever the answer is.
-    private static async Task<JsonNode?> ToJsonAsync(object? input)
+    // An unknown value is left out of the manifest. The provider skips its dry run then, whatever the answer is.
+    private async Task<bool> FailsAsync(Dictionary<string, object?> members)
     {
-        var value = await OutputUtilities.GetValueAsync(InputReader.Resolve(input));
-        if (value is IList)
-            return new JsonArray(await Task.WhenAll(InputReader.ItemsOf(value).Select(ToJsonAsync)));
-        if (value is not (IDictionary or InputArgs))
-            return JsonSerializer.SerializeToNode(value is Union<int, string> either ? either.Value : value);
-        var members = await Task.WhenAll(InputReader.MembersOf(value).Select(async member => KeyValuePair.Create(member.Key, await ToJsonAsync(member.Value))));
-        return new JsonObject(members.Where(member => member.Value is not null));
+        var objects = new LiveObjects(access);
+        var manifest = (await InputReader.ToJsonAsync(members))!.AsObject();
+        var isAsCreated = false;
+        try
+        {
+            var live = await objects.FindAsync(manifest, CancellationToken.None);
+            isAsCreated = live is not null && new FieldManagers(live).IsAsPulumiCreatedIt;
+            if (isAsCreated)
+                await objects.DryRunAsync(manifest, CancellationToken.None);
+            return false;
+        }
+        catch (CommandException e)
+        {
+            // The provider's own dry run reports any other failure.
+            return isAsCreated && e.Code == ClusterErrors.Refused;
+        }
     }
-
-    private async Task<bool> FailsAsync(Dictionary<string, object?> members) => await new ClusterObjects(access).RefusesFirstApplyAsync((await ToJsonAsync(members))!);
 }

@@ -22,7 +22,8 @@ public sealed record KubernetesPatch
     /// </para>
     /// <para>
     /// A patch cannot change selectors, commands, hooks, ports, what the probes check, or the generated variables, volumes and
-    /// mounts. It also cannot change images, limits, user ids or the ServiceAccount, which have their own settings.
+    /// mounts. It also cannot change images, limits, user ids or the ServiceAccount, which have their own settings. To leave a container's CPU
+    /// request or a Deployment's <c>replicas</c> to another tool, set it to <c>null</c>.
     /// </para>
     /// </remarks>
     /// <example>spec: { runtimeClassName: gvisor }</example>

@@ -114,7 +114,8 @@ internal static class PatchRules
     private static IEnumerable<SettingError> SpecErrors(PatchField spec, PatchKind kind)
     {
         var allowed = Allowed(kind).Fields;
-        foreach (var member in spec.Members)
+        // Removing the proxies' number leaves it to an autoscaler.
+        foreach (var member in spec.Members.Where(member => (kind, member) is not (PatchKind.Deployment, { Name: "replicas", Removes: true })))
         {
             if (member.Name is "template" or "jobTemplate")
                 yield return member.Refusal("pods have their own kind; use `kind: Pod`, and start the patch at the pod's `metadata` and `spec`");

@@ -7,6 +7,7 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
 {
     private const string HostsInitContainer = "hosts";
     private const string Ids = "the data files belong to these ids; use `platform.securityContext`";
+    private const string Resources = "it has a setting; use `memory.limit`, `platform.cpu` or `platform.resources`";
 
     private static readonly (PatchRole Role, string Name)[] s_containers =
     [
@@ -42,7 +43,7 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
         (["lifecycle"], "the hooks let a pod stop without losing writes; remove it"),
         (["ports"], "the Services and the NetworkPolicy refer to the ports; use `networking.port`"),
         (["image"], "it has a setting, such as `platform.image`; use that, or give a new container another name"),
-        (["resources.limits.memory", "resources.limits.cpu", "resources.requests.cpu"], "it has a setting; use `memory.limit`, `platform.cpu` or `platform.resources`"),
+        (["resources.limits.memory", "resources.limits.cpu"], Resources),
         (["securityContext.runAsUser", "securityContext.runAsGroup"], Ids),
         (
             [
@@ -81,6 +82,8 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
     private static IEnumerable<SettingError> GeneratedContainerErrors(PatchField container) =>
     [
         .. Protect(container, s_containerFields),
+        // Removing the request leaves it to a right-sizer.
+        .. container.Changing("resources.requests.cpu") is { Removes: false } request ? [request.Refusal(Resources)] : Array.Empty<SettingError>(),
         .. ProtectItems(container["env"], name => s_variables.Contains(name, StringComparer.Ordinal), "the scripts read this variable; use another name"),
         .. (container["envFrom"]?.Items ?? []).Where(source => string.IsNullOrEmpty(source["prefix"]?.Text))
             .Select(source => source.Refusal("its variables could replace those that the scripts read; give it a `prefix`, or use `env`")),

@@ -9,18 +9,18 @@ using KubernetesDeployment = Pulumi.Kubernetes.Apps.V1.Deployment;
 namespace RedisInfra.Components.Kubernetes;
 
 /// <summary>The HAProxy pods behind a Service that follows the primary (docs/internals/decisions.md).</summary>
-internal sealed class PrimaryProxy(PlatformRequest request, RedisPlan plan, KubernetesPlatform platform, KubernetesNames names, Metadata metadata)
+internal sealed class PrimaryProxy(RedisSettings settings, RedisPlan plan, KubernetesPlatform platform, KubernetesNames names, Metadata metadata)
 {
     public const string Component = "proxy";
 
     private const string HealthPort = "health";
 
-    private readonly Pods _pods = new(platform, request.Args.Settings, names);
-    private readonly ProxyConfiguration _configuration = new(plan, request.Args.Settings, names);
+    private readonly Pods _pods = new(platform, settings, names);
+    private readonly ProxyConfiguration _configuration = new(plan, settings, names);
 
     /// <summary>Registers the proxies. They do not wait for the StatefulSets, because they must know a new node before a rollout can promote it.</summary>
     /// <param name="timeout">How long the nodes may take to become ready. A proxy is ready once it has found the primary.</param>
-    public Resource Register(IEnumerable<Resource> after, TimeSpan timeout)
+    public Resource Register(ChildRequest request, IEnumerable<Resource> after, TimeSpan timeout)
     {
         var name = names.With(Component);
         var files = _configuration.Files;
@@ -43,19 +43,21 @@ internal sealed class PrimaryProxy(PlatformRequest request, RedisPlan plan, Kube
                 // Stop an old pod before starting a new one, because with `spread: required` an additional pod may fit on no Kubernetes node.
                 Strategy = new DeploymentStrategyArgs { RollingUpdate = new RollingUpdateDeploymentArgs { MaxSurge = 0, MaxUnavailable = 1 } },
                 Selector = metadata.SelectorArgs(Component),
-                Template = Template(name, Digest.Of(string.Concat(files.Values))),
+                Template = Template(),
             },
         }, options);
     }
 
-    private PodTemplateSpecArgs Template(string configMap, string restartHash)
+    public PodTemplateSpecArgs Template()
     {
+        var configMap = names.With(Component);
+        var restartHash = Digest.Of(string.Concat(_configuration.Files.Values));
         var spec = _pods.Spec("Always");
         var placement = new Placement(platform, metadata, Component, shard: null);
         spec.Affinity = placement.AntiAffinity();
         spec.TopologySpreadConstraints = [placement.OverZones(), placement.OverHosts()];
         spec.Containers = [Container()];
-        var tlsFiles = KubernetesCertificate.ClientFilesOf(request.Args.Settings.Tls);
+        var tlsFiles = KubernetesCertificate.ClientFilesOf(settings.Tls);
         spec.Volumes = [Pods.ConfigMap("configuration", configMap), Pods.Memory("run"), .. _pods.Passwords([AclUsers.Replication], tlsFiles)];
         var annotations = ImmutableSortedDictionary<string, string>.Empty.Add("redisinfra.io/restart", restartHash);
         return new PodTemplateSpecArgs { Metadata = metadata.OfPod(Component, shard: null, annotations), Spec = spec };

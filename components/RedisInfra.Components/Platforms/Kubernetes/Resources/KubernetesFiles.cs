@@ -41,7 +41,7 @@ internal sealed class KubernetesFiles(
             yield return ConfigMap(component, names.With(component), component, ConfigurationOf(kind).Files);
         }
 
-        yield return ConfigMap("form", names.Form, "form", FormFiles());
+        yield return ConfigMap("form", names.Form, "form", FormFiles(), OwnerMark());
         foreach (var certificate in KubernetesCertificate.Register(request, credentials, names, metadata, hosts))
         {
             yield return certificate;
@@ -92,10 +92,20 @@ internal sealed class KubernetesFiles(
         return files.Add(AclUsers.Monitor, monitor).Add(ExporterKey, NodeFiles.ExporterPasswordsOf(targets, Settings.Tls.Enabled, monitor));
     }
 
-    private ConfigMap ConfigMap(string suffix, string name, string component, ImmutableSortedDictionary<string, string> files) =>
+    // `render` marks its own manifests.
+    private ImmutableSortedDictionary<string, string>? OwnerMark() => request.Args.Checked?.Request.Owner is { } owner
+        ? Entry(DeploymentOwner.Annotation, DeploymentOwner.MarkOf(owner.Project, owner.Stack))
+        : null;
+
+    private ConfigMap ConfigMap(
+        string suffix,
+        string name,
+        string component,
+        ImmutableSortedDictionary<string, string> files,
+        ImmutableSortedDictionary<string, string>? annotations = null) =>
         new($"{request.Name}-{suffix}", new ConfigMapArgs
         {
-            Metadata = metadata.Of(name, component),
+            Metadata = metadata.Of(name, component, annotations),
             Data = Metadata.Map(files),
         }, request.Child());
 

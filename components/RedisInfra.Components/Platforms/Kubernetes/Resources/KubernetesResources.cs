@@ -35,7 +35,7 @@ internal sealed class KubernetesResources
         // The form Job's revision depends on the platform, so it runs again whenever a shard begins or ends draining.
         _platform = platform with { DrainingShards = _update?.DrainingShards ?? platform.DrainingShards };
         _names = new KubernetesNames(request.Name, platform.Namespace, platform.ClusterDomain);
-        _metadata = new Metadata(platform, plan, _names);
+        _metadata = Metadata.For(request, platform, plan, _names);
     }
 
     // The provider takes only a fixed timeout. Besides saving and loading its data, a pod may check its files, and get a snapshot that is saved, sent
@@ -55,7 +55,7 @@ internal sealed class KubernetesResources
             .. services.Register(Groups()),
         ];
         var proxies = _plan.Shape.HasPrimaryService
-            ? new PrimaryProxy(_request, _plan, _platform, _names, _metadata).Register(before, RolloutTimeout)
+            ? new PrimaryProxy(_request.Args.Settings, _plan, _platform, _names, _metadata).Register(_request, before, RolloutTimeout)
             : null;
         // Neither the nodes nor the form Job wait for these Services, because the proxies become ready only once there is a primary.
         var primaryServices = services.RegisterPrimary(proxies).ToList();
@@ -72,7 +72,7 @@ internal sealed class KubernetesResources
         var draining = StatefulSets(draining: true, before);
         List<Resource> nodes = [.. draining, .. StatefulSets(draining: false, [.. before, .. draining])];
         var jobs = new KubernetesJobs(_request, _plan, _credentials, _platform, _names, _metadata);
-        var (form, revision) = jobs.Form(nodes);
+        var (form, revision, tracked) = jobs.Form(nodes);
         if (_plan.Exporter is not null && _platform.Scrape != ScrapeBy.Annotations)
         {
             var watched = _platform.Watch(_platform.Stack!, _plan, _request.Args.Settings);
@@ -89,8 +89,9 @@ internal sealed class KubernetesResources
         var deployed = Output.All(primaryServices.Select(service => service.Id).Append(form.Id).Select(id => (Input<string>)id));
         return new(deployed.Apply(_ => ""))
         {
-            Revision = form.Id,
-            TrackedInputs = revision is null ? [] : [revision],
+            // The Job's id is only waited for. The provider may replace a Job although nothing has changed.
+            Revision = form.Id.Apply(_ => revision),
+            TrackedInputs = tracked is null ? [] : [tracked],
             LastResource = form,
             Outputs = new KubernetesChildren(services.ByPurpose, _metadata.Selector()),
         };
@@ -121,7 +122,7 @@ internal sealed class KubernetesResources
         var annotations = group.Draining ? drainingAnnotations : null;
         if (_update?.ExistingGroups.Contains(group.Name, StringComparer.Ordinal) == true)
         {
-            options.IgnoreChanges.Add("spec.volumeClaimTemplates");
+            options.IgnoreChanges.Add(StatefulSetFacts.ClaimTemplatesPath);
         }
 
         options.CustomTimeouts = new CustomTimeouts { Create = RolloutTimeout, Update = RolloutTimeout, Delete = RolloutTimeout };

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Operations;
 
-/// <summary>The stack that owns a deployment in a cluster, from the record that <c>pulumi up</c> writes or the annotation that <c>render</c> writes.</summary>
+/// <summary>The stack that owns a deployment in a cluster, from its annotation or else from its record.</summary>
 /// <param name="Project">Null if an earlier release deployed it. Then <paramref name="Stack"/> is null too.</param>
 /// <param name="IsPulumi">Whether Pulumi applied the objects, so that its state holds the secrets.</param>
 internal sealed record DeploymentOwner(string? Project, string? Stack, bool IsPulumi)
@@ -11,13 +11,19 @@ internal sealed record DeploymentOwner(string? Project, string? Stack, bool IsPu
     public const string Unconfirmed = "cluster-unconfirmed";
     public const string OtherStack = "owned-by-other-stack";
 
-    private const string Annotation = "redisinfra.io/owner";
+    /// <summary>On the form Job's ConfigMap, which every deployment has.</summary>
+    public const string Annotation = "redisinfra.io/owner";
+
+    /// <summary>Whether the objects themselves name the stack. Earlier releases named it only in the record under Pulumi.</summary>
+    public bool IsMarked { get; init; }
+
+    public static string MarkOf(string project, string stack) => $"{project}/{stack}";
 
     /// <summary>Adds the owner annotation to the form Job's ConfigMap, which every deployment has. Leaves other ConfigMaps unchanged.</summary>
     public static void Mark(JsonObject manifest, string project, string stack)
     {
         if (LiveObjects.LabelOf(manifest, "component") == "form")
-            (manifest["metadata"]!["annotations"] ??= new JsonObject())[Annotation] = $"{project}/{stack}";
+            (manifest["metadata"]!["annotations"] ??= new JsonObject())[Annotation] = MarkOf(project, stack);
     }
 
     /// <summary>Returns null if the cluster has no such deployment.</summary>
@@ -29,7 +35,7 @@ internal sealed record DeploymentOwner(string? Project, string? Stack, bool IsPu
         var managers = (metadata["managedFields"] as JsonArray ?? []).Select(entry => entry?["manager"]?.ToString() ?? "");
         var isPulumi = managers.Any(manager => manager.StartsWith("pulumi", StringComparison.Ordinal));
         if (metadata["annotations"]?[Annotation]?.ToString().Split('/') is [var project, var stack])
-            return new(project, stack, isPulumi);
+            return new(project, stack, isPulumi) { IsMarked = true };
         var owner = (await access.ReadRecordAsync())?.Owner;
         return new(owner?.Project, owner?.Stack, isPulumi || owner?.Engine == RecordOwner.Pulumi);
     }

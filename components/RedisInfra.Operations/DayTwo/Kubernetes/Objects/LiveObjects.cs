@@ -1,6 +1,9 @@
+using System.Net;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using k8s;
+using k8s.Autorest;
 using k8s.Models;
 
 namespace RedisInfra.Operations;
@@ -8,11 +11,12 @@ namespace RedisInfra.Operations;
 /// <summary>Reads and writes the objects of a deployment's namespace as JSON, whatever their kind.</summary>
 internal sealed class LiveObjects(KubernetesAccess access)
 {
-    private const string FieldManager = "redisinfra";
-
     public static string KindOf(JsonObject manifest) => (string)manifest["kind"]!;
 
     public static string NameOf(JsonObject manifest) => ClusterObjects.NameOf(manifest);
+
+    /// <summary>Returns the object's kind and name, for messages.</summary>
+    public static string Describe(JsonObject manifest) => $"{KindOf(manifest)} {NameOf(manifest)}";
 
     public static string? LabelOf(JsonObject manifest, string name) =>
         (string?)manifest["metadata"]?["labels"]?[KubernetesLabels.StandardPrefix + name];
@@ -38,17 +42,77 @@ internal sealed class LiveObjects(KubernetesAccess access)
         var (group, version, plural) = ResourceOf((string)manifest["apiVersion"]!, KindOf(manifest));
         var patch = new V1Patch(manifest.ToJsonString(), V1Patch.PatchType.MergePatch);
         await access.Cluster.CallAsync(
-            new ApiRight("patch", plural, access.Namespace) { Group = group },
+            RightToPatch(manifest),
             (api, token) => api.CustomObjects.PatchNamespacedCustomObjectAsync(
-                patch, group, version, access.Namespace, plural, NameOf(manifest), fieldManager: FieldManager, cancellationToken: token),
+                patch, group, version, access.Namespace, plural, NameOf(manifest), fieldManager: FieldManagers.Own, cancellationToken: token),
             stop);
     }
+
+    /// <summary>Replaces a live object's <c>managedFields</c>. Does nothing for null.</summary>
+    public async Task SetManagersAsync(JsonObject live, JsonArray? managedFields)
+    {
+        if (managedFields is null)
+            return;
+        var metadata = new JsonObject { ["name"] = NameOf(live), ["managedFields"] = managedFields };
+        await PatchAsync(new() { ["apiVersion"] = (string?)live["apiVersion"], ["kind"] = KindOf(live), ["metadata"] = metadata }, CancellationToken.None);
+    }
+
+    /// <summary>Returns the object that a server-side apply of the manifest would leave, whoever owns its fields.</summary>
+    public Task<JsonObject> DryRunAsync(JsonObject manifest, CancellationToken stop) => access.Cluster.CallAsync(
+        RightToPatch(manifest), (api, token) => DryRunAsync(api, manifest, force: true, token), stop);
+
+    /// <summary>Returns the API server's causes for each field of the manifest that a manager owns with another value.</summary>
+    public Task<List<JsonNode>> ListConflictsAsync(JsonObject manifest) => access.Cluster.CallAsync(RightToPatch(manifest), async (api, token) =>
+    {
+        try
+        {
+            await DryRunAsync(api, manifest, force: false, token);
+            return [];
+        }
+        catch (HttpOperationException e) when (e.Response.StatusCode is HttpStatusCode.Conflict)
+        {
+            return (JsonNode.Parse(e.Response.Content)?["details"]?["causes"] as JsonArray ?? []).OfType<JsonNode>().ToList();
+        }
+        catch (HttpOperationException e) when (e.Response.StatusCode is HttpStatusCode.UnprocessableEntity)
+        {
+            return []; // conflicts are found before validation, which this dry run fails if the update removes a field
+        }
+    });
 
     /// <summary>Reads the Secrets that hold the deployment's generated passwords and its certificate.</summary>
     public async Task<DeployedSecrets> ReadSecretsAsync(CancellationToken stop)
     {
         var found = await Task.WhenAll(DeployedSecrets.NamesOf(access.Name).Select(name => FindAsync("v1", "Secret", name, stop)));
         return DeployedSecrets.Among(access.Name, found.OfType<JsonObject>()) with { IsLive = true };
+    }
+
+    /// <summary>Returns a manifest as Pulumi's provider applies it to an object that exists.</summary>
+    private static JsonObject AsUpdate(JsonObject manifest)
+    {
+        var update = manifest.DeepClone().AsObject();
+        (update["spec"] as JsonObject)?.Remove("volumeClaimTemplates");
+        if (update.Remove("stringData"))
+        {
+            var data = SecretContent.Of(manifest).ToDictionary(file => file.Key, file => Encoding.UTF8.GetBytes(file.Value), StringComparer.Ordinal);
+            update["data"] = JsonSerializer.SerializeToNode(data);
+        }
+
+        return update;
+    }
+
+    private ApiRight RightToPatch(JsonObject manifest)
+    {
+        var (group, _, plural) = ResourceOf((string)manifest["apiVersion"]!, KindOf(manifest));
+        return new("patch", plural, access.Namespace) { Group = group };
+    }
+
+    private async Task<JsonObject> DryRunAsync(IKubernetes api, JsonObject manifest, bool force, CancellationToken stop)
+    {
+        var (group, version, plural) = ResourceOf((string)manifest["apiVersion"]!, KindOf(manifest));
+        var patch = new V1Patch(AsUpdate(manifest).ToJsonString(), V1Patch.PatchType.ApplyPatch);
+        var result = await api.CustomObjects.PatchNamespacedCustomObjectAsync(
+            patch, group, version, access.Namespace, plural, NameOf(manifest), "All", FieldManagers.Own, force: force, cancellationToken: stop);
+        return JsonObject.Create((JsonElement)result)!;
     }
 
     private static (string Group, string Version, string Plural) ResourceOf(string apiVersion, string kind)

@@ -1,27 +1,24 @@
 using System.Text.Json.Nodes;
-using k8s.Models;
 
 namespace RedisInfra.Operations;
 
 /// <summary>Compares manifests with the live objects. The objects' <c>managedFields</c> tell an edit in the cluster from an edit of the stack file.</summary>
 internal static class ObjectComparer
 {
-    private const int LongestShownValue = 100;
-
     /// <summary>Compares a deployment's lasting objects. Jobs are left out, because their names are not part of the settings.</summary>
     public static async Task<IReadOnlyList<ObjectDifference>> CompareAsync(
         KubernetesAccess access, IEnumerable<JsonObject> manifests, CancellationToken stop)
     {
         var objects = new LiveObjects(access);
         var compared = await Task.WhenAll(manifests.Where(manifest => LiveObjects.KindOf(manifest) != "Job")
-            .Select(async manifest => Compare(manifest, await objects.FindAsync(manifest, stop))));
+            .Select(manifest => CompareAsync(objects, manifest, stop)));
         return [.. compared.SelectMany(differences => differences)];
     }
 
     public static IEnumerable<ObjectDifference> Compare(JsonObject manifest, JsonObject? live)
     {
         var kind = LiveObjects.KindOf(manifest);
-        var name = $"{kind} {LiveObjects.NameOf(manifest)}";
+        var name = LiveObjects.Describe(manifest);
         if (live is null)
             return [new(DifferenceCause.Missing, $"{name}: does not exist [object-missing]")];
 
@@ -33,6 +30,26 @@ internal static class ObjectComparer
             .Select(difference => difference with { Text = $"{name}: {difference.Text}" });
     }
 
+    // Admission may have changed the live object. A dry run shows what it makes of the manifest.
+    private static async Task<List<ObjectDifference>> CompareAsync(LiveObjects objects, JsonObject manifest, CancellationToken stop)
+    {
+        var live = await objects.FindAsync(manifest, stop);
+        var differences = Compare(manifest, live).ToList();
+        if (live is null || manifest["spec"] is null || differences.TrueForAll(found => found.Cause == DifferenceCause.Edited))
+            return differences;
+        try
+        {
+            var admitted = manifest.DeepClone().AsObject();
+            admitted["spec"] = (await objects.DryRunAsync(manifest, stop))["spec"]?.DeepClone();
+            var isApplied = Compare(admitted, live).All(found => found.Cause == DifferenceCause.Edited);
+            return isApplied ? differences.FindAll(found => found.Cause == DifferenceCause.Edited) : differences;
+        }
+        catch (CommandException e) when (e.Code is ClusterErrors.Forbidden or ClusterErrors.Refused)
+        {
+            return differences;
+        }
+    }
+
     private static List<Editor> EditorsOf(JsonObject live)
     {
         var editors = new List<Editor>();
@@ -41,10 +58,8 @@ internal static class ObjectComparer
             if (entry?["fieldsV1"] is not JsonObject { Count: > 0 } fields)
                 continue;
 
-            // Recognize the tool that deployed the object by its ownership of the managed-by label, which every object has.
-            var isDeployer = fields["f:metadata"]?["f:labels"]?[$"f:{KubernetesLabels.ManagedBy}"] is not null;
-            if (!isDeployer)
-                editors.Add(new(entry["manager"]?.ToString() ?? "", fields));
+            if (!FieldManagers.IsDeployer(entry))
+                editors.Add(new(entry["manager"]?.ToString() ?? "", fields) { IsOfSubresource = entry["subresource"] is not null });
         }
 
         return editors;
@@ -52,13 +67,12 @@ internal static class ObjectComparer
 
     private static IEnumerable<ObjectDifference> Walk(string path, JsonNode? planned, JsonNode? live, List<Editor> editors) => (planned, live) switch
     {
-        // Volumes grow through their claims, and the template keeps its first size.
-        _ when path == "spec.volumeClaimTemplates" => [],
-        (_, null) => IsEmpty(planned) ? [] : [new(DifferenceCause.Missing, $"{path} is not set [object-changed]")],
+        _ when path == StatefulSetFacts.ClaimTemplatesPath => [],
+        (_, null) => FieldValues.IsEmpty(planned) ? [] : [new(DifferenceCause.Missing, $"{path} is not set [object-changed]")],
         (JsonObject map, JsonObject found) => WalkObject(path, map, found, editors),
         (JsonArray list, JsonArray found) => WalkList(path, list, found, editors),
-        _ when IsSame(path, $"{planned}", $"{live}") => [],
-        _ => [Difference(Describe(path, $"{planned}", $"{live}"), editors, DifferenceCause.NotApplied)],
+        _ when FieldValues.AreSame(path, $"{planned}", $"{live}") => [],
+        _ => [Changed(FieldValues.Describe(path, $"{planned}", $"{live}"), editors)],
     };
 
     private static IEnumerable<ObjectDifference> WalkObject(string path, JsonObject planned, JsonObject live, List<Editor> editors) => planned
@@ -81,9 +95,20 @@ internal static class ObjectComparer
     private static IEnumerable<ObjectDifference> Additions(string path, JsonObject planned, JsonObject live, List<Editor> editors) =>
         from field in live
         where !planned.ContainsKey(field.Key) && !path.Contains("metadata", StringComparison.Ordinal)
+        where !IsLeftToOwner($"{path}.{field.Key}")
         let owners = Descend(editors, $"f:{field.Key}")
         where owners.Count > 0
         select Difference($"{path}.{field.Key} was added", owners, DifferenceCause.Edited);
+
+    // A manifest lacks these fields only if a patch leaves them to a right-sizer or an autoscaler.
+    private static bool IsLeftToOwner(string path) =>
+        path == "spec.replicas" || path.Contains(".resources.requests", StringComparison.Ordinal);
+
+    private static ObjectDifference Changed(string text, List<Editor> editors) =>
+        Difference(text, editors, DifferenceCause.NotApplied) with
+        {
+            ConflictsWith = editors.Find(editor => !editor.IsOverruled)?.Name,
+        };
 
     private static ObjectDifference Difference(string text, List<Editor> editors, DifferenceCause otherwise) => editors is [var editor, ..]
         ? new(DifferenceCause.Edited, $"{text}, by {editor.Name} [object-changed]")
@@ -121,33 +146,14 @@ internal static class ObjectComparer
     private static bool Identifies(string key, JsonNode? item) =>
         key.StartsWith("k:", StringComparison.Ordinal) && JsonNode.Parse(key[2..])!.AsObject().All(id => $"{id.Value}" == $"{item?[id.Key]}");
 
-    // The API server omits empty values, false and 0.
-    private static bool IsEmpty(JsonNode? value) => value switch
-    {
-        JsonObject map => map.All(field => IsEmpty(field.Value)),
-        JsonArray list => list.Count == 0,
-        _ => $"{value}" is "" or "false" or "0",
-    };
-
-    // The API server writes a quantity in its shortest form, such as 1Gi for 1024Mi.
-    private static bool IsSame(string path, string planned, string live)
-    {
-        if (planned == live)
-            return true;
-        var isQuantity = path.Contains(".resources.", StringComparison.Ordinal) || path.EndsWith(".sizeLimit", StringComparison.Ordinal);
-        return isQuantity && new ResourceQuantity(planned).ToDecimal() == new ResourceQuantity(live).ToDecimal();
-    }
-
-    // A file's content is not printed, because it is long and a directive in it may be a secret.
-    private static string Describe(string path, string planned, string live) =>
-        path.StartsWith("data.", StringComparison.Ordinal) || planned.Length + live.Length > 2 * LongestShownValue
-            ? $"{path} differs"
-            : $"{path} is {live}, planned {planned}";
-
     /// <summary>A tool other than the one that deployed the object, and the fields that it owns below the current path.</summary>
     private sealed record Editor(string Name, JsonObject Fields)
     {
         // In managedFields, an empty set stands for a whole value, including everything in it.
         public bool OwnsWholeValue => Fields.Count == 0;
+
+        public bool IsOfSubresource { get; init; }
+
+        public bool IsOverruled => FieldManagers.IsOverruled(Name, IsOfSubresource);
     }
 }
