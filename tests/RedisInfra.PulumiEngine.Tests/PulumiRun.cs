@@ -22,10 +22,13 @@ internal sealed class PulumiRun
     public string Printed { get; private set; } = "";
 
     /// <summary>Presses Ctrl-C once. Plugins have process groups of their own, so a real Ctrl-C also reaches only the CLI.</summary>
-    public async Task Interrupt()
+    public Task Interrupt() => Signal("INT");
+
+    /// <summary>Ends the CLI at once, as a cancelled pipeline job does, and waits for its plugins to follow.</summary>
+    public async Task Kill()
     {
-        using var kill = Process.Start("sh", ["-c", "kill -INT \"$0\"", _processId.ToString(CultureInfo.InvariantCulture)]);
-        await kill.WaitForExitAsync();
+        await Signal("KILL");
+        await Completion;
     }
 
     /// <summary>Presses Ctrl-C as soon as the condition holds, and waits for the command to end. Fails if the command ends first.</summary>
@@ -39,6 +42,12 @@ internal sealed class PulumiRun
 
         await Interrupt();
         return await Completion;
+    }
+
+    private async Task Signal(string name)
+    {
+        using var kill = Process.Start("sh", ["-c", "kill -s \"$0\" \"$1\"", name, _processId.ToString(CultureInfo.InvariantCulture)]);
+        await kill.WaitForExitAsync();
     }
 
     private async Task<ProcessResult> FinishAsync(Process process)

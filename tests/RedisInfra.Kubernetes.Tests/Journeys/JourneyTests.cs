@@ -44,6 +44,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
             The_change_is_proven_and_promoted,
             Prod_restarts_with_more_memory_and_continuous_backups,
             Prod_passes_the_drills,
+            Another_pipeline_job_proves_prod,
             A_flush_is_undone_from_the_archive,
             Deleted_data_comes_back_from_a_backup,
             A_change_that_would_lose_data_and_a_deletion_are_refused,
@@ -67,9 +68,9 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
 
     private async Task Todays_release_upgrades_prod()
     {
-        var volumes = await UidsAsync("persistentvolumeclaims");
+        var before = await LastingPartsAsync();
         await AssertHarmlessAsync(() => _project.RunAsync(UpdateProd));
-        Assert.Equal(volumes, await UidsAsync("persistentvolumeclaims"));
+        Assert.Equal(before, await LastingPartsAsync());
     }
 
     private async Task More_memory_is_tried_on_dev()
@@ -103,8 +104,11 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
         var pods = await UidsAsync("pods", Deployments.DataPods);
         var memory = await _application.MaxMemoryAsync();
 
-        await AssertHarmlessAsync(() => _project.RunAsync(UpdateProd));
+        var printed = "";
+        await AssertHarmlessAsync(async () => printed = await _project.RunAsync(UpdateProd));
 
+        MessageAssert.Contains("sessions: nodes: ... restart one at a time in each StatefulSet", printed);
+        Assert.Matches(@"sessions: clients: see \d switchover", printed);
         Assert.Empty(pods.Intersect(await UidsAsync("pods", Deployments.DataPods)));
         Assert.InRange(await _application.MaxMemoryAsync(), 1.5 * memory, 2.5 * memory);
     }
@@ -126,6 +130,9 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
             Assert.InRange(writes.Lost, 0, name == "graceful" ? 0 : RecentWrites);
         }
     }
+
+    private Task<string> Another_pipeline_job_proves_prod() => _project.RunAsync(
+        "kubectl config view --flatten >../kubeconfig && KUBECONFIG=$PWD/../kubeconfig ./redisinfra verify --stack prod --proof ../prod-proof.json");
 
     private async Task A_flush_is_undone_from_the_archive()
     {
@@ -184,6 +191,17 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
         output.WriteLine($"      {writes}");
         Assert.Equal(0, writes.Lost);
         Assert.InRange(writes.LongestGap, TimeSpan.Zero, _variant.RestartGap);
+    }
+
+    /// <summary>Lists the providers, the objects other than Jobs, and the passwords. An upgrade replaces none of them.</summary>
+    private async Task<List<string>> LastingPartsAsync()
+    {
+        var state = JsonNode.Parse(await _project.RunAsync("pulumi stack export --stack prod"))!["deployment"]!["resources"]!.AsArray();
+        var providers = state.Where(resource => (string?)resource!["type"] == "pulumi:providers:kubernetes").Select(provider => $"{provider!["id"]}");
+        string[] kinds = ["persistentvolumeclaims", "statefulsets", "deployments", "services", "secrets"];
+        var objects = await Task.WhenAll(kinds.Select(kind => UidsAsync(kind)));
+        var passwords = (await _prod.ListAsync("secrets")).Select(secret => secret["data"]!.ToJsonString());
+        return [.. providers.Order(StringComparer.Ordinal), .. objects.SelectMany(uids => uids), .. passwords];
     }
 
     private async Task<List<string>> UidsAsync(string resource, string selector = "") =>
