@@ -32,6 +32,7 @@ public sealed partial class MishapTests(ITestOutputHelper output)
             Pipeline_jobs_have_other_kubeconfig_paths,
             The_clusters_CA_is_rotated,
             Another_cluster_is_noticed,
+            A_pod_restarts_in_a_half_finished_update,
             Admission_changes_the_pod_templates,
             Another_tool_owns_a_field,
             The_state_is_lost,
@@ -137,6 +138,23 @@ public sealed partial class MishapTests(ITestOutputHelper output)
         _stack.Confirm = "";
     }
 
+    // The configuration is then for 256Mi, and its maxmemory alone is more than the container's 128Mi.
+    private async Task A_pod_restarts_in_a_half_finished_update()
+    {
+        Task<string> MaxMemoryAsync() => Namespace.RedisCliAsync(SmallStack.Pod, "CONFIG", "GET", "maxmemory");
+        async Task<string?> ConfigurationAsync() => (string?)(await Namespace.GetAsync("configmaps", "data-data"))!["data"]!["redis.conf"];
+
+        var (fitting, configuration) = (await MaxMemoryAsync(), await ConfigurationAsync());
+        _stack.Memory = _stack.Memory.Replace("128Mi", "256Mi", StringComparison.Ordinal);
+        _stack.Deployment.WriteStack(_stack.Text);
+        await _stack.Pulumi.Run("up", "--yes", "--skip-preview", "--target", "**:ConfigMap::data-data");
+        Assert.NotEqual(configuration, await ConfigurationAsync());
+
+        await Namespace.KubectlAsync("delete", "pod", SmallStack.Pod);
+        await Namespace.UntilRolledOutAsync();
+        Assert.Equal(fitting, await MaxMemoryAsync());
+    }
+
     private async Task Admission_changes_the_pod_templates()
     {
         // A Job's template is immutable, so a policy changes it only at its creation.
@@ -146,7 +164,6 @@ public sealed partial class MishapTests(ITestOutputHelper output)
         using var authority = new TestAuthority(Root);
         await using var webhook = await AdmissionWebhook.StartAsync(Namespace, authority, Workloads, _ => Raise);
 
-        _stack.Memory = "limit: 192Mi";
         var changed = await _stack.UpAsync();
         MessageAssert.Contains($"nodes: {SmallStack.Pod} restarts", changed);
         MessageAssert.Contains("[changed-by-admission]", changed);
@@ -166,7 +183,7 @@ public sealed partial class MishapTests(ITestOutputHelper output)
         await Namespace.KubectlAsync("patch", "statefulset", SmallStack.StatefulSet, "--field-manager", "rightsizer", "--patch", Resize);
         MessageAssert.Contains("data: take-back-fields ... [field-conflict]", $"{await _stack.Deployment.RunAsync("drift")}");
 
-        _stack.Memory = "limit: 256Mi";
+        _stack.Memory = "limit: 320Mi";
         var refusal = await _stack.RefusedAsync();
         MessageAssert.Contains($"requests.cpu is {RightSizedCpu}, planned ... by rightsizer", refusal);
 

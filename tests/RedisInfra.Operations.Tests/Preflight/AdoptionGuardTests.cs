@@ -14,6 +14,7 @@ public sealed class AdoptionGuardTests : IDisposable
     [InlineData("begun", "ours", false, null, "None")]
     [InlineData("remembered", "ours", false, null, "None")]
     [InlineData("remembered", "ours", true, null, "Unfinished")]
+    [InlineData("remembered", "ours", null, null, "Unfinished")]
     [InlineData("remembered", "unmarked", null, null, "None")]
     [InlineData("remembered", "unmarked", true, null, "Unfinished")]
     [InlineData("new", "ours", false, null, "take-over")]
