@@ -64,7 +64,8 @@ internal sealed class FieldManagers(JsonObject live)
     }
 
     private static JsonObject Union(IEnumerable<JsonNode?> fieldSets) => new(
-        from field in fieldSets.OfType<JsonObject>().SelectMany(fields => fields)
-        group field.Value by field.Key into sets
-        select KeyValuePair.Create<string, JsonNode?>(sets.Key, Union(sets)));
+        fieldSets.OfType<JsonObject>()
+            .SelectMany(fields => fields)
+            .GroupBy(field => field.Key, field => field.Value, StringComparer.Ordinal)
+            .Select(sets => KeyValuePair.Create<string, JsonNode?>(sets.Key, Union(sets))));
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using RedisInfra.Stacks;
 
-namespace RedisInfra.Stacks.Tests;
+namespace RedisInfra.Cli.Tests;
 
 /// <summary>Accounts with different rights must agree on whether a cluster is the same.</summary>
 public sealed class ClusterIdentityTests
