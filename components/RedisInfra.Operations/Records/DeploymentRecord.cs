@@ -27,8 +27,8 @@ internal sealed record DeploymentRecord
     /// <summary>The settings of an update that began and did not finish. Each node may have these or the applied ones.</summary>
     public DeploymentSpec? Pending { get; init; }
 
-    /// <summary>Whether an update began to apply the resources and did not get to their end. Null on platforms that do not need this.</summary>
-    public bool? IsApplying { get; init; }
+    /// <summary>Whether an update that creates resources has begun, and has not applied them all. Null on platforms that do not need this.</summary>
+    public bool? IsCreating { get; init; }
 
     /// <summary>The paths of the fields that the platform stored with other values than the applied ones, by resource.</summary>
     public ImmutableSortedDictionary<string, ImmutableArray<string>>? ChangedByAdmission { get; init; }

@@ -43,6 +43,9 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
 
     public Adoption Adoption { get; set; }
 
+    /// <summary>False once the platform's review has found that all planned resources exist.</summary>
+    public bool MayCreateResources { get; set; } = true;
+
     /// <summary>Set once all resources are applied, on platforms whose record has <see cref="DeploymentRecord.ChangedByAdmission"/>.</summary>
     public ImmutableSortedDictionary<string, ImmutableArray<string>>? ChangedByAdmission { get; set; }
 
@@ -67,7 +70,7 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
     /// <summary>Null unless the platform's guards have decided on changes of their own.</summary>
     public IPlatformUpdate? OfPlatform { get; set; }
 
-    private bool? IsApplyingAtEnd => ChangedByAdmission is null ? null : false;
+    private bool? IsCreatingAtEnd => ChangedByAdmission is null ? null : false;
 
     public void Expect(KeyCensus? recorded, KeyCensus? before, bool acceptsLoss)
     {
@@ -89,8 +92,8 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
     {
         if (previous is { IsReadOnly: false })
         {
-            var isApplying = BeginsAfterReview ? true : default(bool?);
-            await SaveAsync(previous.Access, Unfinished(previous.Record) with { Keys = Expected ?? previous.Record.Keys, IsApplying = isApplying });
+            bool? isCreating = BeginsAfterReview ? MayCreateResources || Adoption != Adoption.None : null;
+            await SaveAsync(previous.Access, Unfinished(previous.Record) with { Keys = Expected ?? previous.Record.Keys, IsCreating = isCreating });
         }
 
         try
@@ -116,7 +119,7 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
         if (isApplied || previous is null || previous.IsMissing)
             await SaveAsync(Access, await AppliedAsync());
         else if (!StartsEmpty)
-            await SaveAsync(Access, Unfinished(previous.Record) with { Keys = Expected, IsApplying = IsApplyingAtEnd });
+            await SaveAsync(Access, Unfinished(previous.Record) with { Keys = Expected, IsCreating = IsCreatingAtEnd });
     }
 
     /// <summary>Returns the consent that would accept the lost keys in this report, or null if none were lost.</summary>
@@ -162,7 +165,7 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
             Parents = request.Parents,
             Applied = Protect(next, key),
             Keys = Expected,
-            IsApplying = IsApplyingAtEnd,
+            IsCreating = IsCreatingAtEnd,
             ChangedByAdmission = ChangedByAdmission,
         };
     }

@@ -31,15 +31,15 @@ public sealed class AdoptionGuardTests : IDisposable
     // An earlier release left no trace of a program without outputs.
     [InlineData("no outputs", "unmarked", null, null, "not-in-state")]
     [InlineData("begun", "unmarked", null, null, "not-in-state")]
-    public void The_state_the_owner_and_the_record_decide(string state, string owner, bool? isApplying, string? consent, string expected) =>
-        Assert.Equal(expected, Decide(state, owner, isApplying, consent, presumes: false));
+    public void The_state_the_owner_and_the_record_decide(string state, string owner, bool? isCreating, string? consent, string expected) =>
+        Assert.Equal(expected, Decide(state, owner, isCreating, consent, presumes: false));
 
     [Theory]
     [InlineData("begun", "ours", "Unfinished")]
     [InlineData("begun", "other", "owned-by-other-stack")]
     [InlineData("begun", "unmarked", "take-over")]
     public void A_provider_that_adopts_already_gets_only_the_stacks_own_objects(string state, string owner, string expected) =>
-        Assert.Equal(expected, Decide(state, owner, isApplying: null, consent: null, presumes: true));
+        Assert.Equal(expected, Decide(state, owner, isCreating: null, consent: null, presumes: true));
 
     public void Dispose() => _rig.Dispose();
 
@@ -52,7 +52,7 @@ public sealed class AdoptionGuardTests : IDisposable
         _ => new("project", "staging", IsPulumi: true) { IsMarked = true },
     };
 
-    private string Decide(string state, string owner, bool? isApplying, string? consent, bool presumes)
+    private string Decide(string state, string owner, bool? isCreating, string? consent, bool presumes)
     {
         var request = new PreflightRequest(new(RecordOwner.Pulumi, "project", "test"), [])
         {
@@ -60,7 +60,7 @@ public sealed class AdoptionGuardTests : IDisposable
             Confirmed = consent is null ? [] : new Dictionary<string, string> { ["cache"] = consent },
         };
         var spec = _rig.Plan().ToSpec();
-        var record = new DeploymentRecord { Id = "1", Owner = request.Owner, Applied = spec, IsApplying = isApplying };
+        var record = new DeploymentRecord { Id = "1", Owner = request.Owner, Applied = spec, IsCreating = isCreating };
         var running = new RunningDeployment { Name = "cache", Topology = spec.Topology, Platform = spec.Platform, Shape = spec.Shape, Nodes = [] };
         var previous = new PreviousDeployment(record, Access: null) { Remembered = state == "remembered" ? running : null };
         var update = new DeploymentUpdate(request, spec, access: null, previous);

@@ -14,12 +14,17 @@ internal sealed class ObjectGuards(
 
     private bool IsTakeover => update.Adoption == Adoption.Takeover;
 
-    /// <summary>Finds the fields that other tools own, and the objects that an adopting provider must not get.</summary>
+    /// <summary>
+    /// Finds the fields that other tools own, and the objects that an adopting provider must not get. Notes in the update
+    /// whether it creates any.
+    /// </summary>
     public async Task<PreflightResult> CheckAsync()
     {
         try
         {
-            var results = await Task.WhenAll(manifests.Select(each => CheckAsync(each.Planned, each.Manifest)));
+            var live = await Task.WhenAll(manifests.Select(each => _live.FindAsync(each.Manifest, CancellationToken.None)));
+            update.MayCreateResources = live.Contains(null);
+            var results = await Task.WhenAll(manifests.Zip(live, (each, found) => CheckAsync(each.Planned, each.Manifest, found)));
             var conflicts = results.SelectMany(result => result.Conflicts).ToLookup(found => found.Conflict.IsTakenBack);
             return new()
             {
@@ -47,9 +52,10 @@ internal sealed class ObjectGuards(
         + $"confirm `{Confirmation.TakeBackFields}` [field-conflict]",
         IsWarning: true);
 
-    private async Task<(SettingError? Error, IEnumerable<OwnedField> Conflicts)> CheckAsync(PlannedObject planned, JsonObject manifest)
+    private async Task<(SettingError? Error, IEnumerable<OwnedField> Conflicts)> CheckAsync(
+        PlannedObject planned, JsonObject manifest, JsonObject? live)
     {
-        if (await _live.FindAsync(manifest, CancellationToken.None) is not { } live)
+        if (live is null)
             return (null, []);
         var isOurs = LiveObjects.LabelOf(live, "managed-by") == KubernetesLabels.ManagedByValue && LiveObjects.LabelOf(live, "instance") == update.Name;
         if (!isOurs)

@@ -53,7 +53,7 @@ internal sealed class AdoptionGuard(PreflightRequest request, DeploymentUpdate u
         if (IsRemembered || (WasBegun && owner is null or { IsMarked: true }))
         {
             // A release that marks the objects also records its end. So if that is missing, it was killed in a new namespace.
-            var isUnfinished = record?.IsApplying ?? (!IsRemembered || owner is { IsMarked: true });
+            var isUnfinished = record?.IsCreating ?? (!IsRemembered || owner is { IsMarked: true });
             update.Adoption = isUnfinished ? Adoption.Unfinished : Adoption.None;
             return new();
         }

@@ -57,7 +57,7 @@ internal sealed class LiveObjects(KubernetesAccess access)
         await PatchAsync(new() { ["apiVersion"] = (string?)live["apiVersion"], ["kind"] = KindOf(live), ["metadata"] = metadata }, CancellationToken.None);
     }
 
-    /// <summary>Returns the object that a server-side apply of the manifest would leave, whoever owns its fields.</summary>
+    /// <summary>Returns the object that a server-side apply of the manifest would leave, even if other tools own its fields.</summary>
     public Task<JsonObject> DryRunAsync(JsonObject manifest, CancellationToken stop) => access.Cluster.CallAsync(
         RightToPatch(manifest), (api, token) => DryRunAsync(api, manifest, force: true, token), stop);
 
