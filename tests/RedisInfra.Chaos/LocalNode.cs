@@ -68,6 +68,10 @@ internal sealed class LocalNode(string directory)
         await Tool.RunAsync("kill", null, ["-KILL", .. shells.Split('\n', StringSplitOptions.RemoveEmptyEntries)]);
     }
 
+    /// <summary>Returns how often the monitor loop has reported that the server is full. It does so at most once a minute.</summary>
+    public int CountFullReports() =>
+        File.ReadLines(Path.Combine(directory, "run", "log")).Count(line => line.Contains("[client-groups]", StringComparison.Ordinal));
+
     public async Task<bool> HasArmedMonitorLoopAsync() => (await AskAsync("CLIENT", "LIST")).Contains(":armed ", StringComparison.Ordinal);
 
     /// <summary>Returns the fields of INFO replication, or none if the node does not answer.</summary>

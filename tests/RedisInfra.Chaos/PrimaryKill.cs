@@ -134,8 +134,11 @@ internal sealed class PrimaryKill(DeploymentUnderTest deployment, IReadOnlyList<
         await WaitForArmedLoopsAsync();
         using var client = Primary.Connect();
         Promotion? promotion = null;
+        var reports = Primary.CountFullReports();
         async Task ReplaceAsync()
         {
+            // Otherwise the loop would close all connections, which frees a really full server, but not one that takes only one client.
+            await WaitUntilAsync(deployment, $"the loop to notice that {Primary.Name} is full", () => Task.FromResult(Primary.CountFullReports() > reports));
             await Primary.SignalAsync("STOP");
             _primaryLostAt = deployment.Ledger.Now;
             promotion = await VerifyPromotionAsync(except: Primary);

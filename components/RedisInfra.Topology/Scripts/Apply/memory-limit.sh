@@ -23,7 +23,7 @@ memory_directives() {
   done
 }
 
-# watch_memory: acts on one sample, whoever has changed the server or the container. Starts no process while the server
+# watch_memory: acts on one sample, whatever has changed the server or the container. Starts no process while the server
 # fits. Sets the variables of find_memory_ceiling.
 watch_memory() {
   find_memory_ceiling || return 0

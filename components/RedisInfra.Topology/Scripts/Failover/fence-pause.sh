@@ -24,7 +24,8 @@ on_tick() {
   # The connection would otherwise lead to this node's next server.
   kill -0 "$1" 2>/dev/null || return 0
   # The client sends the second command only after the first one's reply. Applications take longer to log in again.
-  tell_server CLIENT KILL TYPE normal
+  # This also closes the loop's and the sentinels' connections, for which a full server might have no room again.
+  [ "${WAS_FULL-}" = yes ] || tell_server CLIENT KILL TYPE normal
   fence superseded
 }
 

@@ -51,7 +51,7 @@ watch_samples() {
   stop_watching_primary
 }
 
-# on_sample: acts on the sample in the INFO_* variables. The fence comes first. Updates OPERATOR and FAILOVER.
+# on_sample: acts on the sample in the INFO_* variables. The fence comes first. Updates OPERATOR, FAILOVER and WAS_FULL.
 on_sample() {
   check_sample || { report_alive unreadable && return; }
   read_operator
@@ -60,7 +60,8 @@ on_sample() {
   read_failover 2>/dev/null <"$CONF_DIR/node.env"
   [ "$FAILOVER" != manual ] || persist_promotion
   expire_promotion
-  [ "$INFO_CONNECTIONS" -lt "$INFO_MAXCLIENTS" ] || on_full_server
+  WAS_FULL=no
+  [ "$INFO_CONNECTIONS" -lt "$INFO_MAXCLIENTS" ] || { WAS_FULL=yes && on_full_server; }
   watch_primary "$INFO_ROLE" "$INFO_LINK" "$INFO_HOST:$INFO_PORT" "$INFO_REPLID"
   watch_replica_links
   watch_own_link
