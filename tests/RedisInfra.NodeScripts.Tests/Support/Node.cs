@@ -60,7 +60,12 @@ internal sealed class Node(string name, int port, string home, string shell)
     }
 
     /// <summary>Sends SIGSTOP, so that the node keeps its connections but does not answer.</summary>
-    public void Freeze() => Signal("STOP");
+    public void Freeze()
+    {
+        Signal("STOP");
+        // Until the server gets the CPU, its epoll_wait can still pick up a request, which it would answer first at the thaw.
+        Assert.True(SpinWait.SpinUntil(HasStopped, TimeSpan.FromMinutes(1)), $"{name} did not stop");
+    }
 
     public void Thaw() => Signal("CONT");
 
@@ -167,6 +172,9 @@ internal sealed class Node(string name, int port, string home, string shell)
             return "";
         }
     }
+
+    private bool HasStopped() =>
+        !Running || File.ReadLines($"/proc/{_process!.Id}/status").Contains("State:\tT (stopped)");
 
     private void Signal(string name)
     {
