@@ -87,7 +87,13 @@ public sealed class ReplayTests(TestDeployments deployments)
 
         await using var data = await Data.OfAsync(target);
         await Eventually.TrueAsync(async () => await data.Database.StringGetAsync("orders") == "1");
-        await Eventually.Equal(true, () => import.Output.Contains("\"sorted\"", StringComparison.Ordinal), seconds: 60, () => import.Output);
+        await UntilNamedAsync("sorted");
+
+        await RunAsync(from, "SORT list BY weight:* STORE later");
+        await UntilNamedAsync("later");
+
+        Task UntilNamedAsync(string key) =>
+            Eventually.Equal(true, () => import.Output.Contains($"\"{key}\"", StringComparison.Ordinal), seconds: 60, () => import.Output);
     }
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]

@@ -33,14 +33,15 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
     /// <summary>Repeats a step until the source recovers, and meanwhile applies the writes that have arrived.</summary>
     public Task RetryAsync(Func<Task> step, CancellationToken stop)
     {
-        var hasReported = false;
+        int? reportedKeys = null;
 
         async Task ApplyAndReportAsync()
         {
             await ApplyReceivedAsync(stop);
-            if (!hasReported)
+            // Writes that were on their way can make more keys uncertain.
+            if (reportedKeys != follower.Outdated)
                 run.Report?.Invoke(DescribeCopy());
-            hasReported = true;
+            reportedKeys = follower.Outdated;
         }
 
         return source.RetryAsync(step, stop, ApplyAndReportAsync);
