@@ -21,6 +21,7 @@ public sealed class HeldFaultsOnRealServers(HeldFaultsOnRealServers.Fixture fixt
 
         Assert.Equal(VerificationStatus.Failed, drill.Status);
         MessageAssert.Contains("1000 ms ... pinned ... [client-stuck] ... 503 ... [probe-failed]", drill.Detail);
+        Assert.Equal("pinned", Assert.Single(drill.Applications!.Value).Name);
         Assert.True(drill.ProbeGapMs > 2000 && drill.HeldMs >= 2000, drill.ToString());
         Assert.DoesNotContain(ProbeServer.Secret, JsonOf(drill), StringComparison.Ordinal);
     }
@@ -76,7 +77,7 @@ public sealed class HeldFaultsOnRealServers(HeldFaultsOnRealServers.Fixture fixt
         {
             for (var count = 0; count < 600; count++)
                 open.Add(await OpenAsync("pool"));
-            Assert.Equal(600, (await ListAsync("nobody")).Count(name => name == "pool"));
+            Assert.Equal(600, (await ListAsync(awaited: "no such application")).Count(name => name == "pool"));
 
             // Connections that come and go between two listings take ids too.
             for (var count = 0; count < 150; count++)

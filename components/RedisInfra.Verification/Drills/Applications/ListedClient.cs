@@ -49,9 +49,12 @@ internal sealed class ListedClient
             return true;
 
         // The node scripts and the proxies give no name. Without authentication, only their commands tell them apart.
-        return deployment.OperatorPassword is null
-            ? ActivityOf(Client.Command) != ClientActivity.None
-            : Client.User != AclUsers.Operator;
+        if (deployment.OperatorPassword is null)
+            return ActivityOf(Client.Command) != ClientActivity.None;
+
+        // Every connection begins as the user default, and gives its name only after the login.
+        var isConnecting = Client is { Command: "NULL" } or { Command: "auth", IdleSeconds: <= 1, User: AclUsers.Application };
+        return Client.User != AclUsers.Operator && !isConnecting;
     }
 
     private static ClientActivity ActivityOf(string command)

@@ -64,7 +64,7 @@ internal sealed class RestartWatch : IAsyncDisposable
         {
             try
             {
-                using var connection = await _context.Nodes.DialAsync(node, s_timeout);
+                using var connection = await _context.DialNamedAsync(node, s_timeout);
                 while (await IsLoadingAsync(connection, stop))
                     await Task.Delay(s_pause, _context.Time, stop);
                 _loaded.Enqueue((node, _context.Time.GetTimestamp()));
