@@ -19,7 +19,8 @@ internal sealed class ServiceCopy(RunningDeployment deployment, IBackupStore sto
             await using var connection = await RedisConnector.ConnectAsync(source.ToOptions());
             var primaries = await source.FindPrimariesAsync(connection);
             var slots = await ServerSource.ReadSlotsAsync(primaries[0]);
-            using var keys = new ServerSource(source, primaries, new(connection, primaries, only: null), slots, progress, time) { Splits = false };
+            var scan = new KeyScan(connection, primaries, only: null, new(time));
+            using var keys = new ServerSource(source, primaries, scan, slots, progress, time) { Splits = false };
 
             var version = RdbFormat.Redis6;
             await foreach (var entry in keys.ReadAsync(time.GetUtcNow, stop))

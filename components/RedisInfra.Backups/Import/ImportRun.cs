@@ -22,7 +22,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
     /// <summary>Whether an import from a server follows its writes, and compares all keys meanwhile. A difference fails the import.</summary>
     public bool Compares { get; init; }
 
-    /// <summary>Whether a comparison also reads keys above 128 MiB, which blocks the source. Default: it warns of them.</summary>
+    /// <summary>Whether a comparison also reads keys above 128 MiB, or above the source's free memory. Default: it warns of them.</summary>
     public bool ComparesLargeKeys { get; init; }
 
     /// <summary>Whether a comparison fails, and so prevents a cut-over, unless it proves every key equal. Default: it warns of the other keys.</summary>
@@ -64,6 +64,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         return await WithSourceAsync(source, isLive, async running =>
         {
             await CheckDatabasesAsync(running);
+            running.WarnOf(running.Memory.DescribeBacklog());
             var import = new ServerImport(running, deployment, this, report, time);
             return await (isLive ? import.FollowAsync(empties, follows, stop) : import.CopyAsync(empties, stop));
         }, stop);
@@ -112,7 +113,15 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         {
             await using var running = new SourceDeployment(source, time) { Report = Report, Warn = Warn };
             await running.OpenAsync(watches);
-            return await work(running);
+            running.WarnOf(running.Memory.DescribeHiddenLimit());
+            try
+            {
+                return await work(running);
+            }
+            finally
+            {
+                await running.ReportLossesAsync();
+            }
         }
         catch (Exception e) when (RedisFailure.Is(e, stop) || e is IOException or SocketException or InvalidDataException or NotSupportedException)
         {

@@ -6,27 +6,39 @@ using StackExchange.Redis;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Reads a source key by key, while clients may write to it. Failures are thrown as <see cref="IOException"/>.</summary>
+/// <summary>
+/// Reads a source key by key, while clients may write to it. It asks for no more at once than the source can buffer.
+/// Failures are thrown as <see cref="IOException"/>.
+/// </summary>
 /// <param name="only">The only database to read, which then appears as database 0. Null for all.</param>
-internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IServer> primaries, int? only)
+internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IServer> primaries, int? only, SourceMemory memory)
 {
     private const int BatchSize = 500;
 
     /// <summary>The keys that one <c>SCAN</c> lists. Each page costs a round trip, and blocks the server for a few milliseconds.</summary>
     private const int PageSize = 5000;
 
+    /// <summary>About what a key's name, and a request for that key, take in the server's buffers.</summary>
+    private const int BytesPerKey = 128;
+
     /// <summary>Hashes of the keys that <see cref="ReadAllAsync"/> has read, because <c>SCAN</c> may return a key more than once.</summary>
     private readonly HashSet<UInt128> _seen = [];
     private bool _refusesSizes;
 
+    /// <summary>The size that a key of unknown size counts for. It follows the largest of the recent values.</summary>
+    private long _assumedBytes = SizedKey.AssumedBytes;
+
     public bool ReadsAllDatabases => only is null;
+
+    private int SourcePageSize => (int)Math.Min(PageSize, memory.Window / BytesPerKey);
 
     public async IAsyncEnumerable<RdbEntry> ReadAllAsync(IServer primary, Func<DateTimeOffset> now, [EnumeratorCancellation] CancellationToken stop)
     {
-        await foreach (var (database, keys) in ListAsync([primary], only, "*", stop))
+        await memory.RefreshIfDueAsync(primaries);
+        await foreach (var (database, keys) in ListAsync([primary], only, "*", stop, SourcePageSize))
         {
             var unseen = keys.Where(key => _seen.Add(XxHash128.HashToUInt128((byte[]?)key, seed: database)));
-            foreach (var entry in await Task.WhenAll(unseen.Select(key => ReadAsync(database, key, now))))
+            foreach (var entry in await ReadAsync(database, unseen, now))
             {
                 if (entry.Value.Length > 0)
                     yield return entry;
@@ -37,7 +49,8 @@ internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IS
     /// <summary>Lists the source's keys in batches.</summary>
     public async IAsyncEnumerable<(int Database, RedisKey[] Keys)> ListAsync([EnumeratorCancellation] CancellationToken stop)
     {
-        await using var batches = ListAsync(primaries, only, "*", stop).GetAsyncEnumerator(stop);
+        await memory.RefreshIfDueAsync(primaries);
+        await using var batches = ListAsync(primaries, only, "*", stop, SourcePageSize).GetAsyncEnumerator(stop);
         while (await AskSourceAsync(() => batches.MoveNextAsync().AsTask(), stop))
             yield return batches.Current;
     }
@@ -45,13 +58,14 @@ internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IS
     /// <summary>Lists the keys of any servers, in batches.</summary>
     /// <param name="only">The only database to list, as database 0. Null for all.</param>
     public static async IAsyncEnumerable<(int Database, RedisKey[] Keys)> ListAsync(
-        IEnumerable<IServer> servers, int? only, string pattern, [EnumeratorCancellation] CancellationToken stop)
+        IEnumerable<IServer> servers, int? only, string pattern, [EnumeratorCancellation] CancellationToken stop,
+        int pageSize = PageSize)
     {
         foreach (var server in servers)
         {
             foreach (var (database, _, _) in await CountAsync(server, only))
             {
-                await foreach (var keys in server.KeysAsync(only ?? database, pattern, pageSize: PageSize).Chunk(BatchSize).WithCancellation(stop))
+                await foreach (var keys in server.KeysAsync(only ?? database, pattern, pageSize).Chunk(BatchSize).WithCancellation(stop))
                     yield return (database, keys);
             }
         }
@@ -76,15 +90,26 @@ internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IS
         _ => null,
     };
 
-    /// <summary>Reads a key. The value is empty if the key does not exist.</summary>
+    /// <inheritdoc cref="ReadAsync(SizedKey[], Func{DateTimeOffset})"/>
+    public async Task<RdbEntry[]> ReadAsync(int database, IEnumerable<RedisKey> names, Func<DateTimeOffset>? now)
+    {
+        var keys = await MeasureIfLimitedAsync([.. names.Select(name => new DatabaseKey(database, name))]);
+        return await ReadAsync(keys, now);
+    }
+
+    /// <summary>Reads keys. The value is empty if a key does not exist.</summary>
     /// <param name="now">The deployment's clock, or null to read the source's own expiry time.</param>
-    public Task<RdbEntry> ReadAsync(int database, RedisKey key, Func<DateTimeOffset>? now) =>
-        AskSourceAsync(() => KeyDump.ReadAsync(DatabaseOf(database), new(database, key), now));
+    public Task<RdbEntry[]> ReadAsync(SizedKey[] keys, Func<DateTimeOffset>? now) => InWindowsAsync(keys, async window =>
+    {
+        var entries = await Task.WhenAll(window.Select(key => KeyDump.ReadAsync(DatabaseOf(key.Database), key, now)));
+        _assumedBytes = Math.Max(_assumedBytes * 9 / 10, entries.Max(entry => entry.Value.Length));
+        return entries;
+    });
 
     /// <summary>Reads keys in as few transactions as the source allows, each with its position in the replication stream.</summary>
     /// <param name="read">Must send its commands before it first waits.</param>
     public Task<(T[] Values, ReplicationPosition Position)[]> ReadWithPositionsAsync<T>(
-        IEnumerable<DatabaseKey> keys, Func<IDatabaseAsync, DatabaseKey, Task<T>> read)
+        SizedKey[] keys, Func<IDatabaseAsync, DatabaseKey, Task<T>> read)
     {
         async Task<(T[] Values, ReplicationPosition Position)> ReadTogetherAsync(IEnumerable<DatabaseKey> together)
         {
@@ -96,26 +121,22 @@ internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IS
         }
 
         var isCluster = primaries[0].ServerType == ServerType.Cluster;
-        var transactions = keys.GroupBy(key => (key.Database, Slot: isCluster ? connection.HashSlot(key.Name) : 0));
-        return AskSourceAsync(() => Task.WhenAll(transactions.Select(ReadTogetherAsync)));
+        return InWindowsAsync(keys, window =>
+        {
+            var transactions = window.GroupBy(key => (key.Database, Slot: isCluster ? connection.HashSlot(key.Name) : 0));
+            return Task.WhenAll(transactions.Select(ReadTogetherAsync));
+        });
     }
 
-    public Task<bool> ExistsAsync(DatabaseKey key) =>
-        AskSourceAsync(() => DatabaseOf(key.Database).KeyExistsAsync(key.Name, CommandFlags.DemandMaster));
+    public Task<bool[]> ExistAsync(IEnumerable<DatabaseKey> keys) =>
+        AskAboutEachAsync(keys, key => DatabaseOf(key.Database).KeyExistsAsync(key.Name, CommandFlags.DemandMaster));
 
-    /// <summary>Returns the memory that a key uses, or 0 if the source does not say.</summary>
-    public Task<long> MeasureAsync(DatabaseKey key) => AskSourceAsync(async () =>
-    {
-        try
-        {
-            return _refusesSizes ? 0 : (long?)await DatabaseOf(key.Database).ExecuteAsync("MEMORY", ["USAGE", key.Name], CommandFlags.DemandMaster) ?? 0;
-        }
-        catch (RedisServerException e) when (!KeyWriter.IsTransient(e))
-        {
-            _refusesSizes = true;
-            return 0;
-        }
-    });
+    /// <summary>Returns the memory that each key uses, if the source says.</summary>
+    public Task<SizedKey[]> MeasureAsync(IEnumerable<DatabaseKey> keys) => AskAboutEachAsync(keys, MeasureOneAsync);
+
+    /// <summary>Saves the round trip if the sizes do not matter.</summary>
+    public async Task<SizedKey[]> MeasureIfLimitedAsync(DatabaseKey[] keys) =>
+        memory.IsLimited ? await MeasureAsync(keys) : Array.ConvertAll(keys, key => new SizedKey(key, Bytes: null));
 
     /// <summary>Returns the function libraries, or null if the source refuses to show them.</summary>
     public Task<FunctionLibraries?> ReadLibrariesAsync() => AskSourceAsync(async () =>
@@ -162,6 +183,56 @@ internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IS
         }
 
         return counts;
+    }
+
+    private async Task<SizedKey> MeasureOneAsync(DatabaseKey key)
+    {
+        if (_refusesSizes)
+            return new(key, Bytes: null);
+        try
+        {
+            var bytes = await DatabaseOf(key.Database).ExecuteAsync("MEMORY", ["USAGE", key.Name], CommandFlags.DemandMaster);
+            return new(key, (long?)bytes ?? 0);
+        }
+        catch (RedisServerException e) when (!KeyWriter.IsTransient(e))
+        {
+            _refusesSizes = true;
+            return new(key, Bytes: null);
+        }
+    }
+
+    /// <param name="ask">A request whose reply is small.</param>
+    private Task<T[]> AskAboutEachAsync<T>(IEnumerable<DatabaseKey> keys, Func<DatabaseKey, Task<T>> ask) =>
+        InWindowsAsync([.. keys.Select(key => new SizedKey(key, Bytes: 0))], window => Task.WhenAll(window.Select(ask)));
+
+    /// <summary>Asks for as many keys at a time as fit the source's window, and at least for one.</summary>
+    private async Task<T[]> InWindowsAsync<T>(SizedKey[] keys, Func<List<DatabaseKey>, Task<T[]>> ask)
+    {
+        var replies = new List<T>(keys.Length);
+        var waiting = new Queue<SizedKey>(keys);
+        while (waiting.Count > 0)
+        {
+            await memory.RefreshIfDueAsync(primaries);
+            var window = TakeWindow(waiting);
+            replies.AddRange(await AskSourceAsync(() => ask(window)));
+        }
+
+        return [.. replies];
+    }
+
+    private List<DatabaseKey> TakeWindow(Queue<SizedKey> waiting)
+    {
+        var window = new List<DatabaseKey>();
+        var room = memory.Window;
+        while (waiting.TryPeek(out var next))
+        {
+            room -= (next.Bytes ?? _assumedBytes) + BytesPerKey;
+            if (room < 0 && window.Count > 0)
+                break;
+            window.Add(waiting.Dequeue().Key);
+        }
+
+        return window;
     }
 
     private IDatabase DatabaseOf(int database) => connection.GetDatabase(only ?? database);

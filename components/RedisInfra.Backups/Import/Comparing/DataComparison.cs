@@ -13,9 +13,6 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
 
     /// <summary>Each batch costs a few round trips, whatever its size.</summary>
     private const int BatchKeys = 5000;
-
-    /// <summary>The assumed size of a key that the source has not measured.</summary>
-    private const long UnknownBytes = 8 * 1024;
     private const int MaxSuspects = 5000;
     private const int MaxDifferences = 1000;
 
@@ -40,6 +37,11 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
 
     private bool HasExactExpiries => Import?.Follower is StreamFollower && _sourceClock is null && _targetClock is null;
 
+    // An import follows the source's evictions.
+    private string EvictionNote => Import is null && source.Memory.EvictedKeys > 0
+        ? "The source is evicting keys, which can explain those that it lacks. "
+        : "";
+
     private TimeSpan SampleInterval => Import is null ? s_allowedLag : s_trackingInterval;
 
     /// <returns>The number of the source's keys.</returns>
@@ -54,6 +56,7 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
         await ConfirmMatchesAsync(waits: true, stop);
         await SettleAsync(stop);
         await source.RequireSamePrimariesAsync();
+        await source.Memory.RefreshAsync(source.Primaries);
 
         if (_undecided.Count > 0)
             run.Warn?.Invoke($"{target.Name}: {_undecided.Count} keys are not proved equal, and may differ: {_undecided} [keys-not-compared]");
@@ -61,14 +64,14 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
         {
             throw new BackupException(
                 $"{target.Name}: {(_different.Count >= MaxDifferences ? "at least " : "")}{_different.Count} keys differ from the source: "
-                + $"{_different}. The source was not changed. Stop other writers to {target.Name}, and import again with --overwrite [data-differs]");
+                + $"{_different}. {EvictionNote}Stop other writers to {target.Name}, and import again with --overwrite [data-differs]");
         }
 
         if (_undecided.Count > 0 && run.IsStrict)
         {
             throw new BackupException(
                 $"{target.Name}: the proof is incomplete, because the {_undecided.Count} keys in the warning may differ. The other keys "
-                + "match, and the source was not changed. Add --large-keys for keys that are too large. Compare keys that kept changing "
+                + "match. Add --large-keys for keys that are too large. Compare keys that kept changing "
                 + "when the writes have stopped, and a module's values with its own commands [proof-incomplete]");
         }
 
@@ -79,10 +82,10 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
         return _keys;
     }
 
-    private static IEnumerable<DatabaseKey[]> InBatches(IEnumerable<(DatabaseKey Key, long Bytes)> keys)
+    private static IEnumerable<SizedKey[]> InBatches(IEnumerable<SizedKey> keys)
     {
         var total = 0L;
-        var batches = keys.ToLookup(key => (total += key.Bytes > 0 ? key.Bytes : UnknownBytes) / BatchBytes, key => key.Key);
+        var batches = keys.ToLookup(key => (total += key.Bytes ?? SizedKey.AssumedBytes) / BatchBytes);
         return batches.SelectMany(batch => batch.Chunk(BatchKeys));
     }
 
@@ -111,13 +114,17 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
     private async Task CompareAsync(DatabaseKey[] keys, CancellationToken stop)
     {
         _keys += keys.Length;
-        var sizes = await Task.WhenAll(keys.Select(source.Scan.MeasureAsync));
-        var isTooLarge = keys.Zip(sizes).ToLookup(key => key.Second > LargeKeyBytes && !run.ComparesLargeKeys);
-        foreach (var (key, _) in isTooLarge[true])
+        var sized = await source.Scan.MeasureAsync(keys);
+        var largest = Math.Min(LargeKeyBytes, source.Memory.LargestValue);
+        var isTooLarge = sized.ToLookup(key => key.Bytes > largest && !run.ComparesLargeKeys);
+        foreach (var (key, size) in isTooLarge[true])
         {
             var exists = key.Database < target.Databases
                 && await writer.WithRetriesAsync(key.Database, data => data.KeyExistsAsync(key.Name, CommandFlags.DemandMaster), stop);
-            (exists ? _undecided : _different).Add(key, exists ? "is too large to read without blocking the source" : "is missing");
+            var reason = size > LargeKeyBytes
+                ? "is too large to read without blocking the source"
+                : "is too large for the source's free memory";
+            (exists ? _undecided : _different).Add(key, exists ? reason : "is missing");
         }
 
         foreach (var batch in InBatches(isTooLarge[false]))
@@ -179,9 +186,9 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
                 continue;
             }
 
-            var exists = await Task.WhenAll(database.Select(source.Scan.ExistsAsync));
+            var exists = await source.Scan.ExistAsync(database);
             foreach (var key in database.Where((_, index) => !exists[index]))
-                _suspects.TryAdd(key, new(Bytes: 0));
+                _suspects.TryAdd(key, new(Bytes: null));
         }
     }
 
@@ -222,7 +229,7 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
             if (Import is (TrackingFollower tracking, var changes))
             {
                 await tracking.CatchUpAsync(changes, stop);
-                await tracking.CopyStreamsAsync(Array.ConvertAll(batch, key => key.Name), changes, stop);
+                await tracking.CopyStreamsAsync(Array.ConvertAll(batch, sized => sized.Key.Name), changes, stop);
             }
 
             foreach (var (theirs, ours) in await ReadBothAsync(batch, stop))
@@ -241,7 +248,8 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
         }
     }
 
-    private IEnumerable<DatabaseKey[]> SuspectsInBatches() => InBatches(_suspects.Select(suspect => (suspect.Key, suspect.Value.Bytes)));
+    private IEnumerable<SizedKey[]> SuspectsInBatches() =>
+        InBatches(_suspects.Select(suspect => new SizedKey(suspect.Key, suspect.Value.Bytes)));
 
     private void Record(DatabaseKey key, string? difference, bool isChanging)
     {
@@ -254,11 +262,11 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
     private string? DifferenceOf(RdbEntry theirs, RdbEntry ours) => KeyDifference.Between(
         theirs, ours, writer.Now.ToUnixTimeMilliseconds(), HasExactExpiries ? 0 : KeyDifference.ClockToleranceMilliseconds);
 
-    private async Task<IEnumerable<(RdbEntry Theirs, RdbEntry Ours)>> ReadBothAsync(DatabaseKey[] keys, CancellationToken stop)
+    private async Task<IEnumerable<(RdbEntry Theirs, RdbEntry Ours)>> ReadBothAsync(SizedKey[] keys, CancellationToken stop)
     {
         var sides = await Task.WhenAll(
-            Task.WhenAll(keys.Select(key => source.Scan.ReadAsync(key.Database, key.Name, _sourceClock))),
-            ReadTargetAsync(keys, stop));
+            source.Scan.ReadAsync(keys, _sourceClock),
+            ReadTargetAsync(Array.ConvertAll(keys, sized => sized.Key), stop));
         return sides[0].Zip(sides[1]);
     }
 
@@ -275,7 +283,7 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
     private sealed record Matches(List<(DatabaseKey Key, ulong Version, long Bytes)> Keys, long ReadAt);
 
     /// <summary>A key that has not been proved equal by any reading so far.</summary>
-    private sealed record Suspect(long Bytes)
+    private sealed record Suspect(long? Bytes)
     {
         public string? Difference { get; set; }
 

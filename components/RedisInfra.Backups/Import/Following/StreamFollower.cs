@@ -9,6 +9,7 @@ internal sealed class StreamFollower(SourceDeployment source, Action<string>? wa
 {
     private const int BatchSize = 500;
     private const int PatchBatchSize = 4000;
+    private const long AssumedFieldBytes = 1024;
     private const int DrainRounds = 20;
 
     /// <summary>After this long without the source's position, the writes that have arrived are applied anyway.</summary>
@@ -77,7 +78,7 @@ internal sealed class StreamFollower(SourceDeployment source, Action<string>? wa
     public IReadOnlyCollection<DatabaseKey> ListUncertainKeys() => _target is null ? [] : [.. _target.Stale.Union(_target.PartlyStale.Keys)];
 
     /// <summary>Passes each key's value to the visitor, at a moment when the deployment has exactly the writes that the value has.</summary>
-    public async Task VisitAsync(DatabaseKey[] keys, Func<RdbEntry[], Task> visit, ChangeWriter target, CancellationToken stop)
+    public async Task VisitAsync(SizedKey[] keys, Func<RdbEntry[], Task> visit, ChangeWriter target, CancellationToken stop)
     {
         // The visitor cannot judge a partly stale key, so the whole key is replaced later.
         Task VisitWholeAsync(RdbEntry[] values)
@@ -88,13 +89,14 @@ internal sealed class StreamFollower(SourceDeployment source, Action<string>? wa
 
         var clock = KeyDump.ClockFor(source.Version, target.Writer);
         target.Unchanged.Clear();
-        target.Unchanged.UnionWith(keys);
-        var values = await Task.WhenAll(keys.Select(key => source.Scan.ReadAsync(key.Database, key.Name, clock)));
+        target.Unchanged.UnionWith(keys.Select(sized => sized.Key));
+        var values = await source.Scan.ReadAsync(keys, clock);
         await AdvanceAsync(target, stop);
         await VisitWholeAsync(Array.FindAll(values, value => target.Unchanged.Contains(DatabaseKey.Of(value))));
 
         // The other keys were written while they were read.
-        await VisitValuesAtPositionsAsync([.. keys.Except(target.Unchanged)], VisitWholeAsync, target, stop);
+        var written = keys.ExceptBy(target.Unchanged, sized => sized.Key);
+        await VisitValuesAtPositionsAsync([.. written], VisitWholeAsync, target, stop);
     }
 
     public async ValueTask DisposeAsync()
@@ -131,7 +133,7 @@ internal sealed class StreamFollower(SourceDeployment source, Action<string>? wa
         return hasChanged;
     }
 
-    private Task CopyAsync(DatabaseKey[] keys, ChangeWriter target, CancellationToken stop)
+    private async Task CopyAsync(DatabaseKey[] keys, ChangeWriter target, CancellationToken stop)
     {
         async Task WriteAsync(RdbEntry[] values)
         {
@@ -141,18 +143,19 @@ internal sealed class StreamFollower(SourceDeployment source, Action<string>? wa
                 target.MarkCurrent(DatabaseKey.Of(value));
         }
 
-        return VisitValuesAtPositionsAsync(keys, WriteAsync, target, stop);
+        await VisitValuesAtPositionsAsync(await source.Scan.MeasureIfLimitedAsync(keys), WriteAsync, target, stop);
     }
 
     private async Task PatchAsync(DatabaseKey[] keys, ChangeWriter target, CancellationToken stop)
     {
         var clock = KeyDump.ClockFor(source.Version, target.Writer);
+        var sized = Array.ConvertAll(keys, key => new SizedKey(key, target.PartlyStale[key].Count * AssumedFieldBytes));
         var reads = await source.Scan.ReadWithPositionsAsync(
-            keys, (data, key) => KeyPatch.ReadAsync(data, key, [.. target.PartlyStale[key]], clock));
+            sized, (data, key) => KeyPatch.ReadAsync(data, key, [.. target.PartlyStale[key]], clock));
         await VisitAtPositionsAsync(reads, patch => patch.Key, patches => target.PatchAsync(patches, stop), target, stop);
     }
 
-    private async Task VisitValuesAtPositionsAsync(DatabaseKey[] keys, Func<RdbEntry[], Task> visit, ChangeWriter target, CancellationToken stop)
+    private async Task VisitValuesAtPositionsAsync(SizedKey[] keys, Func<RdbEntry[], Task> visit, ChangeWriter target, CancellationToken stop)
     {
         var clock = KeyDump.ClockFor(source.Version, target.Writer);
         var reads = await source.Scan.ReadWithPositionsAsync(keys, (data, key) => KeyDump.ReadAsync(data, key, clock));

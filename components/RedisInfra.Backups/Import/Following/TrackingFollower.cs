@@ -130,7 +130,7 @@ internal sealed class TrackingFollower(SourceDeployment source, TimeProvider tim
 
     private async Task<long> CopyAsync(ChangeWriter target, int database, RedisKey[] keys, CancellationToken stop)
     {
-        var entries = await Task.WhenAll(keys.Select(key => source.Scan.ReadAsync(database, key, () => target.Writer.Now)));
+        var entries = await source.Scan.ReadAsync(database, keys, () => target.Writer.Now);
         var (written, deleted) = await target.CopyAsync(entries, stop);
         _throttle.NoteCopies(entries);
         _changes += written + deleted;

@@ -10,6 +10,7 @@ namespace RedisInfra.Backups;
 internal sealed class SourceDeployment(ImportSource source, TimeProvider time) : IAsyncDisposable
 {
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_lastReadingTimeout = TimeSpan.FromSeconds(2);
 
     private readonly HashSet<int> _databases = [0];
     private ConnectionMultiplexer? _connection;
@@ -36,6 +37,8 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
     public IReadOnlyList<IServer> Primaries { get; private set; } = [];
 
     public KeyScan Scan { get; private set; } = null!;
+
+    public SourceMemory Memory { get; } = new(time);
 
     public ServerVersion Version => ServerVersion.Of(_shards[0].Info);
 
@@ -137,6 +140,21 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
         }
     }
 
+    /// <summary>Passes on a warning about the source, unless it is null.</summary>
+    public void WarnOf(string? warning)
+    {
+        if (warning is not null)
+            Warn?.Invoke($"{source.Address}: {warning}");
+    }
+
+    /// <summary>Warns of evictions and refused writes. If the source does not answer at once, the last reading counts.</summary>
+    public async Task ReportLossesAsync()
+    {
+        var reading = Memory.RefreshAsync(Primaries).WaitAsync(s_lastReadingTimeout, time, CancellationToken.None);
+        await reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        WarnOf(Memory.DescribeLosses());
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (_watch is not null)
@@ -205,6 +223,7 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
             throw new IOException("the nodes disagree about the primaries");
         _shards = [.. shards.OfType<TargetShard>().OrderBy(shard => shard.Slots.Min())];
         Primaries = _shards.ConvertAll(shard => shard.Server);
-        Scan = new(_connection, Primaries, source.Database);
+        Scan = new(_connection, Primaries, source.Database, Memory);
+        await Memory.RefreshAsync(Primaries);
     }
 }
