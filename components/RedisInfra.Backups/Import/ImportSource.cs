@@ -74,7 +74,7 @@ public sealed record ImportSource
         // The given node of a cluster may be a replica, and the only node that can be reached.
         var clusterNode = connection.GetServers().FirstOrDefault(s => s is { IsConnected: true, ServerType: ServerType.Cluster });
         if (primaries.Count == 0 && clusterNode is null)
-            throw new BackupException($"{Address}: is not a primary, or can't be reached; pass the address of the primary");
+            throw await NotAPrimaryAsync(connection);
         if (clusterNode is null)
             return primaries;
         var cluster = (await (primaries.FirstOrDefault() ?? clusterNode).ClusterNodesAsync())!;
@@ -141,5 +141,14 @@ public sealed record ImportSource
         var first = node ?? Address;
         options.EndPoints.Add(first.Host, first.Port);
         return options;
+    }
+
+    private async Task<BackupException> NotAPrimaryAsync(ConnectionMultiplexer connection)
+    {
+        var replica = Array.Find(connection.GetServers(), server => server.IsConnected);
+        var primary = replica is null ? null : ReplicationInfo.Of(await KeyScan.InfoAsync(replica, "replication")).Upstream;
+        return new(primary is null
+            ? $"{Address}: is not a primary, or can't be reached; pass the address of the primary"
+            : $"{Address}: is not a primary, but a replica of {primary}; pass that address to --from [source-is-replica]");
     }
 }

@@ -68,7 +68,7 @@ internal sealed class SpooledStream : IAsyncDisposable
         {
             try
             {
-                await ResumeAsync(Primary);
+                await ResumeAsync();
             }
             catch (Exception e) when (RedisFailure.IsLinkFailure(e) && e is not HistoryLostException)
             {
@@ -78,10 +78,12 @@ internal sealed class SpooledStream : IAsyncDisposable
         }
     }
 
-    private async Task ResumeAsync(NodeAddress primary)
+    private async Task ResumeAsync()
     {
         using var timeout = new CancellationTokenSource(ReplicationLink.HandshakeTimeout, _time);
         await using var onClosing = _closing.Token.Register(timeout.Cancel);
+        await using var onFailover = _source.Replaced.Register(timeout.Cancel);
+        var primary = Primary;
         using var link = new ReplicationLink(new(await _source.Settings.DialAsync(primary, timeout.Token)), _time);
         var info = await link.LogInAsync(_source.Settings.Credentials, timeout.Token);
         ReplicationPosition.OfPrimary(info); // throws for a replica

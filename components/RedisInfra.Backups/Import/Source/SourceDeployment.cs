@@ -9,6 +9,8 @@ namespace RedisInfra.Backups;
 /// <summary>The connection to a source's primaries, which moves to the new primaries after a failover.</summary>
 internal sealed class SourceDeployment(ImportSource source, TimeProvider time) : IAsyncDisposable
 {
+    private const int ReconnectMilliseconds = 5000;
+
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan s_lastReadingTimeout = TimeSpan.FromSeconds(2);
 
@@ -29,6 +31,9 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
     public Action<string>? Warn { get; init; }
 
     public SourceView Latest => _watch!.Latest;
+
+    /// <inheritdoc cref="SourceWatch.Replaced"/>
+    public CancellationToken Replaced => _watch!.Replaced;
 
     /// <summary>The addresses of <see cref="Primaries"/>, once the source is watched.</summary>
     public IReadOnlyList<NodeAddress> Addresses { get; private set; } = [];
@@ -89,7 +94,10 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
             var began = time.GetTimestamp();
             try
             {
-                await FollowFailoverAsync(stop);
+                var replaced = Replaced;
+                await FollowFailoverAsync(replaced, stop);
+                // A command to a frozen or lost host would otherwise wait for its timeout.
+                await using var interruption = replaced.Register(() => _connection!.Close(allowCommandsToComplete: false));
                 await step();
                 return;
             }
@@ -171,7 +179,7 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
             throw new IOException(view.Doubt);
     }
 
-    private async Task FollowFailoverAsync(CancellationToken stop)
+    private async Task FollowFailoverAsync(CancellationToken replaced, CancellationToken stop)
     {
         var view = Latest;
         RequireSettled(view);
@@ -180,7 +188,11 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
             return;
         try
         {
-            await ConnectAsync(promoted.FirstOrDefault(view.Primaries[0]));
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(replaced, stop);
+            var options = source.ToOptions(promoted.FirstOrDefault(view.Primaries[0]));
+            // The library waits for every node of a cluster, also for the lost primary.
+            options.ConnectTimeout = ReconnectMilliseconds;
+            await ConnectAsync(options, either.Token);
         }
         catch (Exception e) when (e is BackupException || RedisFailure.Is(e, stop))
         {
@@ -200,7 +212,7 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
     {
         try
         {
-            await ConnectAsync(node);
+            await ConnectAsync(source.ToOptions(node), CancellationToken.None);
         }
         catch (RedisConnectionException e)
         {
@@ -208,16 +220,31 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
         }
     }
 
-    private async Task ConnectAsync(NodeAddress node)
+    // The library cannot cancel an attempt to connect.
+    private static async Task<ConnectionMultiplexer> ConnectOrAbandonAsync(ConfigurationOptions options, CancellationToken stop)
+    {
+        var connecting = RedisConnector.ConnectAsync(options);
+        try
+        {
+            return await connecting.WaitAsync(stop);
+        }
+        catch (OperationCanceledException)
+        {
+            _ = CloseLaterAsync();
+            throw;
+        }
+
+        async Task CloseLaterAsync() => await (await connecting).DisposeAsync();
+    }
+
+    private async Task ConnectAsync(ConfigurationOptions options, CancellationToken stop)
     {
         if (_connection is not null)
             await _connection.DisposeAsync();
-        _connection = null;
-        var options = source.ToOptions(node);
         // A command that waited for a dead primary would delay the move to its successor.
         if (_followsFailovers)
             options.BacklogPolicy = BacklogPolicy.FailFast;
-        _connection = await RedisConnector.ConnectAsync(options);
+        _connection = await ConnectOrAbandonAsync(options, stop);
         var shards = await Task.WhenAll((await source.FindPrimariesAsync(_connection)).Select(TargetShard.ReadAsync));
         if (shards.Length == 0 || Array.Exists(shards, shard => shard is null))
             throw new IOException("the nodes disagree about the primaries");

@@ -9,6 +9,7 @@ internal sealed class SourceWatch : IAsyncDisposable
     private readonly SemaphoreSlim _observing = new(1);
     private readonly PeriodicTimer _timer;
     private readonly Task _watching;
+    private volatile CancellationTokenSource _replaced = new();
 
     public SourceWatch(ImportSource source, PrimaryFinder finder, TimeProvider time)
     {
@@ -20,12 +21,19 @@ internal sealed class SourceWatch : IAsyncDisposable
 
     public SourceView Latest { get; private set; }
 
+    /// <summary>Is cancelled when a primary of <see cref="Latest"/> is replaced. Read it before that view.</summary>
+    public CancellationToken Replaced => _replaced.Token;
+
     public async Task<SourceView> ObserveAsync()
     {
         await _observing.WaitAsync(CancellationToken.None);
         try
         {
-            return Latest = await _finder.FindAsync(Latest);
+            var previous = Latest;
+            Latest = await _finder.FindAsync(previous);
+            if (!Latest.Primaries.SequenceEqual(previous.Primaries))
+                await Interlocked.Exchange(ref _replaced, new()).CancelAsync();
+            return Latest;
         }
         finally
         {
@@ -39,6 +47,7 @@ internal sealed class SourceWatch : IAsyncDisposable
         await _watching;
         _finder.Dispose();
         _observing.Dispose();
+        _replaced.Dispose();
     }
 
     private async Task WatchAsync()
