@@ -12,7 +12,8 @@ internal sealed partial class PasswordMaskingWriter(TextWriter inner) : TextWrit
 
     // A value that was taken for a path may have lost one of its slashes, or have backslashes instead.
     [GeneratedRegex(
-        @"(?<=(password|pwd|accountkey|accesskey|\bsig)\s*=)[^,\r\n]+?(?=,|: |[\r\n]|\z)|(?<=[a-z]{2}:[/\\]{1,2}[^\s:/\\]*:)\S+(?=@)",
+        @"(?<=(password|pwd|accountkey|accesskey|\bsig)\s*=)[^,\r\n]+?(?=,|: |[\r\n]|\z)|(?<=[a-z]{2}:[/\\]{1,2}[^\s:/\\]*:)\S+(?=@)"
+        + """|(?<=-cli\b.* (-a|--pass) +|cli_auth=)('[^']*'|"[^"]*"|\S+)""",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
         matchTimeoutMilliseconds: 5000)]
     private static partial Regex Password { get; }

@@ -111,6 +111,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
     {
         try
         {
+            source = await new FirstContact(source, time).CheckAsync().WaitAsync(stop);
             await using var running = new SourceDeployment(source, time) { Report = Report, Warn = Warn };
             await running.OpenAsync(watches);
             running.WarnOf(running.Memory.DescribeHiddenLimit());

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -10,6 +11,7 @@ namespace RedisInfra.Backups;
 /// <summary>The Redis to import from, given by a primary, a sentinel, or any node of a cluster.</summary>
 public sealed record ImportSource
 {
+    /// <summary>The server's address. For a Unix socket, the host is its absolute path and the port is 0.</summary>
     public required NodeAddress Address { get; init; }
 
     public bool Tls { get; init; }
@@ -47,10 +49,6 @@ public sealed record ImportSource
             return Password is null ? [] : [Password];
         }
     }
-
-    /// <summary>The end of a message about a failed connection.</summary>
-    internal string CertificateHint =>
-        Tls && Certificate is null ? ". If the source requires a client certificate, pass --certificate and --key" : "";
 
     /// <summary>Returns the address. The passwords and the key are left out, so that a log cannot reveal them.</summary>
     public override string ToString() => Address.ToString();
@@ -92,6 +90,7 @@ public sealed record ImportSource
         {
             DnsEndPoint name => (name.Host, name.Port),
             IPEndPoint address => (address.Address.ToString(), address.Port),
+            UnixDomainSocketEndPoint socket => (socket.ToString(), 0),
             _ => throw new NotSupportedException($"{server.EndPoint}"),
         };
         return DialAsync(new NodeAddress(host, port), stop);
@@ -139,7 +138,10 @@ public sealed record ImportSource
         if (Tls)
             options.SslClientAuthenticationOptions = host => EncryptionFor(host)!;
         var first = node ?? Address;
-        options.EndPoints.Add(first.Host, first.Port);
+        if (first.IsUnixSocket)
+            options.EndPoints.Add(new UnixDomainSocketEndPoint(first.Host));
+        else
+            options.EndPoints.Add(first.Host, first.Port);
         return options;
     }
 

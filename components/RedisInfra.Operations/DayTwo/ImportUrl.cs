@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using System.Text;
 using System.Text.RegularExpressions;
 using RedisInfra.Backups;
 using RedisInfra.Topology;
@@ -8,8 +9,9 @@ using StackExchange.Redis;
 namespace RedisInfra.Operations;
 
 /// <summary>
-/// Parses the source in <c>--from</c>: a URL, an address or a connection string. Every part that says which data to read, or how to
-/// log in, is applied or refused. No error quotes the text, because any part of it may be a password.
+/// Parses the source in <c>--from</c>: a URL, an address, a Unix socket, a connection string or a <c>redis-cli</c> line.
+/// Every part that says which data to read, or how to log in, is applied or refused.
+/// No error quotes the text, because any part of it may be a password.
 /// </summary>
 internal static partial class ImportUrl
 {
@@ -17,7 +19,10 @@ internal static partial class ImportUrl
     private const int DefaultTlsPort = 6380;
     private const int DefaultSentinelPort = 26379;
 
-    private const string Form = "redis://[USER@]HOST[:PORT][/DATABASE] (rediss:// for TLS), HOST:PORT or a connection string";
+    /// <summary>The limit of macOS. Linux allows four more.</summary>
+    private const int MaxSocketPathBytes = 103;
+
+    private const string Form = "redis://[USER@]HOST[:PORT][/DATABASE] (rediss:// for TLS), HOST:PORT, unix:///PATH, a connection string or a redis-cli line";
 
     // A Windows drive has only one letter.
     [GeneratedRegex("^[A-Za-z][A-Za-z0-9+.-]+://", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
@@ -47,11 +52,17 @@ internal static partial class ImportUrl
 
     /// <summary>Returns null for a text that names no server, and so may be a file's path.</summary>
     /// <exception cref="CommandException">The text is malformed, or has a part that cannot be applied.</exception>
-    public static ImportSource? Parse(string text)
+    public static ImportSource? Parse(string text, string directory)
     {
+        if (new RedisCliLine(directory).Parse(Unquote(text)) is { } ofLine)
+            return ofLine;
         var source = Unquote(Assignment.Replace(Unquote(text), ""));
         if (Scheme.IsMatch(source))
             return ParseUrl(source);
+        if (source.StartsWith("unix:", StringComparison.Ordinal) && !HostAndPort.IsMatch(source))
+            return ParseUrl(source.Insert("unix:".Length, "//"));
+        if (IsSocketPath(source))
+            return new() { Address = SocketAt(source, directory) };
         if (ConnectionStringPart.IsMatch(source))
             return ParseConnectionString(source);
         if (!HostAndPort.IsMatch(source))
@@ -62,8 +73,8 @@ internal static partial class ImportUrl
     }
 
     /// <summary>Parses the source of a command that reads no file, so that a host's name is enough.</summary>
-    public static ImportSource ParseServer(string text) =>
-        Parse(text) ?? (IsDomain(Unquote(text)) ? ParseConnectionString(Unquote(text)) : throw Invalid($"names no server. Write {Form}"));
+    public static ImportSource ParseServer(string text, string directory) => Parse(text, directory)
+        ?? (IsDomain(Unquote(text)) ? ParseConnectionString(Unquote(text)) : throw Invalid($"names no server. Write {Form}"));
 
     /// <summary>Refuses a value that names no server, unless it is a file or is named like an RDB file.</summary>
     /// <param name="path">The value as a full path.</param>
@@ -78,25 +89,41 @@ internal static partial class ImportUrl
             "invalid-url", $"--from: is neither an existing file nor a server. Write the path of an RDB file, or {Form}");
     }
 
+    /// <summary>Goes by the name, because .NET cannot tell a socket from an empty file.</summary>
+    public static bool IsSocketPath(string text) =>
+        Path.GetExtension(text) is ".sock" or ".socket" && !ConnectionStringPart.IsMatch(text);
+
+    public static NodeAddress SocketAt(string path, string directory)
+    {
+        var address = new NodeAddress(path is ['/', ..] ? path : Path.Join(directory, path), 0);
+        var isUsable = address.IsUnixSocket && Encoding.UTF8.GetByteCount(address.Host) <= MaxSocketPathBytes;
+        return isUsable ? address : throw Invalid($"a socket's full path must start with `/`, and have at most {MaxSocketPathBytes} bytes");
+    }
+
     // A single word could be a password.
     private static bool IsDomain(string text) => text is "localhost"
         || (text.Contains('.', StringComparison.Ordinal) && !text.EndsWith(".rdb", StringComparison.OrdinalIgnoreCase) && IsHost(text));
 
-    private static bool IsHost(string text) => Uri.CheckHostName(text) != UriHostNameType.Unknown;
+    public static bool IsHost(string text) => Uri.CheckHostName(text) != UriHostNameType.Unknown;
 
-    private static ImportSource ParseUrl(string text)
+    public static ImportSource ParseUrl(string text)
     {
+        if (!Scheme.IsMatch(text))
+            throw NotAUrl();
         // The passwords are cut out first, because people paste them with characters that a URL must escape.
         var inQuery = PasswordParameter.Match(text).Groups["password"].Value;
         var parts = PasswordParameter.Replace(text, "").Split("://", 2);
         var at = parts[1].LastIndexOf('@');
         var login = parts[1][..Math.Max(at, 0)].Split(':', 2);
         var password = login is [_, { Length: > 0 } inLogin] ? inLogin : inQuery;
-        if (!Uri.TryCreate($"{parts[0]}://{parts[1][(at + 1)..]}", UriKind.Absolute, out var url)
-            || url is not { Scheme: "redis" or "rediss" or "valkey" or "valkeys", Host.Length: > 0, Port: not 0 })
-        {
-            throw Invalid($"is not the URL of a Redis server. Write {Form}. For sentinels, name one of them and add --primary-name");
-        }
+        var location = parts[1][(at + 1)..];
+        // As in redis-cli, a URL without a host means this machine.
+        var defaultHost = location is "" or [':' or '/' or '?', ..] ? "127.0.0.1" : "";
+        if (!Uri.TryCreate($"{parts[0]}://{defaultHost}{location}", UriKind.Absolute, out var url))
+            throw NotAUrl();
+        var isSocket = url.Scheme is "unix" or "redis+unix" or "redis+socket" or "redis-socket" && location is ['/', ..];
+        if (!isSocket && url is not { Scheme: "redis" or "rediss" or "valkey" or "valkeys", Host.Length: > 0, Port: not 0 })
+            throw NotAUrl();
 
         var parameters = url.Query.TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries).Select(p => p.Split('=', 2)).ToList();
         if (url.Fragment.Length > 0)
@@ -104,13 +131,15 @@ internal static partial class ImportUrl
         if (parameters.Exists(p => p[0] != "db"))
             throw Invalid("only the parameters `db` and `password` can be applied. Write rediss:// for TLS, and pass a CA certificate with --authority");
 
-        var path = url.AbsolutePath.Trim('/');
+        var path = isSocket ? "" : url.AbsolutePath.Trim('/');
         var databases = parameters.Select(p => p[^1]).Concat(path.Length == 0 ? [] : [path]).Select(ParseDatabase).Distinct().ToList();
         if (databases.Count > 1)
             throw Invalid($"names the databases {string.Join(" and ", databases)}. Name one, or none to import all");
         return new()
         {
-            Address = new(url.Host, url.Port > 0 ? url.Port : DefaultPort),
+            Address = isSocket
+                ? SocketAt(Uri.UnescapeDataString(url.AbsolutePath), directory: "/")
+                : new(url.Host, url.Port > 0 ? url.Port : DefaultPort),
             Tls = url.Scheme is "rediss" or "valkeys",
             User = NullIfEmpty(Uri.UnescapeDataString(login[0])),
             Password = NullIfEmpty(Uri.UnescapeDataString(password)),
@@ -164,9 +193,12 @@ internal static partial class ImportUrl
 
     private static string? NullIfEmpty(string? text) => string.IsNullOrEmpty(text) ? null : text;
 
-    private static int ParseDatabase(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var database)
+    public static int ParseDatabase(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var database)
         ? database
         : throw Invalid("the database must be one number, as in redis://HOST/3. Leave it out to import all databases");
 
-    private static CommandException Invalid(string message) => CommandException.Usage("invalid-url", $"--from: {message}");
+    private static CommandException NotAUrl() =>
+        Invalid($"is not the URL of a Redis server. Write {Form}. For sentinels, name one of them and add --primary-name");
+
+    public static CommandException Invalid(string message) => CommandException.Usage("invalid-url", $"--from: {message}");
 }

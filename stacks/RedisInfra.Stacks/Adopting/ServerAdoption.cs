@@ -19,6 +19,7 @@ internal sealed class ServerAdoption(string stack, string platform)
     /// <param name="validate">Throws a <see cref="SettingsException"/> for an invalid file.</param>
     public async Task<StarterStackFile> RunAsync(ImportSource source, Action<StarterStackFile> validate, TimeProvider time, CancellationToken stop)
     {
+        source = await new FirstContact(source, time).CheckAsync().WaitAsync(stop);
         var profile = await new ServerProfiler(source, time).ReadAsync().WaitAsync(stop);
         var settings = new AdoptedSettings();
         var starter = StarterStackFile.SettingsOf(platform);

@@ -147,6 +147,14 @@ internal sealed class SettingsBinder
             _secrets.Add(node.Path);
         }
 
+        // `pulumi config set --secret` stores a piped file's bytes as they are.
+        if (setting.IsSecret && node.Value.ValueKind == JsonValueKind.String && Text(node.Value).AsSpan().ContainsAny('\uFEFF', '\0'))
+        {
+            const string Message = "has a byte order mark (BOM), or was saved as UTF-16. Set it again from plain UTF-8";
+            AddError(node.Path, found: null, Message, "secret-encoding");
+            return;
+        }
+
         if (setting.Model.IsText)
         {
             _texts.Add(node.Path);

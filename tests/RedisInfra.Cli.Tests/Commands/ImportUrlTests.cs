@@ -10,12 +10,12 @@ public sealed class ImportUrlTests
     [InlineData("redis://old/3/", 3)]
     [InlineData("redis://old?db=3", 3)]
     [InlineData("redis://old/3?db=3", 3)]
-    public void The_database_is_read_from_the_path_or_the_query(string url, int? database) => Assert.Equal(database, ImportUrl.Parse(url)!.Database);
+    public void The_database_is_read_from_the_path_or_the_query(string url, int? database) => Assert.Equal(database, ImportUrl.Parse(url, "/")!.Database);
 
     [Fact]
     public void The_user_is_decoded()
     {
-        var source = ImportUrl.Parse("valkeys://shop%40example.org@old:6380")!;
+        var source = ImportUrl.Parse("valkeys://shop%40example.org@old:6380", "/")!;
 
         Assert.Equal(("shop@example.org", true, "old:6380"), (source.User, source.Tls, source.Address.ToString()));
     }
@@ -34,9 +34,19 @@ public sealed class ImportUrlTests
     [InlineData("a:7001, b:7002", "a:7001 plain")]
     [InlineData("old, user=shop, password=pw, defaultDatabase=2", "old:6379 plain shop pw 2")]
     [InlineData("s1,s2,serviceName=main,password=pw", "s1:26379 plain pw main pw")]
+    [InlineData("redis://", "127.0.0.1:6379 plain")]
+    [InlineData("REDISS://:pw@:6380/2", "127.0.0.1:6380 tls pw 2")]
+    [InlineData("redis://redis-cli", "redis-cli:6379 plain")]
+    [InlineData("unix://shop:pw@/run/redis?db=2", "/run/redis plain shop pw 2")]
+    [InlineData("unix:/run/redis.sock", "/run/redis.sock plain")]
+    [InlineData("/run/redis.sock", "/run/redis.sock plain")]
+    [InlineData("redis-cli", "127.0.0.1:6379 plain")]
+    [InlineData("$ redis-cli -c -h old -p 6380 \\\n --tls --user shop -a 'a b,c=d' -n 2 PING", "old:6380 tls shop a b,c=d 2")]
+    [InlineData("REDISCLI_AUTH='p w' /usr/bin/valkey-cli --tls -u redis://old --sni old", "old:6379 tls p w")]
+    [InlineData("redis-cli -s /run/redis.sock", "/run/redis.sock plain")]
     public void A_source_is_accepted_as_people_paste_it(string text, string expected)
     {
-        var source = ImportUrl.Parse(text)!;
+        var source = ImportUrl.Parse(text, "/srv")!;
 
         object?[] parts = [source, source.Tls ? "tls" : "plain", source.User, source.Password, source.Database, source.PrimaryName, source.SentinelPassword];
         Assert.Equal(expected, string.Join(' ', parts.OfType<object>()));
@@ -71,7 +81,7 @@ public sealed class ImportUrlTests
     [Theory]
     [InlineData("dump.rdb")]
     [InlineData(@"C:\backups\dump.rdb")]
-    public void A_path_is_not_a_URL(string path) => Assert.Null(ImportUrl.Parse(path));
+    public void A_path_is_not_a_URL(string path) => Assert.Null(ImportUrl.Parse(path, "/"));
 
     [Theory]
     [InlineData("redis://old?password=x&hunter2", "invalid-url")]
@@ -90,9 +100,14 @@ public sealed class ImportUrlTests
     [InlineData("redis://old:99999", "invalid-url")]
     [InlineData("redis://a:6379,b:6379", "invalid-url")]
     [InlineData("redis+sentinel://old/mymaster", "invalid-url")]
+    [InlineData("redis-cli -a hunter2 --tls --insecure", "invalid-url")]
+    [InlineData("redis-cli -ahunter2", "invalid-url")]
+    [InlineData("redis-cli -p hunter2", "invalid-url")]
+    [InlineData("redis-cli -u hunter2", "invalid-url")]
+    [InlineData("redis-cli -a hunter2 -h", "invalid-url")]
     public void Any_other_part_is_refused_without_printing_a_password(string url, string code)
     {
-        var error = Assert.Throws<CommandException>(() => ImportUrl.Parse(url));
+        var error = Assert.Throws<CommandException>(() => ImportUrl.Parse(url, "/"));
 
         Assert.Equal(code, error.Code);
         Assert.DoesNotContain("hunter2", error.Message, StringComparison.Ordinal);

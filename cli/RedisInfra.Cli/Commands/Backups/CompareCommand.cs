@@ -25,7 +25,7 @@ internal static class CompareCommand
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var url = ImportUrl.ParseServer(parsed.GetRequiredValue(from));
+            var url = ImportUrl.ParseServer(parsed.GetRequiredValue(from), services.WorkingDirectory);
             var server = source.Apply(url, parsed, services);
             var (session, stack) = await common.FindAsync(parsed, services, stop);
             var target = await session.ChooseForAsync(DayTwoOperation.Import, stack, parsed.GetRequiredValue(deployment), stop);

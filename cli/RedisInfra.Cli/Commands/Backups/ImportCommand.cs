@@ -9,7 +9,7 @@ internal static class ImportCommand
     {
         var common = new DayTwoOptions();
         var keyLoad = new KeyLoadOptions();
-        var from = new Option<string>("--from") { Description = "An RDB file, or a server as rediss://[USER@]HOST[:PORT][/DATABASE] (redis:// without TLS), HOST:PORT or a connection string. For a cluster, give any one node", HelpName = "URL|FILE", Required = true };
+        var from = new Option<string>("--from") { Description = "An RDB file, or a server as rediss://[USER@]HOST[:PORT][/DATABASE] (redis:// without TLS), HOST:PORT, unix:///PATH, a connection string or a redis-cli line. For a cluster, give any one node", HelpName = "URL|FILE", Required = true };
         var source = new SourceOptions();
         var follow = new FollowOptions();
         var inCluster = InClusterImport.CreateOption(". The import goes on if this command ends, and the same command attaches to it again");
@@ -23,7 +23,8 @@ internal static class ImportCommand
         command.SetAction(async (parsed, stop) =>
         {
             var urlOrFile = ImportUrl.Unquote(parsed.GetRequiredValue(from));
-            var server = File.Exists(Path.Combine(services.WorkingDirectory, urlOrFile)) ? null : ImportUrl.Parse(urlOrFile);
+            var isFile = File.Exists(Path.Combine(services.WorkingDirectory, urlOrFile)) && !ImportUrl.IsSocketPath(urlOrFile);
+            var server = isFile ? null : ImportUrl.Parse(urlOrFile, services.WorkingDirectory);
             if (server is null)
                 ImportUrl.RequireFileForm(Path.GetFullPath(urlOrFile, services.WorkingDirectory));
             if (server is null)

@@ -6,9 +6,11 @@ namespace RedisInfra.Cli.Commands;
 /// <summary>Runs <c>import</c> or <c>compare</c> in a Job, for <c>--in-cluster</c>.</summary>
 internal sealed class InClusterImport(Session session, DeployedStack stack, RunningDeployment target, ImportRequest request)
 {
+    public const string OptionName = "--in-cluster";
+
     private readonly ImportJobs _jobs = NodeMaintenance.Of(target, session.Time).GetImportJobs();
 
-    public static Option<bool> CreateOption(string more = "") => new("--in-cluster")
+    public static Option<bool> CreateOption(string more = "") => new(OptionName)
     {
         Description = $"Run in a Job in the deployment's namespace, which reaches a source inside Kubernetes{more}",
     };

@@ -35,11 +35,17 @@ internal sealed class SourceOptions
     public ImportSource Apply(ImportSource server, ParseResult parsed, Services services)
     {
         string? ContentOf(Option<string?> file) =>
-            parsed.GetValue(file) is { } path ? ReadFile(file.Name, Path.GetFullPath(path, services.WorkingDirectory)) : null;
+            parsed.GetValue(file) is { } path ? InputText.ReadFile(file.Name, Path.GetFullPath(path, services.WorkingDirectory)) : null;
+
+        if (server.Address.IsUnixSocket)
+        {
+            var inCluster = parsed.CommandResult.Command.Options.Where(option => option.Name == InClusterImport.OptionName);
+            Refuse(parsed, [.. inCluster], "can't be used with a Unix socket, which no pod can reach. Remove the option");
+        }
 
         if (!server.Tls)
             Refuse(parsed, [_authority, _certificate, _key], "can't be used without TLS. Start the URL with rediss://, or remove the option");
-        if (parsed.GetValue(_certificate) is null)
+        if (parsed.GetValue(_certificate) is null && server.Certificate is null)
             Refuse(parsed, [_key], "needs --certificate");
         if (server.PrimaryName is not null)
             Refuse(parsed, [_primaryName], "the connection string has a `serviceName` too. Remove one of them");
@@ -56,27 +62,13 @@ internal sealed class SourceOptions
         return server with
         {
             Password = ContentOf(_password) ?? server.Password,
-            Authority = ContentOf(_authority),
-            Certificate = ContentOf(_certificate),
-            Key = ContentOf(_key),
+            Authority = ContentOf(_authority) ?? server.Authority,
+            Certificate = ContentOf(_certificate) ?? server.Certificate,
+            Key = ContentOf(_key) ?? server.Key,
             PrimaryName = parsed.GetValue(_primaryName) ?? server.PrimaryName,
             SentinelPassword = ContentOf(_sentinelPassword) ?? server.SentinelPassword,
         };
     }
 
     private static Option<string?> FileOption(string name, string description) => new(name) { Description = description, HelpName = "FILE" };
-
-    private static string ReadFile(string option, string path)
-    {
-        try
-        {
-            return File.ReadAllText(path).Trim();
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            // The path is not repeated, because it may be the secret itself.
-            var reason = File.Exists(path) ? "the file can't be read" : "there is no such file";
-            throw CommandException.Usage("file-unreadable", $"{option}: {reason}. Pass the path of a file, not its contents");
-        }
-    }
 }

@@ -29,7 +29,9 @@ internal static class InitCommand
         common.AddDirectoryTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var server = parsed.GetValue(from) is { } url ? source.Apply(ImportUrl.ParseServer(url), parsed, services) : null;
+            var server = parsed.GetValue(from) is { } url
+                ? source.Apply(ImportUrl.ParseServer(url, services.WorkingDirectory), parsed, services)
+                : null;
             if (server is null)
                 SourceOptions.Refuse(parsed, source.All, "needs --from");
             var name = Ask(services, "What is the stack called?", parsed.GetValue(stack), "local", []);

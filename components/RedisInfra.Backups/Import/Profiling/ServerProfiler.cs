@@ -15,7 +15,6 @@ internal sealed class ServerProfiler(ImportSource source, TimeProvider time)
     /// <exception cref="BackupException">The source cannot be reached, or denies <c>INFO</c>.</exception>
     public async Task<ServerProfile> ReadAsync()
     {
-        source.Validate();
         try
         {
             var isSentinel = source.PrimaryName is not null || ModeOf(await ReadInfoAsync(source.Address)) is "sentinel";
@@ -24,8 +23,7 @@ internal sealed class ServerProfiler(ImportSource source, TimeProvider time)
         catch (IOException e)
         {
             var reason = e is RefusedException ? $"{source.Address}: {e.Message}" : e.Message;
-            throw new BackupException(
-                $"{reason.TrimEnd('.')}. Check the address and --password-file, and write rediss:// for TLS{source.CertificateHint} [source-unreadable]", e);
+            throw new BackupException($"{reason.TrimEnd('.')}. Check the address and --password-file [source-unreadable]", e);
         }
     }
 

@@ -55,7 +55,6 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
     /// <param name="watches">Whether the caller needs to know of failovers.</param>
     public async Task OpenAsync(bool watches)
     {
-        source.Validate();
         _followsFailovers = watches;
         if (source.PrimaryName is not null)
         {
@@ -64,11 +63,12 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
             if (view.Doubt is not null)
             {
                 throw new BackupException(
-                    $"{source.Address}: {view.Doubt}. Check --primary-name and --sentinel-password-file{source.CertificateHint}"
+                    $"{source.Address}: {view.Doubt}. Check --primary-name and --sentinel-password-file"
                     + $"{UnreachableSource.HintFor(source.Address)} [source-sentinel]");
             }
 
             await UnreachableSource.RequirePrimaryAsync(source.Address, view.Primaries[0], time);
+            await new FirstContact(source, time).CheckTlsAsync(view.Primaries[0]);
             await ConnectFirstAsync(view.Primaries[0]);
             Addresses = view.Primaries;
             return;
@@ -216,7 +216,7 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
         }
         catch (RedisConnectionException e)
         {
-            throw new BackupException($"{node}: {RedisFailure.ReasonOf(e).TrimEnd('.')}{source.CertificateHint}{UnreachableSource.HintFor(node)}", e);
+            throw new BackupException($"{node}: {RedisFailure.ReasonOf(e).TrimEnd('.')}{UnreachableSource.HintFor(node)}", e);
         }
     }
 

@@ -36,8 +36,25 @@ internal static class RawConnectionFactory
         }
     }
 
+    private static async Task<Stream> ConnectToUnixSocketAsync(string path, CancellationToken stop)
+    {
+        var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        try
+        {
+            await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), stop);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
     private static async Task<Stream> ConnectAsync(string host, int port, CancellationToken stop)
     {
+        if (new NodeAddress(host, port).IsUnixSocket)
+            return await ConnectToUnixSocketAsync(host, stop);
         var client = new TcpClient { NoDelay = true };
         try
         {
