@@ -77,9 +77,9 @@ internal sealed class ClientView(
     private string Login(string? password) => (user, password) switch
     {
         (null, null) => "",
-        (_, null) => $"{user}@",
+        (_, null) => $"{System.Uri.EscapeDataString(user)}@",
         // Always name the user, because redis-cli takes the text before the colon as the user name even if it is empty.
-        _ => $"{user ?? AclUsers.Application}:{System.Uri.EscapeDataString(password)}@",
+        _ => $"{System.Uri.EscapeDataString(user ?? AclUsers.Application)}:{System.Uri.EscapeDataString(password)}@",
     };
 
     private Output<string> WithPassword(Func<ClientTarget, string?, string> render) =>

@@ -75,7 +75,7 @@ public static partial class DeploymentRules
         if (password is null || !PasswordPattern().IsMatch(password))
         {
             yield return new SettingError(path, Found: null,
-                "must be 16 to 128 printable characters without white space, commas, quotes or backslashes, which "
+                "must be 1 to 128 printable characters without white space, commas, quotes or backslashes, which "
                 + "connection strings cannot contain; remove this setting to get a generated password")
             { Code = "invalid-password" };
         }
@@ -95,6 +95,6 @@ public static partial class DeploymentRules
     [GeneratedRegex(@"^[a-z]([a-z0-9-]{0,38}[a-z0-9])?\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex NamePattern();
 
-    [GeneratedRegex("""^[!-~-[,'"\\]]{16,128}\z""", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("""^[!-~-[,'"\\]]{1,128}\z""", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
     private static partial Regex PasswordPattern();
 }

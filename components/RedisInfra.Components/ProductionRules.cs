@@ -6,6 +6,8 @@ namespace RedisInfra.Components;
 /// <summary>What a production deployment must have, whether it comes from a stack file or from C#. Error paths are relative to the deployment.</summary>
 internal static class ProductionRules
 {
+    private const int MinPasswordLength = 16;
+
     /// <param name="consent">The deployment's confirmation, if it has one.</param>
     public static IEnumerable<SettingError> Validate(RedisTopology topology, RedisPlatform platform, RedisSettings settings, string? consent)
     {
@@ -14,6 +16,26 @@ internal static class ProductionRules
             where breach.Reason is null
             select Error(breach.Path, breach.Found, $"{breach.Message}, or give the reason in `waivers.{breach.Rule}`");
         return errors.Concat(platform.ValidateProduction(consent));
+    }
+
+    /// <summary>Stands apart from the other rules, because a password can be an output. The error never contains it.</summary>
+    public static IEnumerable<SettingError> ValidatePassword(string path, string password, RedisSettings settings)
+    {
+        if (!IsShortWithoutReason(password, settings))
+            return [];
+        var message = $"production requires at least {MinPasswordLength} characters. "
+            + "Choose a longer password, or give the reason in `waivers.shortPassword`";
+        return [new(path, Found: null, message) { Code = DrillRules.ProductionCode }];
+    }
+
+    /// <summary>Returns the same rule as a warning, for the other environments.</summary>
+    public static IEnumerable<SettingAdvice> AdviseOnPassword(string path, string password, RedisSettings settings)
+    {
+        if (!IsShortWithoutReason(password, settings))
+            return [];
+        var message = $"has fewer than {MinPasswordLength} characters, so it may be guessed. "
+            + "Production accepts it only with a reason in `waivers.shortPassword` [short-password]";
+        return [new(path, message, IsWarning: true)];
     }
 
     public static IEnumerable<SettingAdvice> Advise(RedisPlatform platform, RedisSettings settings) =>
@@ -50,6 +72,9 @@ internal static class ProductionRules
             .ToImmutableSortedDictionary(breach => breach.Rule, breach => breach.Reason!, StringComparer.Ordinal);
         if (LacksBackups(platform, settings) && BackupReason(settings) is { } reason)
             waivers = waivers.Add("backup", reason);
+        // The passwords are not known here.
+        if (Stated(settings.Waivers?.ShortPassword) is { } passwordReason)
+            waivers = waivers.Add("shortPassword", passwordReason);
         return waivers.IsEmpty ? null : waivers;
     }
 
@@ -100,6 +125,9 @@ internal static class ProductionRules
                 "production forbids the web UI, which can edit keys. Set it to false");
         }
     }
+
+    private static bool IsShortWithoutReason(string password, RedisSettings settings) =>
+        password.Length < MinPasswordLength && Stated(settings.Waivers?.ShortPassword) is null;
 
     // A managed service refuses the `backup` settings.
     private static bool LacksBackups(RedisPlatform platform, RedisSettings settings) =>

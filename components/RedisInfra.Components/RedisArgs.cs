@@ -48,6 +48,9 @@ public sealed class RedisArgs : ResourceArgs
     /// <summary>Whether to print the notes and warnings that a stack file gets for valid settings, such as an automatic choice or a risky value. Default: false.</summary>
     public bool Advise { get; init; }
 
+    /// <summary>Whether the arguments come from a stack file, whose reader has given the advice on the passwords.</summary>
+    internal bool IsFromStackFile { get; init; }
+
     /// <summary>A fingerprint of the plan, so that the component counts as updated when any node's plan changes.</summary>
     [Input("plan")]
     internal Input<string>? Fingerprint => field ??= ResolvedFingerprint ?? (Plan is null ? null : (Input<string>)(References ?? ResolvedReferences.None).Mark(Plan.Fingerprint));
@@ -95,6 +98,7 @@ public sealed class RedisArgs : ResourceArgs
             Verify = Verify,
             Production = Production,
             Advise = Advise,
+            IsFromStackFile = IsFromStackFile,
             Plan = plan,
             Checked = passed ?? Checked,
             Secrets = secrets ?? Secrets,

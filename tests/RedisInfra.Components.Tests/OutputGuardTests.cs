@@ -13,7 +13,7 @@ public sealed class OutputGuardTests
     [Fact]
     public async Task An_invalid_password_from_an_output_is_reported_once()
     {
-        var error = await Assert.ThrowsAsync<RunException>(() => Deployed.Of(new SentinelTopology(), password: "short"));
+        var error = await Assert.ThrowsAsync<RunException>(() => Deployed.Of(new SentinelTopology(), password: "two words"));
 
         MessageAssert.Contains("orders.auth.password ... [invalid-password]", error.Message);
         Assert.DoesNotContain("Exception", error.Message, StringComparison.Ordinal);

@@ -38,7 +38,7 @@ public sealed class OwnProgramTests
     public async Task An_invalid_password_is_refused_and_not_printed(string password)
     {
         var message = await Refused(() => New("orders", new LocalPlatform(), password: Output.CreateSecret(password)));
-        MessageAssert.Contains("orders.auth.password: ... 16 ... 128 ... [invalid-password]", message);
+        MessageAssert.Contains("orders.auth.password: ... 128 ... [invalid-password]", message);
         Assert.DoesNotContain(password, message);
     }
 
@@ -52,7 +52,7 @@ public sealed class OwnProgramTests
         }
 
         MessageAssert.Contains(
-            "orders.auth.password: ... 16 ... 128 ... [invalid-password]",
+            "orders.auth.password: ... 128 ... [invalid-password]",
             await Refused(() => New("orders", new LocalPlatform(), password: Output.Create(Later()))));
     }
 

@@ -30,7 +30,8 @@ public sealed class UsersTests
     [InlineData("""{ "shop": { "keys": ["*"], "commands": "readonly" } }""", "auth.users.shop.commands[0]: readonly: ... queue ... [invalid-acl-rule]")]
     [InlineData("""{ "shop": { "keys": ["*"], "commands": { "get": true } } }""", "auth.users.shop.commands: {")]
     [InlineData("""{ "shop": null, "operator": { "keys": ["*"] } }""", "auth.users.operator: operator: ... [reserved-name]")]
-    [InlineData("""{ "shop": { "keys": ["*"], "password": "short" } }""", "auth.users.shop.password: ... 16 ... 128 ... [invalid-password]")]
+    [InlineData("""{ "shop": { "keys": ["*"], "password": "two words" } }""", "auth.users.shop.password: ... 128 ... [invalid-password]")]
+    [InlineData("""{ "shop": { "keys": ["*"], "password": "\uFEFFa-password-of-my-own" } }""", "auth.users.shop.password: ... [secret-encoding]")]
     [InlineData("""["shop"]""", "auth.users: [\"shop\"]: ... [wrong-type]")]
     public void An_invalid_user_setting_is_reported_with_its_path(string users, string error)
     {

@@ -47,7 +47,13 @@ internal static class OutputsFormat
 
     // Each user's Secret has its own name, so that applying one does not overwrite another application's login.
     private static string SecretNameOf(string deployment, JsonObject variables) =>
-        variables["REDIS_USERNAME"] is { } user ? $"{deployment}-redis-{user}" : $"{deployment}-redis";
+        variables["REDIS_USERNAME"] is { } user ? $"{deployment}-redis-{AsObjectName(user.ToString())}" : $"{deployment}-redis";
+
+    private static string AsObjectName(string user)
+    {
+        var name = string.Concat(user.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) ? c : '-')).TrimEnd('-');
+        return name == user ? name : $"{name}-{Digest.Of(user)[..6]}";
+    }
 
     private static JsonObject SecretOf(string deployment, JsonObject variables) => new()
     {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Operations;
 
@@ -18,7 +19,7 @@ internal static class SecretLayout
 
     private const string GenerationsAnnotation = "redisinfra.io/generations";
 
-    public static string PasswordKeyOf(string user) => $"{PasswordKey}-{user}";
+    public static string PasswordKeyOf(string user) => $"{PasswordKey}-{AclUsers.FileNameOf(user)}";
 
     /// <summary>Returns the annotation that says how often each secret was rotated. Empty if none was.</summary>
     public static ImmutableSortedDictionary<string, string> Annotate(IEnumerable<KeyValuePair<string, int>> generations)

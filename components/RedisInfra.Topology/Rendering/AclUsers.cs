@@ -70,6 +70,9 @@ public static class AclUsers
     /// <summary>Returns one <c>USER RULES</c> line per application user.</summary>
     public static string ApplicationsRules(NodeKind kind, AuthSettings auth) => Rules(auth.Users.Keys, kind, auth);
 
+    /// <summary>Returns a user's name as it can be part of a Secret's key or a resource's name. users.sh has the same rule.</summary>
+    internal static string FileNameOf(string user) => string.Concat(user.Select(c => c is '@' or ':' or '+' ? '_' : c));
+
     /// <summary>Returns whether a command can be in an AOF although the default user may never run it.</summary>
     internal static bool IsDeniedWrite(string command) => AclCatalog.IsIn(command, "write") && IsDenied(command);
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RedisInfra.Topology;
 
 /// <summary>The reasons for which production rules do not apply to a deployment. Reports and proofs show them.</summary>
@@ -6,6 +8,11 @@ public sealed record WaiverSettings
     /// <summary>The reason for running without authentication.</summary>
     /// <example>only the application can reach the network</example>
     public string? Auth { get; init; }
+
+    /// <summary>The reason for a password of fewer than 16 characters.</summary>
+    /// <example>the applications change it after the move</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? ShortPassword { get; init; }
 
     /// <summary>The reason for running without TLS. It means the same as <c>tls.because</c>.</summary>
     /// <example>the mesh encrypts</example>

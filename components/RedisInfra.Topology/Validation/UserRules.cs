@@ -15,6 +15,7 @@ internal static partial class UserRules
     public static IEnumerable<SettingError> Validate(AuthSettings auth) =>
     [
         .. auth.Users.SelectMany(user => ValidateUser($"auth.users.{user.Key}", user.Key, user.Value)),
+        .. ValidateFileNames(auth),
         .. auth.DisabledCommands.SelectMany((command, i) => ValidateDisabledCommand($"auth.disabledCommands[{i}]", command)),
         .. auth.DefaultGrants.SelectMany((rule, i) => ValidateDefaultGrant($"auth.defaultCommands[{i}]", rule, auth)),
         .. auth.Enabled ? [] : ValidateWithoutAuth(auth),
@@ -52,13 +53,21 @@ internal static partial class UserRules
         }
     }
 
+    private static IEnumerable<SettingError> ValidateFileNames(AuthSettings auth) =>
+        from alike in auth.Users.Keys.GroupBy(AclUsers.FileNameOf, StringComparer.Ordinal)
+        from name in alike.Skip(1)
+        select CommonRules.Error(
+            $"auth.users.{name}", name,
+            $"would share its password with the user {alike.First()}, because `@`, `:` and `+` are stored as `_`; rename one of them",
+            code: "name-conflict");
+
     private static IEnumerable<SettingError> ValidateUser(string path, string name, UserSettings user)
     {
         if (!NamePattern().IsMatch(name))
         {
             yield return CommonRules.Error(
                 path, name,
-                "a user's name must be 1 to 40 lower-case letters, digits and hyphens, starting with a letter",
+                "a user's name must be 1 to 128 letters, digits and `_ - . @ : +`, starting with a letter, a digit or `_`",
                 code: "invalid-name");
         }
 
@@ -70,6 +79,10 @@ internal static partial class UserRules
                 + (name == AclUsers.Application ? ", or grant this user commands in `auth.defaultCommands`" : ""),
                 code: "reserved-name");
         }
+
+        // form-settings.sh compares the users with copies that have this prefix.
+        if (name.StartsWith("planned:", StringComparison.Ordinal))
+            yield return CommonRules.Error(path, name, "the prefix `planned:` is reserved; choose another name", code: "reserved-name");
 
         if (user.Keys.IsEmpty && user.Channels.IsEmpty)
         {
@@ -176,7 +189,7 @@ internal static partial class UserRules
         ? AclRules.OperatorCategories.Contains(name, StringComparer.Ordinal)
         : AclCatalog.Family(name).Any(IsOperatorCommand);
 
-    private static bool IsOperatorCommand(string command)
+    public static bool IsOperatorCommand(string command)
     {
         if (AclRules.GrantableCommands.Contains(command, StringComparer.Ordinal))
             return false;
@@ -202,7 +215,7 @@ internal static partial class UserRules
         }
     }
 
-    [GeneratedRegex(@"^[a-z]([a-z0-9-]{0,38}[a-z0-9])?\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"^[A-Za-z0-9_][A-Za-z0-9_.@:+-]{0,127}\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex NamePattern();
 
     [GeneratedRegex("""^[!-~-[\[\]'"\\]]{1,200}\z""", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]

@@ -17,7 +17,8 @@ public sealed record AuthConfig
 
     /// <summary>The application's password. Store it as a <c>secure:</c> value. Default: generated.</summary>
     /// <remarks>
-    /// <para>It needs 16 to 128 printable characters, without white space, commas, quotes or backslashes.</para>
+    /// <para>It has up to 128 printable characters, without white space, commas, quotes or backslashes.</para>
+    /// <para>With fewer than 16 it gets a warning, and production needs <c>waivers.shortPassword</c>.</para>
     /// </remarks>
     [Secret]
     public string? Password { get; init; }
@@ -45,4 +46,13 @@ public sealed record AuthConfig
 
     /// <summary>Converts this configuration to the component's settings.</summary>
     public AuthSettings ToSettings() => Included with { Users = Users.ToImmutableSortedDictionary(u => u.Key, u => u.Value.ToSettings(), StringComparer.Ordinal) };
+
+    /// <summary>Returns the passwords that the stack file sets, with their paths in the deployment.</summary>
+    internal IEnumerable<(string Path, string Password)> ListPasswords()
+    {
+        if (Password is not null)
+            yield return ("auth.password", Password);
+        foreach (var (user, password) in UserPasswords)
+            yield return ($"auth.users.{user}.password", password);
+    }
 }

@@ -56,6 +56,7 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
     {
         Topology = Topology,
         Platform = Platform,
+        IsFromStackFile = true,
         Settings = Settings.ToRedisSettings() with { Verification = Verification },
         Password = Settings.Auth.Password is { } password ? (Pulumi.Input<string>)Pulumi.Output.CreateSecret(password) : null,
         UserPasswords = Settings.Auth.UserPasswords.ToImmutableSortedDictionary(

@@ -164,15 +164,7 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
         var password = settings.Auth.Password;
         var userPasswords = settings.Auth.UserPasswords.ToList();
         var errors = DeploymentRules.Validate(name, topology, platform, redis, password is not null, [.. userPasswords.Select(p => p.Key)]).ToList();
-        if (password is not null)
-        {
-            errors.AddRange(DeploymentRules.Password("auth.password", password));
-        }
-
-        foreach (var (user, userPassword) in userPasswords)
-        {
-            errors.AddRange(DeploymentRules.Password($"auth.users.{user}.password", userPassword));
-        }
+        errors.AddRange(settings.Auth.ListPasswords().SelectMany(given => DeploymentRules.Password(given.Path, given.Password)));
 
         if (platform is not null && settings.Monitoring.Prometheus is { Enabled: true, Port: var port })
         {

@@ -35,7 +35,10 @@ public static class EnvironmentRules
         {
             var settings = deployment.Settings.ToRedisSettings();
             var confirmation = confirmed.GetValueOrDefault(deployment.Name);
-            foreach (var error in ProductionRules.Validate(deployment.Topology, deployment.Platform, settings, confirmation))
+            var ofSettings = ProductionRules.Validate(deployment.Topology, deployment.Platform, settings, confirmation);
+            var ofPasswords = deployment.Settings.Auth.ListPasswords()
+                .SelectMany(given => ProductionRules.ValidatePassword(given.Path, given.Password, settings));
+            foreach (var error in ofSettings.Concat(ofPasswords))
                 yield return error.Under(deployment.StackFilePath);
         }
 
@@ -45,7 +48,10 @@ public static class EnvironmentRules
 
     internal static IEnumerable<SettingAdvice> Advice(StackEnvironment environment, IEnumerable<DeploymentConfig> deployments) =>
         from deployment in deployments
-        where environment == StackEnvironment.Production
-        from advice in ProductionRules.Advise(deployment.Platform, deployment.Settings.ToRedisSettings())
+        let settings = deployment.Settings.ToRedisSettings()
+        let passwords = deployment.Settings.Auth.ListPasswords()
+        from advice in environment == StackEnvironment.Production
+            ? ProductionRules.Advise(deployment.Platform, settings)
+            : passwords.SelectMany(given => ProductionRules.AdviseOnPassword(given.Path, given.Password, settings))
         select advice with { Path = $"{deployment.StackFilePath}.{advice.Path}" };
 }

@@ -152,6 +152,22 @@ public sealed class ConfigCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_short_password_gets_a_warning_and_needs_a_waiver_in_production()
+    {
+        (_rig.Secret, _rig.Passphrase) = ("hunter2", "correct horse");
+        Assert.Equal(0, await _rig.RunAsync("config", "set", "deployments.cache.auth.password", "--secret"));
+        Assert.Equal(0, await _rig.RunAsync("validate"));
+        MessageAssert.Contains("auth.password ... [short-password]", _rig.Out + _rig.Error);
+
+        string[] setInProduction = ["config", "set", "--stack", "prod", "deployments.redis.auth.password", "--secret"];
+        Assert.Equal(0, await _rig.RunAsync("init", "--stack", "prod", "--platform", "kubernetes"));
+        Assert.Equal(2, await _rig.RunAsync(setInProduction));
+        MessageAssert.Contains("auth.password ... waivers.shortPassword", _rig.Error);
+        Assert.Equal(0, await _rig.RunAsync("config", "set", "--stack", "prod", "deployments.redis.waivers.shortPassword", "moving in"));
+        Assert.Equal(0, await _rig.RunAsync(setInProduction));
+    }
+
+    [Fact]
     public async Task An_invalid_secret_is_neither_written_nor_printed()
     {
         (_rig.Secret, _rig.Passphrase) = ("too,short", "correct horse");

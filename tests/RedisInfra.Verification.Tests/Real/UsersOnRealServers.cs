@@ -15,6 +15,8 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
             ["reader"] = new() { Keys = ["audit:*"], Commands = ["read"] },
             ["moved"] = new() { Keys = ["~cart:*", "%R~price:*", "%W~log:*", "%R~stock"], Channels = ["&cart:*"] },
             ["web"] = new() { Keys = ["allkeys", "web:*"], Channels = ["allchannels"], Commands = ["readwrite", "+flushdb", "+keys"] },
+            ["Mail_EU+1@shop:main"] = new() { Keys = ["mail:*"] },
+            ["c.at"] = new() { Keys = ["pets:*"] }, // as a pattern, it would match the next name
             ["chat"] = new() { Channels = ["room:*", "lobby"] },
             ["all"] = new() { Keys = ["*"], Channels = ["*"], Commands = ["+@hash", "-hdel", "+del"] },
         }.ToImmutableSortedDictionary(StringComparer.Ordinal),

@@ -10,9 +10,8 @@ PASSWORD_RECHECK_SECONDS=30
 # mounts a new file only after a delay, and a Secret that someone else wrote may lack the key.
 password_of() {
   local file
-  for file in "$PASSWORDS/$1" "${APPLICATIONS-}/redis-password-$1"; do
-    [ ! -f "$file" ] || { echo "$file" && return; }
-  done
+  if within "$1" "$BUILT_IN_USERS"; then file=$PASSWORDS/$1; else file=$(mounted_password_of "$1"); fi
+  [ ! -f "$file" ] || { echo "$file" && return; }
   echo "$POD_NAME: user $1 cannot log in because no password is mounted for it" >&2
   return 1
 }
@@ -45,7 +44,7 @@ watch_passwords() {
 set_external_passwords() {
   local users user file acl peer others='' current previous hash seen="$NODE_HOME/seen-passwords"
   users=$(cut -d ' ' -f 1 "$CONFIG/users" | while read -r user; do
-    [ "$user" != default ] && within "$user" "$BUILT_IN_USERS" || grep -qs "^$user " "$ACCEPTED" || echo "$user"
+    [ "$user" != default ] && within "$user" "$BUILT_IN_USERS" || [ -n "$(lines_after "$user" 2>/dev/null <"$ACCEPTED")" ] || echo "$user"
   done)
   [ -n "$users" ] || return 0
   load node
@@ -63,7 +62,7 @@ set_external_passwords() {
     ! echo "$acl" | is_anonymous "$user" || continue
     current=$(hashes_of "$user" "$file") previous=''
     for hash in $(echo "$acl" | hashes_in "$user"); do [ "$1" = alone ] || within "$hash" "$current" || previous=$hash; done
-    for hash in $(echo "$others" | hashes_in "$user"); do within "$hash" "$current" || grep -q "^$user .*$hash" "$seen" || previous=$hash; done
+    for hash in $(echo "$others" | hashes_in "$user"); do within "$hash" "$current" || lines_after "$user" <"$seen" | grep -q "$hash" || previous=$hash; done
     [ "$(echo "ACL SETUSER $user resetpass $previous $current" | call "$LOOPBACK:$PORT")" = OK ] || return 1
     echo "$user $current $(printf '%s\n' "$acl" "$others" | hashes_in "$user")" >>"$seen"
   done

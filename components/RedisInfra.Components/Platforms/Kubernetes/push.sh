@@ -55,7 +55,7 @@ fi
 acl_of() {
   local user rules file
   while read -r user rules; do
-    file=$APPLICATIONS/redis-password-$user
+    file=$(mounted_password_of "$user")
     [ -f "$file" ] || { log "the Secret has no key ${file##*/}" && exit 1; }
     acl_line "$user" "$file" "$rules"
   done <"$CONF_DIR/$1.users"

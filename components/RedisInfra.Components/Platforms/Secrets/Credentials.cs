@@ -32,14 +32,15 @@ internal sealed class Credentials
 
             if (auth.ExistingSecret is null)
             {
-                users.Add((AclUsers.Application, ValidatedPassword(request.Name, "auth.password", request.Args.Password)
+                users.Add((AclUsers.Application, ValidatedPassword(request, "auth.password", request.Args.Password)
                     ?? passwords.Of(AclUsers.Application, "password", auth.Rotation)));
                 foreach (var (name, user) in auth.Users)
                 {
-                    var given = ValidatedPassword(request.Name, $"auth.users.{name}.password", request.Args.UserPasswords.GetValueOrDefault(name));
+                    var given = ValidatedPassword(request, $"auth.users.{name}.password", request.Args.UserPasswords.GetValueOrDefault(name));
 
                     // The resource name has a dot, which no deployment's name can have, so it cannot collide with another deployment's password.
-                    users.Add((name, given ?? passwords.Of(name, $"user.{name}-password", auth.Rotation + user.Rotation, user.AcceptFormer)));
+                    var resource = $"user.{AclUsers.FileNameOf(name)}-password";
+                    users.Add((name, given ?? passwords.Of(name, resource, auth.Rotation + user.Rotation, user.AcceptFormer)));
                 }
             }
         }
@@ -92,10 +93,16 @@ internal sealed class Credentials
         Placeholder.OrHash(text, known => Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(known)))[..16]);
 
     // The password is validated only when it resolves, because it may be the output of another resource.
-    private static Output<ImmutableArray<string>>? ValidatedPassword(string deployment, string path, Input<string>? password) =>
+    private static Output<ImmutableArray<string>>? ValidatedPassword(PlatformRequest request, string path, Input<string>? password) =>
         password?.Apply(text => OutputGuard.RunAsync(() =>
         {
-            DeploymentRules.ThrowIfErrors(deployment, DeploymentRules.Password(path, text));
+            var args = request.Args;
+            DeploymentRules.ThrowIfErrors(request.Name, DeploymentRules.Password(path, text));
+            if (args.Production)
+                DeploymentRules.ThrowIfErrors(request.Name, ProductionRules.ValidatePassword(path, text, args.Settings));
+            var warnings = args.IsFromStackFile ? [] : ProductionRules.AdviseOnPassword($"{request.Name}.{path}", text, args.Settings);
+            foreach (var warning in warnings)
+                AdviceLog.Write(warning);
             return Task.FromResult(ImmutableArray.Create(text));
         }));
 }

@@ -13,11 +13,8 @@ internal static class MountedSecrets
 
     private static readonly string[] s_volumes = ["passwords", "applications"];
 
-    /// <summary>Returns the name of the file with the password of an application's user.</summary>
-    public static string FileOf(string user) => $"redis-password-{user}";
-
     /// <summary>
-    /// Returns the passwords and certificates by file name: <c>default</c>, <c>operator</c>, <c>tls.crt</c> and so on, and <see cref="FileOf"/> for
+    /// Returns the passwords and certificates by file name: <c>default</c>, <c>operator</c>, <c>tls.crt</c> and so on, and <see cref="SecretLayout.PasswordKeyOf"/> for
     /// each application's user. The pod template names the Secrets, so this also finds existing Secrets and those of cert-manager.
     /// </summary>
     public static async Task<Dictionary<string, string>> ReadAsync(KubernetesAccess access)
@@ -47,7 +44,7 @@ internal static class MountedSecrets
                 // One key may be mounted under several names, such as a PEM file that holds both the certificate and its private key.
                 foreach (var item in items.Where(item => item.Key == key))
                     files[item.Path] = value;
-                if (holdsUsers && key.StartsWith(FileOf(""), StringComparison.Ordinal))
+                if (holdsUsers && key.StartsWith(SecretLayout.PasswordKeyOf(""), StringComparison.Ordinal))
                     files.TryAdd(key, value);
             }
         }
@@ -69,7 +66,7 @@ internal static class MountedSecrets
             running = running.WithPasswordFile(AclUsers.Application, Required(AclUsers.Application));
         foreach (var (name, user) in running.Users?.AsEnumerable() ?? [])
         {
-            if (user.Password is null && files.TryGetValue(FileOf(name), out var content))
+            if (user.Password is null && files.TryGetValue(SecretLayout.PasswordKeyOf(name), out var content))
                 running = running.WithPasswordFile(name, content);
         }
 

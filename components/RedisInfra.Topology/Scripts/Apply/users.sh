@@ -37,16 +37,28 @@ acl_line() { printf 'user %s reset on %s %s\n' "$1" "$(hashes_of "$1" "$2")" "$3
 
 # hashes_of USER FILE: prints the hash of the password in that file, then the user's hashes in the file $ACCEPTED. Both are needed, because one file may be
 # read before a rotation and the other after it.
-hashes_of() { printf '#%s %s' "$(printf %s "$(cat "$2")" | sha256sum | cut -d ' ' -f 1)" "$(sed -n "s/^$1 //p" "$ACCEPTED" 2>/dev/null)"; }
+hashes_of() { printf '#%s %s' "$(printf %s "$(cat "$2")" | sha256sum | cut -d ' ' -f 1)" "$(lines_after "$1" 2>/dev/null <"$ACCEPTED")"; }
+
+# lines_after WORDS: reads lines, and prints the rest of those that start with these words. A user's name is no pattern,
+# although it can have a dot.
+lines_after() {
+  local line
+  while IFS= read -r line || [ -n "$line" ]; do
+    case $line in "$1 "*) printf '%s\n' "${line#"$1 "}" ;; esac
+  done
+}
+
+# mounted_password_of USER: prints the path of an application user's password in a pod. AclUsers.FileNameOf has the same rule.
+mounted_password_of() { echo "${APPLICATIONS-}/redis-password-$(echo "$1" | sed 's/[@:+]/_/g')"; }
 
 # user_names_in: reads ACL lines, and prints the user names.
 user_names_in() { sed -n 's/^user \([^ ]*\) .*/\1/p' | tr '\n' ' '; }
 
 # hashes_in USER: reads ACL lines, and prints that user's password hashes.
-hashes_in() { sed -n "s/^user $1 //p" | tr ' ' '\n' | grep -x '#[0-9a-f]\{64\}' | tr '\n' ' '; }
+hashes_in() { lines_after "user $1" | tr ' ' '\n' | grep -x '#[0-9a-f]\{64\}' | tr '\n' ' '; }
 
 # is_anonymous USER: reads ACL lines, and succeeds if that user needs no password. Setting a password would end that.
-is_anonymous() { grep -q "^user $1 .* nopass "; }
+is_anonymous() { lines_after "user $1" | grep -q ' nopass '; }
 
 # log_in_as_operator: logs in with the operator's planned password. If that is rejected, it changes OPERATOR to the password that the server last applied. Fails
 # if that is rejected too.

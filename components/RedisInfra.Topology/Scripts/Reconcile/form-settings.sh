@@ -76,7 +76,7 @@ differing_settings() {
     case $user/$reply in
       planned:*/*"${NL}user ${user#planned:} on $rules$NL"*) ;;
       planned:*)
-        real=$(echo "$reply" | sed -n "s/^user ${user#planned:} on //p")
+        real=$(echo "$reply" | lines_after "user ${user#planned:} on")
         [ "$(sorted_words "$real")" = "$(sorted_words "$rules")" ] || echo "user ${user#planned:}"
         ;;
       # A planned user was compared above, unless an interrupted earlier run has just deleted its copy.

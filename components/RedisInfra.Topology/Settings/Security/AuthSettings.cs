@@ -25,6 +25,12 @@ public sealed record AuthSettings
     public string? PasswordKey { get; init; }
 
     /// <summary>ACL users for applications, by user name. Default: none, so all applications share the user <see cref="AclUsers.Application"/>.</summary>
+    /// <remarks>
+    /// <para>
+    /// A name has up to 128 letters, digits and <c>_ - . @ : +</c>. In the key of a Kubernetes Secret, the last three become <c>_</c>.
+    /// In a setting's path, write a name with a dot as <c>users["shop.eu"]</c>.
+    /// </para>
+    /// </remarks>
     /// <example>{ "shop": { "keys": ["shop:*"], "commands": "readwrite" } }</example>
     public ImmutableSortedDictionary<string, UserSettings> Users { get; init; } =
         ImmutableSortedDictionary.Create<string, UserSettings>(StringComparer.Ordinal);
