@@ -26,6 +26,9 @@ public sealed record OutputBuffers
     /// <summary>Returns these limits with the given buffer for replicas.</summary>
     internal OutputBuffers ForReplicas(MemorySize hard) => new(_limits.SetItem(s_classes.IndexOf("slave"), ReplicaLimits(hard)));
 
+    /// <summary>Splits the limits that <c>CONFIG GET</c> prints into one text for each class.</summary>
+    internal static IEnumerable<string> ClassesOf(string limits) => limits.Split(' ').Chunk(4).Select(words => string.Join(' ', words));
+
     internal static bool NamesReplicas(string text) => text.Split(' ').Any(word => word is "replica" or "slave");
 
     /// <summary>Returns the defaults, overridden by the limits in the text. Returns null if the text is empty, is invalid, or changes the limits for replicas.</summary>

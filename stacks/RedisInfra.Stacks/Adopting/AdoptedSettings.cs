@@ -7,6 +7,8 @@ namespace RedisInfra.Stacks;
 /// <summary>The settings of a deployment that are taken from a running server, and warnings about what is left out.</summary>
 internal sealed class AdoptedSettings
 {
+    private readonly HashSet<string> _leftOut = new(StringComparer.Ordinal);
+
     public JsonObject Root { get; } = [];
 
     public List<string> Warnings { get; } = [];
@@ -14,6 +16,16 @@ internal sealed class AdoptedSettings
     /// <summary>Returns a directive's value as a number if it is one, so that the stack file needs no quotes.</summary>
     public static JsonNode ValueOf(string text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? JsonValue.Create(number) : JsonValue.Create(text);
+
+    public static string DescribeChange(string name, string from, string to)
+    {
+        static string Shown(string value) => value.Length == 0 ? "\"\"" : value;
+
+        return $"`{name} {Shown(from)}` becomes `{Shown(to)}`";
+    }
+
+    /// <summary>Returns whether validation has refused the setting, so that it has a warning already.</summary>
+    public bool WasLeftOut(string path) => _leftOut.Contains(path);
 
     /// <param name="path">A setting's path, in which no name has a dot.</param>
     public void Set(string path, JsonNode? value)
@@ -37,6 +49,7 @@ internal sealed class AdoptedSettings
         {
             var found = node is JsonValue ? $"{node}: " : "";
             Warn($"{path}: {found}is left out, because validation refuses it ({error.Message})");
+            _leftOut.Add(path);
             Remove(node);
         }
 
@@ -47,7 +60,7 @@ internal sealed class AdoptedSettings
     {
         // Without its list of commands, a user would get the default ones.
         var names = path.Split('.');
-        var refused = names is ["auth", "users", _, "keys" or "commands"] ? string.Join('.', names[..^1]) : path;
+        var refused = names is ["auth", "users", _, .., "keys" or "commands"] ? string.Join('.', names[..^1]) : path;
         var isRequired = refused is "topology" or "topology.kind" or "memory" or "memory.limit";
         return isRequired ? default : nodes.Find(each => each.Path == refused);
     }

@@ -9,13 +9,6 @@ internal sealed class DirectiveAdoption(ServerProfile profile, AdoptedSettings s
 {
     private const int DefaultDatabases = 16;
 
-    /// <summary>The starts of the directives that describe the source's host, and mean nothing on another.</summary>
-    private static readonly string[] s_ofHost =
-    [
-        "always-show-logo", "appenddirname", "appendfilename", "cluster-announce-", "cluster-config-file", "cluster-port", "daemonize",
-        "dbfilename", "dir", "logfile", "pidfile", "port", "proc-title-template", "protected-mode", "replica-announce-port", "supervised",
-    ];
-
     private static readonly string[] s_builtInModules = ["vectorset", "lua"];
     private static readonly string[] s_bundledModules = ["ReJSON", "json", "search", "bf", "timeseries"];
 
@@ -29,22 +22,18 @@ internal sealed class DirectiveAdoption(ServerProfile profile, AdoptedSettings s
             return;
         }
 
-        // A server lists a renamed directive under both names. One without a known default, such as a password, is never changed.
-        var changed = configuration
-            .Select(directive => (Name: DirectiveCatalog.CurrentName(directive.Key), directive.Value))
-            .Where(directive => ServerDefaults.Of(directive.Name) is { } original && !DefaultDirectives.IsSame(directive.Value, original))
-            .Distinct()
-            .OrderBy(directive => directive.Name, StringComparer.Ordinal);
-        foreach (var (name, value) in changed)
-            AddDirective(name, value);
+        // A directive without a known default, such as a password, never counts as changed.
+        foreach (var (name, value) in configuration)
+        {
+            if (ServerDefaults.Of(name) is { } original && !DefaultDirectives.IsSame(value, original))
+                AddDirective(name, value);
+        }
     }
 
     private void AddDirective(string name, string value)
     {
         switch (name)
         {
-            case "maxmemory":
-                break; // decides `memory.limit`
             case DirectiveRules.Databases when profile.IsCluster && value is "1":
             case "cluster-node-timeout" when !profile.IsCluster:
                 break;
@@ -69,21 +58,16 @@ internal sealed class DirectiveAdoption(ServerProfile profile, AdoptedSettings s
             case var _ when DirectiveCatalog.All[name].Form is not null:
                 settings.Set($"redis.{name}", AdoptedSettings.ValueOf(value));
                 break;
-            case var _ when !Array.Exists(s_ofHost, start => name.StartsWith(start, StringComparison.Ordinal)):
-                settings.Warn($"the directive `{name} {value}` is left out, because it {DirectiveCatalog.All[name].Text.Split(';')[0]}");
-                break;
         }
     }
 
     private void AddOutputBuffers(string value)
     {
-        static IEnumerable<string> ClassesOf(string limits) => limits.Split(' ').Chunk(4).Select(words => string.Join(' ', words));
-
-        var changed = ClassesOf(value).Except(ClassesOf(OutputBuffers.Default.ToString()), StringComparer.Ordinal).ToLookup(OutputBuffers.NamesReplicas);
-        if (changed[false].Any())
-            settings.Set($"redis.{OutputBuffers.Name}", string.Join(' ', changed[false]));
-        foreach (var limits in changed[true])
-            settings.Warn($"the directive `{OutputBuffers.Name} {limits}` is left out, because it is controlled by `memory.replicaBuffer`");
+        var changed = OutputBuffers.ClassesOf(value)
+            .Except(OutputBuffers.ClassesOf(OutputBuffers.Default.ToString()), StringComparer.Ordinal)
+            .Where(limits => !OutputBuffers.NamesReplicas(limits));
+        if (string.Join(' ', changed) is { Length: > 0 } kept)
+            settings.Set($"redis.{OutputBuffers.Name}", kept);
     }
 
     private void AddUsedDatabases()

@@ -11,7 +11,6 @@ internal sealed class LayoutAdoption(ServerProfile profile, StarterSettings plat
     private const long Mebibyte = 1 << 20;
     private const long Gibibyte = 1 << 30;
     private const int FewestSentinels = 3;
-    private const string SentinelsDefaultDownAfter = "30000";
 
     /// <summary>Room for growth, relative to the data.</summary>
     private const double Headroom = 1.5;
@@ -37,7 +36,7 @@ internal sealed class LayoutAdoption(ServerProfile profile, StarterSettings plat
         }
 
         if (kind is "sentinel")
-            AddSentinels();
+            SetCount("topology.sentinels", Math.Max(FewestSentinels, profile.Sentinels | 1), profile.Sentinels);
         if (kind is "replication" && !platform.IsManaged)
             settings.Warn("topology: `replication` has no automatic failover. If a service or an operator fails the source over, pass --topology sentinel");
         return kind;
@@ -79,22 +78,6 @@ internal sealed class LayoutAdoption(ServerProfile profile, StarterSettings plat
         return isAlone ? "standalone" : "replication";
     }
 
-    private void AddSentinels()
-    {
-        SetCount("topology.sentinels", Math.Max(FewestSentinels, profile.Sentinels | 1), profile.Sentinels);
-        if (profile.Monitored is not { } monitored)
-        {
-            if (profile.Sentinels > 0)
-                settings.Warn("topology.master: the sentinels' name for the primary is unknown. Set it unless it is mymaster, or pass a sentinel to --from");
-            return;
-        }
-
-        settings.Set("topology.master", monitored["name"]);
-        settings.Set("topology.quorum", AdoptedSettings.ValueOf(monitored["quorum"]));
-        if (monitored["down-after-milliseconds"] is not SentinelsDefaultDownAfter and var downAfter)
-            settings.Set("failover.downAfter", $"{downAfter}ms");
-    }
-
     private void SetCount(string path, int count, int inSource)
     {
         settings.Set(path, count);
@@ -109,6 +92,9 @@ internal sealed class LayoutAdoption(ServerProfile profile, StarterSettings plat
         var used = profile.Primaries.Max(DataOf);
         if (used <= 0)
             settings.Warn("memory.limit: the source hides its memory use. Set the size that your data needs");
+        // A queue is empty most of the time. A limit already covers the peak.
+        if (limit == 0)
+            used = Math.Max(used, profile.Primaries.Max(info => info.Number("used_memory_peak") ?? 0));
         var needed = Math.Max(limit, isCache && limit > 0 ? used : (long)(used * Headroom));
         return needed * profile.Shards / _shards;
     }

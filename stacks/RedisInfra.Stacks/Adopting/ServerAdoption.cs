@@ -16,8 +16,9 @@ internal sealed class ServerAdoption(string stack, string platform)
     /// <summary>The memory limit of each node. Default: derived from the source's data.</summary>
     public string? Memory { get; init; }
 
-    /// <param name="validate">Throws a <see cref="SettingsException"/> for an invalid file.</param>
-    public async Task<StarterStackFile> RunAsync(ImportSource source, Action<StarterStackFile> validate, TimeProvider time, CancellationToken stop)
+    /// <param name="validate">Reads the deployment, or throws a <see cref="SettingsException"/> for an invalid file.</param>
+    public async Task<StarterStackFile> RunAsync(
+        ImportSource source, Func<StarterStackFile, DeploymentConfig> validate, TimeProvider time, CancellationToken stop)
     {
         source = await new FirstContact(source, time).CheckAsync().WaitAsync(stop);
         var profile = await new ServerProfiler(source, time).ReadAsync().WaitAsync(stop);
@@ -29,21 +30,39 @@ internal sealed class ServerAdoption(string stack, string platform)
 
         var layout = new LayoutAdoption(profile, starter, settings);
         var topology = layout.AddTopology(Topology, isProduction);
+        var sentinels = new SentinelAdoption(profile, settings);
+        if (topology is "sentinel")
+            sentinels.Add();
         layout.AddMemory(Memory);
         new DirectiveAdoption(profile, settings).Add();
         new UserAdoption(profile, settings).Add();
         AddTls(source, settings, isAlwaysOn: starter.IsManaged || isProduction);
-        if (source.Password is null)
+        if (source.Password is null && profile.Users is null)
             settings.Warn("the source was reached without a password, but the deployment's clients need one");
 
-        // Validation decides what a stack file may have, so that its rules are not repeated here.
         var file = new StarterStackFile(stack, platform, topology, Memory ?? "") { Adopted = settings.Root, Warnings = settings.Warnings };
+        var deployment = LeaveOutRefused(() => validate(file), settings);
+        if (deployment.Platform.SharesHostPorts)
+        {
+            PortAdoption.Add(deployment.Plan(), settings);
+            deployment = LeaveOutRefused(() => validate(file), settings);
+        }
+
+        var plan = deployment.Plan();
+        new DirectiveDifferences(profile, plan, settings) { IsManaged = starter.IsManaged }.List();
+        sentinels.ListDifferences(plan);
+        new CommandDifferences(profile, deployment.Settings.ToRedisSettings().Auth, settings).List();
+        return file;
+    }
+
+    // Validation decides what a stack file may have, so that its rules are not repeated here.
+    private static DeploymentConfig LeaveOutRefused(Func<DeploymentConfig> validate, AdoptedSettings settings)
+    {
         while (true)
         {
             try
             {
-                validate(file);
-                return file;
+                return validate();
             }
             catch (SettingsException e)
             {

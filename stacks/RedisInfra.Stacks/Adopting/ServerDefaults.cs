@@ -5,8 +5,8 @@ namespace RedisInfra.Stacks;
 /// <summary>The directives' defaults in Redis 8.8. A server does not say which of its directives were changed.</summary>
 internal static class ServerDefaults
 {
-    /// <summary>Those of the directives that a stack file may set. <see cref="DefaultDirectives"/> has the others.</summary>
-    private const string Settable = """
+    /// <summary>Those that <see cref="DefaultDirectives"/> lacks.</summary>
+    private const string Defaults = """
         acllog-max-len=128 active-defrag-cycle-max=25 active-defrag-cycle-min=1 active-defrag-ignore-bytes=104857600
         active-defrag-max-scan-fields=1000 active-defrag-threshold-lower=10 active-defrag-threshold-upper=100
         active-expire-effort=1 activedefrag=no activerehashing=yes aof-load-corrupt-tail-max-size=0
@@ -28,14 +28,17 @@ internal static class ServerDefaults
         stop-writes-on-bgsave-error=yes stream-idmp-duration=100 stream-idmp-maxsize=100 stream-node-max-bytes=4096
         stream-node-max-entries=100 tcp-backlog=511 tcp-keepalive=300 timeout=0 tracking-table-max-keys=1000000
         vset-force-single-threaded-execution=no zset-max-listpack-entries=128 zset-max-listpack-value=64
+        aof-disable-auto-gc=no appendfsync=everysec appendonly=no cluster-enabled=no maxmemory-policy=noeviction
+        tls-auth-clients=yes tls-auth-clients-user=off tls-ciphers= tls-ciphersuites= tls-cluster=no tls-port=0
+        tls-protocols= tls-replication=no
         """;
 
-    private static readonly Dictionary<string, string> s_settable = Settable.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
+    private static readonly Dictionary<string, string> s_defaults = Defaults.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
         .Select(directive => directive.Split('='))
         .ToDictionary(directive => directive[0], directive => directive[1], StringComparer.Ordinal);
 
     /// <summary>Returns null if the default is unknown.</summary>
     public static string? Of(string name) => name == OutputBuffers.Name
         ? OutputBuffers.Default.ToString()
-        : s_settable.GetValueOrDefault(name) ?? DefaultDirectives.ServerDefaultOf(name);
+        : s_defaults.GetValueOrDefault(name) ?? DefaultDirectives.ServerDefaultOf(name);
 }

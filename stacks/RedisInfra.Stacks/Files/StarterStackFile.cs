@@ -32,6 +32,9 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
     /// <summary>Returns the default topology. A managed service fails over by itself, so it needs no sentinels.</summary>
     public static string TopologyFor(string platform) => SettingsOf(platform).IsManaged ? "replication" : "sentinel";
 
+    /// <summary>Replaces control codes in a warning, which can quote the source's text.</summary>
+    public static string Printable(string warning) => string.Concat(warning.Select(c => c is >= ' ' and <= '~' ? c : '?'));
+
     public static StarterSettings SettingsOf(string kind) => Platforms.All.Single(platform => platform.Kind == kind).Starter;
 
     private static IEnumerable<string> BlockOf(JsonObject settings, string indent) => settings.SelectMany(setting =>
@@ -74,7 +77,7 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
             yield return "    # The primary Service makes REDIS_URL follow the primary.";
         var deployment = DeploymentSettings(hasPrimaryService);
         foreach (var warning in Warnings)
-            yield return $"    # Review: {string.Concat(warning.Select(c => c is >= ' ' and <= '~' ? c : '?'))}";
+            yield return $"    # Review: {Printable(warning)}";
         foreach (var line in Adopted is null ? [$"    {Deployment}: {YamlFlow.Of(deployment)}"] : BlockOf(new() { [Deployment] = deployment }, "    "))
             yield return line;
     }

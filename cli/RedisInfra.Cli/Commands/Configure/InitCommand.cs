@@ -40,8 +40,9 @@ internal static class InitCommand
             var project = ProjectFile.TryFind(directory) ?? ProjectFile.New(directory);
             var path = PathOfNewStack(project, name);
 
-            void Validate(StarterStackFile file) => services.Definition.Read(
-                StackFile.Of(project, path, YamlFile.Parse(file.Text, path), [], decrypt: null).Values, project.Directory, name);
+            DeploymentConfig Validate(StarterStackFile file) => services.Definition.Read(
+                StackFile.Of(project, path, YamlFile.Parse(file.Text, path), [], decrypt: null).Values, project.Directory, name)
+                .Deployments.Single(deployment => deployment.Name == StarterStackFile.Deployment);
 
             if (server is not null)
             {
@@ -71,7 +72,7 @@ internal static class InitCommand
     private static int Write(Services services, ProjectFile project, string path, StarterStackFile stack)
     {
         foreach (var warning in stack.Warnings)
-            services.Terminal.Error.WriteLine($"warning: {warning}");
+            services.Terminal.Error.WriteLine($"warning: {StarterStackFile.Printable(warning)}");
         (string Path, string Text)[] files =
         [
             (path, stack.Text),

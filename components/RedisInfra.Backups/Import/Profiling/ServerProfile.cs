@@ -16,14 +16,17 @@ internal sealed record ServerProfile(IReadOnlyList<InfoReply> Primaries)
 
     public int Sentinels { get; init; }
 
-    /// <summary>The fields of <c>SENTINEL MASTER</c>. Null unless a sentinel was asked.</summary>
-    public IReadOnlyDictionary<string, string>? Monitored { get; init; }
+    /// <summary>Null unless a sentinel was asked.</summary>
+    public SentinelProfile? Sentinel { get; init; }
 
-    /// <summary>The directives. Null if the server denies <c>CONFIG</c>.</summary>
+    /// <summary>The directives by their current names, in order. Null if the server denies <c>CONFIG</c>.</summary>
     public IReadOnlyDictionary<string, string>? Configuration { get; init; }
 
     /// <summary>The lines of <c>ACL LIST</c>. Null if the server denies it.</summary>
     public IReadOnlyList<string>? Users { get; init; }
+
+    /// <summary>The commands of the ACL category <c>dangerous</c>, including those of modules.</summary>
+    public IReadOnlyList<string> DangerousCommands { get; init; } = [];
 
     public IReadOnlyList<string> Modules { get; init; } = [];
 

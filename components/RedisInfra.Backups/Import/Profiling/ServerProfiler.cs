@@ -35,6 +35,15 @@ internal sealed class ServerProfiler(ImportSource source, TimeProvider time)
         .DistinctBy(pair => pair[0], StringComparer.Ordinal)
         .ToDictionary(pair => pair[0], pair => pair[^1], StringComparer.Ordinal);
 
+    // A server lists a renamed directive under both names.
+    private static SortedDictionary<string, string>? DirectivesOf(object? reply)
+    {
+        var directives = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (name, value) in FieldsOf(reply))
+            directives[DirectiveCatalog.CurrentName(name)] = value;
+        return directives.Count > 0 ? directives : null;
+    }
+
     private static int NumberOf(string? text) => int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     private static async Task<object?> AskUnlessDeniedAsync(SourceNode node, params string[] words)
@@ -98,7 +107,16 @@ internal sealed class ServerProfiler(ImportSource source, TimeProvider time)
                 + "primary and pass that address to --from [source-unreadable]");
         }
 
-        return await ReadDataNodeAsync(primary) with { Monitored = chosen, Sentinels = NumberOf(chosen["num-other-sentinels"]) + 1 };
+        using var anonymous = new SourceNode(source, source.Address, credentials: [], time);
+        var profile = new SentinelProfile(chosen)
+        {
+            Options = FieldsOf(await AskUnlessDeniedAsync(sentinel, "SENTINEL", "CONFIG", "GET", "*")),
+            OtherPrimaries = [.. monitored.Where(fields => fields != chosen).Select(fields => fields["name"])],
+            Users = TextsOf(await AskUnlessDeniedAsync(sentinel, "ACL", "USERS")),
+            IsOpen = await AskUnlessDeniedAsync(anonymous, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", chosen["name"]) is not null,
+            HasOwnPassword = source.SentinelPassword is { } own && own != source.Password,
+        };
+        return await ReadDataNodeAsync(primary) with { Sentinel = profile, Sentinels = NumberOf(chosen["num-other-sentinels"]) + 1 };
     }
 
     private async Task<ServerProfile> ReadDataNodeAsync(NodeAddress address)
@@ -113,8 +131,9 @@ internal sealed class ServerProfiler(ImportSource source, TimeProvider time)
             ReplicasPerPrimary = info["role"] is "slave" ? 1 : PrimaryFinder.ReplicasIn(info).Count,
             // Each sentinel subscribes to this channel on each node that it monitors.
             Sentinels = NumberOf(TextsOf(await AskUnlessDeniedAsync(node, "PUBSUB", "NUMSUB", SentinelChannel)).LastOrDefault()),
-            Configuration = FieldsOf(await AskUnlessDeniedAsync(node, "CONFIG", "GET", "*")) is { Count: > 0 } directives ? directives : null,
+            Configuration = DirectivesOf(await AskUnlessDeniedAsync(node, "CONFIG", "GET", "*")),
             Users = await AskUnlessDeniedAsync(node, "ACL", "LIST") is { } users ? TextsOf(users) : null,
+            DangerousCommands = TextsOf(await AskUnlessDeniedAsync(node, "ACL", "CAT", "dangerous")),
             Modules = [.. modules.Select(line => InfoReply.ParseNested(line["module:".Length..])["name"])],
             Failures = _failures,
         };
