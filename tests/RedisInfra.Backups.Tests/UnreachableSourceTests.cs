@@ -24,6 +24,20 @@ public sealed class UnreachableSourceTests(TestDeployments deployments)
         Assert.Contains(sentinel.DataNodes, node => refused.Message.StartsWith($"{node.Address}: ", StringComparison.Ordinal));
     }
 
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public async Task A_replica_is_refused_with_the_address_of_its_primary()
+    {
+        var sentinel = await deployments.SentinelAsync();
+        await using var data = await Data.OfAsync(sentinel);
+        var replica = sentinel.DataNodes.Single(node => node.Port != data.PrimaryPort);
+        var source = TestDeployments.AsSource(sentinel, "operator") with { Address = replica.Address };
+        var import = new ImportRun(await deployments.StandaloneAsync(), TimeProvider.System);
+
+        var refused = await Assert.ThrowsAsync<BackupException>(() => import.CompareAsync(source, CancellationToken.None));
+
+        MessageAssert.Contains($"127.0.0.1:{data.PrimaryPort} ... [source-is-replica]", refused.Message);
+    }
+
     [Fact]
     public void The_nodes_of_a_cluster_are_named_as_it_announces_them()
     {

@@ -4,7 +4,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Stacks;
 
 /// <summary>Lists each directive that has another value in the planned deployment than in the source.</summary>
-internal sealed class DirectiveDifferences(ServerProfile profile, RedisPlan plan, AdoptedSettings settings)
+internal sealed class DirectiveDifferences(ServerProfile profile, DeploymentConfig deployment, AdoptedSettings settings)
 {
     /// <summary>The starts of the directives that describe a server's host, its files, its peers or its passwords.</summary>
     private static readonly string[] s_ofHost =
@@ -28,7 +28,10 @@ internal sealed class DirectiveDifferences(ServerProfile profile, RedisPlan plan
         ("cluster-preferred-endpoint-type", "ip", "Clients must be able to resolve the nodes' names"),
     ];
 
-    private readonly ILookup<string, string> _planned = plan.DataNodes.First().Directives
+    /// <summary>The directives that decide a managed service's size, tier and persistence.</summary>
+    private static readonly string[] s_ofLayout = ["appendfsync", "appendonly", "cluster-enabled", "maxmemory", "maxmemory-policy", "save"];
+
+    private readonly ILookup<string, string> _planned = DirectivesOf(deployment)
         .ToLookup(directive => directive.Name, directive => directive.Value, StringComparer.Ordinal);
 
     private readonly List<string> _tuned = [];
@@ -36,7 +39,7 @@ internal sealed class DirectiveDifferences(ServerProfile profile, RedisPlan plan
     private readonly List<string> _unknown = [];
 
     /// <summary>Whether a provider configures the servers, so that only the source's own changes can be listed.</summary>
-    public bool IsManaged { get; init; }
+    private bool IsManaged => deployment.Platform.Starter.IsManaged;
 
     public void List()
     {
@@ -48,12 +51,18 @@ internal sealed class DirectiveDifferences(ServerProfile profile, RedisPlan plan
             return;
         }
 
-        foreach (var (name, value) in configuration)
+        foreach (var (name, value) in configuration.ExceptBy(IsManaged ? s_ofLayout : [], each => each.Key, StringComparer.Ordinal))
             Compare(name, value);
         WarnOfAll(_tuned, "the deployment also changes these defaults of Redis");
         WarnOfAll(_ofHost, "the deployment has its own addresses, files and passwords, in place of these directives");
         WarnOfAll(_unknown, "these directives have no known default. Copy those that you changed to `extraDirectives`");
     }
+
+    // A managed service's plan has no nodes.
+    private static IEnumerable<Directive> DirectivesOf(DeploymentConfig deployment) =>
+        deployment.Plan().DataNodes.FirstOrDefault() is { } node
+            ? node.Directives
+            : deployment.Settings.ToRedisSettings().Directives.Select(given => new Directive(given.Key, given.Value.Text));
 
     private static bool IsOfHost(string name) =>
         Array.Exists(s_ofHost, start => name.StartsWith(start, StringComparison.Ordinal))

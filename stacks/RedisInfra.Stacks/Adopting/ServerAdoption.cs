@@ -48,9 +48,8 @@ internal sealed class ServerAdoption(string stack, string platform)
             deployment = LeaveOutRefused(() => validate(file), settings);
         }
 
-        var plan = deployment.Plan();
-        new DirectiveDifferences(profile, plan, settings) { IsManaged = starter.IsManaged }.List();
-        sentinels.ListDifferences(plan);
+        new DirectiveDifferences(profile, deployment, settings).List();
+        sentinels.ListDifferences(deployment.Plan());
         new CommandDifferences(profile, deployment.Settings.ToRedisSettings().Auth, settings).List();
         return file;
     }

@@ -1,33 +1,12 @@
-using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
-using RedisInfra.Stacks;
-using RedisInfra.Stacks.Tests;
+using RedisInfra.Components.Tests;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Tests.Commands;
 
 /// <summary><c>redisinfra init --from</c> writes a valid stack file that matches a real server, and names what it leaves out.</summary>
 [Runs(Needs.Redis)]
-public sealed class InitFromServerTests : IDisposable
+public sealed class InitFromServerTests : SourceServers
 {
-    private const string Password = "old-secret";
-
-    private readonly ProjectRig _rig = new();
-    private readonly List<Process> _servers = [];
-
-    public void Dispose()
-    {
-        foreach (var server in _servers)
-        {
-            server.Kill();
-            server.WaitForExit();
-            server.Dispose();
-        }
-
-        _rig.Dispose();
-    }
-
     [Fact]
     public async Task A_stock_server_has_no_changed_directive()
     {
@@ -35,8 +14,8 @@ public sealed class InitFromServerTests : IDisposable
 
         Assert.Equal("standalone", deployment.Topology.Kind);
         Assert.Empty(deployment.Settings.ToRedisSettings().Directives.Remove("maxclients")); // the limit on open files can lower it
-        Assert.DoesNotContain("left out", _rig.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain("[commands-denied]", _rig.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("left out", Rig.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("[commands-denied]", Rig.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -52,7 +31,7 @@ public sealed class InitFromServerTests : IDisposable
             repl-timeout 5
             replica-read-only no
             client-output-buffer-limit pubsub 64mb 16mb 90
-            user shop on >secret ~shop:* %R~price:* &news +@read +set +config|get
+            user shop on >secret ~shop:* %R~price:* &news +@pubsub +@read +set +config|get
             user Legacy_App on >secret ~* +@all
             user admin on >secret +@all
             user idle on >secret ~* +config|get
@@ -66,14 +45,15 @@ public sealed class InitFromServerTests : IDisposable
         Assert.Equal(("allkeys-lfu", PersistenceMode.Aof), (WireName.Of(settings.Memory.Policy), settings.Persistence.Mode));
         Assert.Equal(
             ["client-output-buffer-limit", "hash-max-listpack-entries", "notify-keyspace-events"], settings.Directives.Remove("maxclients").Keys);
-        Assert.Equal(["shop"], settings.Auth.Users.Keys);
+        Assert.Equal(["Legacy_App", "shop"], settings.Auth.Users.Keys);
         var shop = new AclRules(settings.Auth.Users["shop"], []);
         Assert.Equal(["shop:*"], shop.WritableKeyPatterns.ToArray());
         Assert.Equal((true, true, false), (shop.Allows("set"), shop.Allows("scan"), shop.Allows("del")));
-        string[] leftOut = ["repl-timeout", "replica-read-only no", "+config|get", "Legacy_App", "auth.users.admin", "auth.users.idle"];
-        Assert.All(leftOut, name => MessageAssert.Contains($"{name} ... [not-carried-over]", _rig.Error));
-        MessageAssert.Contains("[+keys] ... [commands-denied]", _rig.Error);
-        MessageAssert.Contains("slowlog|get ... operator ... [commands-denied]", _rig.Error);
+        Assert.True(shop.Allows("pubsub|numsub"));
+        string[] leftOut = ["repl-timeout", "replica-read-only no", "+config|get", "Legacy_App: loses ... function", "auth.users.admin", "auth.users.idle"];
+        Assert.All(leftOut, name => MessageAssert.Contains($"{name} ... [not-carried-over]", Rig.Error));
+        MessageAssert.Contains("[+keys] ... [commands-denied]", Rig.Error);
+        MessageAssert.Contains("slowlog|get ... operator ... [commands-denied]", Rig.Error);
     }
 
     [Theory]
@@ -91,8 +71,8 @@ public sealed class InitFromServerTests : IDisposable
         var deployment = await InitAsync(port, platform, "prod");
 
         Assert.Equal((topology, "volatile-lru"), (deployment.Topology.Kind, WireName.Of(deployment.Settings.ToRedisSettings().Memory.Policy)));
-        MessageAssert.Contains("CONFIG ... [not-carried-over]", _rig.Error);
-        MessageAssert.Contains("ACL LIST ... [not-carried-over]", _rig.Error);
+        MessageAssert.Contains("CONFIG ... [not-carried-over]", Rig.Error);
+        MessageAssert.Contains("ACL LIST ... [not-carried-over]", Rig.Error);
     }
 
     [Fact]
@@ -105,41 +85,80 @@ public sealed class InitFromServerTests : IDisposable
 
         Assert.Equal("shop", Assert.IsType<SentinelTopology>(deployment.Topology).Master);
         Assert.Equal("300", deployment.Settings.ToRedisSettings().Directives["timeout"].Text);
+        Assert.True(deployment.Settings.ToRedisSettings().Auth.AnonymousDiscovery);
+        MessageAssert.Contains("down-after-milliseconds 30000 ... failover.downAfter", Rig.Error);
     }
 
     [Fact]
     public async Task A_wrong_password_writes_nothing()
     {
-        Assert.Equal(1, await _rig.RunAsync("init", "--from", $"redis://:hunter2@127.0.0.1:{await StartAsync("")}"));
+        Assert.Equal(1, await Rig.RunAsync("init", "--from", $"redis://:hunter2@127.0.0.1:{await StartAsync("")}"));
 
-        MessageAssert.Contains("WRONGPASS ... [source-unreadable]", _rig.Error);
-        Assert.False(File.Exists(_rig.PathOf("Pulumi.local.yaml")));
+        MessageAssert.Contains("WRONGPASS ... [source-unreadable]", Rig.Error);
+        Assert.False(File.Exists(Rig.PathOf("Pulumi.local.yaml")));
     }
 
-    private static async Task<string> AskAsync(int port, params string[] words) =>
-        (await ChildProcess.RunAsync(["redis-cli", "-p", $"{port}", "-a", Password, .. words])).Output;
-
-    private Task<int> StartAsync(string directives) => LaunchAsync($"requirepass {Password}\n{directives}");
-
-    private async Task<int> LaunchAsync(string directives, params string[] arguments)
+    [Fact]
+    public async Task The_limits_that_a_deployment_adds_are_named_and_its_size_covers_the_peak()
     {
-        using var listener = new TcpListener(IPAddress.Loopback, port: 0);
-        listener.Start();
-        var port = ((IPEndPoint)listener.LocalEndpoint).Port;
-        listener.Stop();
-        _rig[$"{port}.conf"] = $"port {port}\nbind 127.0.0.1\nlogfile {port}.log\n{directives}\n";
-        _servers.Add(ChildProcess.Start(["redis-server", _rig.PathOf($"{port}.conf"), .. arguments], directory: _rig.PathOf("")));
-        await Eventually.TrueAsync(async () => (await AskAsync(port, "PING")).Contains("PONG", StringComparison.Ordinal));
-        return port;
+        var port = await StartAsync("");
+        await AskAsync(port, "SETRANGE", "backlog", "90000000", "x");
+        await AskAsync(port, "DEL", "backlog");
+
+        var node = (await InitAsync(port)).Plan().DataNodes.Single();
+
+        Assert.InRange(long.Parse(node.Directives.Single(directive => directive.Name == "maxmemory").Value, provider: null), 90_000_000, 400_000_000);
+        string[] unlimited = ["`maxmemory 0`", "`maxmemory-clients 0`", "`client-output-buffer-limit normal 0 0 0`"];
+        Assert.All(unlimited, directive => MessageAssert.Contains($"{directive} ... [not-carried-over]", Rig.Error));
     }
 
-    private async Task<DeploymentConfig> InitAsync(int port, string platform = "local", string stack = "local")
+    [Fact]
+    public async Task Only_the_CONFIG_GET_of_the_sources_clients_is_reported()
     {
-        var code = await _rig.RunAsync("init", "--stack", stack, "--platform", platform, "--from", $"127.0.0.1:{port},password={Password}");
-        Assert.True(code == 0, _rig.Error);
-        Assert.DoesNotContain(Password, _rig.Out + _rig.Error + _rig[$"Pulumi.{stack}.yaml"], StringComparison.Ordinal);
-        Assert.Equal("", StackSchemaValidator.ErrorsOf(YamlFile.Read(_rig.PathOf($"Pulumi.{stack}.yaml"))));
-        var values = StackFile.Read(ProjectFile.Find(_rig.PathOf("")), stack, [], decrypt: null).Values;
-        return StackDefinition.Redis.Read(values, _rig.PathOf(""), stack).Deployments.Single();
+        var port = await StartAsync("");
+        await InitAsync(port, stack: "first");
+
+        await InitAsync(port, stack: "second");
+        Assert.DoesNotContain("[commands-denied]", Rig.Error, StringComparison.Ordinal);
+
+        await AskAsync(port, "CONFIG", "GET", "notify-keyspace-events");
+        await InitAsync(port, stack: "third");
+        MessageAssert.Contains("config|get ... [commands-denied]", Rig.Error);
+    }
+
+    [Fact]
+    public async Task A_mistake_with_TLS_is_named_and_pasted_sources_work()
+    {
+        using var authority = new TestAuthority(Rig.PathOf(""));
+        using var other = new TestAuthority(Rig.PathOf(""));
+        authority.Issue("old", days: 1, "127.0.0.1");
+        other.Issue("other", days: 1, "127.0.0.1");
+        var tls = FindFreePort();
+        var plain = await StartAsync(
+            $"tls-port {tls}\ntls-cert-file old.crt\ntls-key-file old.key\ntls-ca-cert-file old-ca.crt\nunixsocket old.sock");
+        (string Arguments, string Remedy)[] mistakes =
+        [
+            ($"rediss://127.0.0.1:{plain}", "without TLS ... redis://"),
+            ($"redis://127.0.0.1:{tls}", "rediss://"),
+            ($"rediss://127.0.0.1:{tls}", "does not trust ... --authority"),
+            ($"rediss://127.0.0.1:{tls} --authority other-ca.crt", "not from ... --authority"),
+            ($"rediss://localhost:{tls} --authority old-ca.crt", "not for localhost"),
+            ($"rediss://127.0.0.1:{tls} --authority old-ca.crt", "--certificate"),
+        ];
+        string[] pasted =
+        [
+            $"redis://{Password}@:{plain}",
+            $"redis-cli -s old.sock -a {Password}",
+            $"redis-cli -p {tls} -a {Password} --tls --cacert old-ca.crt --cert old.crt --key old.key",
+        ];
+
+        foreach (var (arguments, remedy) in mistakes)
+        {
+            Assert.Equal(1, await Rig.RunAsync(["init", "--from", .. arguments.Split(' ')]));
+            MessageAssert.Contains($"{remedy} ... [source-unreadable]", Rig.Error);
+        }
+
+        foreach (var (index, source) in pasted.Index())
+            Assert.True(await Rig.RunAsync("init", "--stack", $"pasted{index}", "--from", source) == 0, Rig.Error);
     }
 }

@@ -7,9 +7,12 @@ public sealed class RenderedSentinelTests
 {
     private const string Fill = "for i = 1, 500 do redis.call('SET', 'key:' .. i, i) end";
 
+    // No Secret's key can have this user's name.
+    private const string Auth = """auth: { anonymousDiscovery: true, users: { "Shop@example.org": { keys: ["shop:*"] } } }""";
+
     private static readonly string s_stack = Stacks.Of(
         Stacks.Sentinel,
-        $"{Stacks.Small}, {Stacks.Tls}, auth: {{ anonymousDiscovery: true }}, backup: {{ to: {{ directory: backups }} }}",
+        $"{Stacks.Small}, {Stacks.Tls}, {Auth}, backup: {{ to: {{ directory: backups }} }}",
         "zoneSpread: required",
         Stacks.Untimed);
 
