@@ -60,7 +60,8 @@ public abstract class SourceServers : IDisposable
         var code = await Rig.RunAsync("init", "--stack", stack, "--platform", platform, "--from", $"127.0.0.1:{port},password={Password}");
         Assert.True(code == 0, Rig.Error);
         Assert.DoesNotContain(Password, Rig.Out + Rig.Error + Rig[$"Pulumi.{stack}.yaml"], StringComparison.Ordinal);
-        Assert.Equal("", StackSchemaValidator.ErrorsOf(YamlFile.Read(Rig.PathOf($"Pulumi.{stack}.yaml"))));
+        var schemaErrors = StackSchemaValidator.ErrorsOf(YamlFile.Read(Rig.PathOf($"Pulumi.{stack}.yaml")));
+        Assert.True(schemaErrors.Length == 0, schemaErrors);
         var values = StackFile.Read(ProjectFile.Find(Rig.PathOf("")), stack, [], decrypt: null).Values;
         return StackDefinition.Redis.Read(values, Rig.PathOf(""), stack).Deployments.Single();
     }

@@ -52,6 +52,21 @@ public sealed class MovingInTests
         Assert.Equal("1", await AskAsync(Replica, "INCR", "late"));
     }
 
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public async Task A_frozen_primarys_successor_is_followed_before_any_command_times_out()
+    {
+        await using var project = Create();
+        using var old = new OldRedis(project);
+        await Task.WhenAll(project.Up(), old.StartWithReplicaAsync());
+        using var import = await StartImportAsync(project);
+
+        await old.FreezeAsync(Primary);
+        await AskAsync(Replica, "REPLICAOF", "NO", "ONE");
+        await import.WaitForAsync("has failed over");
+
+        Assert.DoesNotContain("waiting for the source: the command timed out", import.Output, StringComparison.Ordinal);
+    }
+
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task The_guide_moves_a_cluster_that_fails_over()
     {
