@@ -47,6 +47,8 @@ internal sealed class PulumiStack : IAsyncDisposable
         // Each command starts about five .NET processes that live for seconds. Recompiling their hot methods costs more than it saves.
         new("DOTNET_TC_CallCounting", "0"),
         new("DOTNET_EnableDiagnostics", "0"),
+        // Less garbage collection in the engine, in exchange for memory.
+        new("GOGC", "400"),
     ];
 
     /// <summary>Replaces the stack file, but keeps the salt that Pulumi added to it.</summary>
@@ -63,22 +65,16 @@ internal sealed class PulumiStack : IAsyncDisposable
         return Project;
     }
 
-    public PulumiRun Start(params string[] arguments)
-    {
-        var start = new ProcessStartInfo("sh", [Repository.Path("build/pulumi.sh"), "pulumi", "--non-interactive", "--color=never", .. arguments])
-        {
-            WorkingDirectory = WorkingDirectory ?? Project.Root,
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        foreach (var (name, value) in Variables())
-            start.Environment[name] = value;
-        return new(start);
-    }
+    /// <summary>Starts a command that the test may interrupt or kill, so it saves the state after every step.</summary>
+    public PulumiRun Start(params string[] arguments) => new(CommandFor(arguments));
 
-    public Task<ProcessResult> Run(params string[] arguments) => Start(arguments).Completion;
+    /// <summary>Runs a command to its end. It saves the state only then, because saving is most of the engine's CPU time.</summary>
+    public Task<ProcessResult> Run(params string[] arguments)
+    {
+        var command = CommandFor(arguments);
+        command.Environment["PULUMI_SKIP_CHECKPOINTS"] = "true";
+        return new PulumiRun(command).Completion;
+    }
 
     public async Task<ProcessResult> Succeeds(params string[] arguments)
     {
@@ -137,6 +133,21 @@ internal sealed class PulumiStack : IAsyncDisposable
     private static string Bridge() => TestRun.HasArtifacts
         ? Repository.Path("artifacts/bridge/RedisInfra.PulumiBridge.dll")
         : Repository.BuildOf("tests/RedisInfra.PulumiBridge");
+
+    private ProcessStartInfo CommandFor(string[] arguments)
+    {
+        var start = new ProcessStartInfo("sh", [Repository.Path("build/pulumi.sh"), "pulumi", "--non-interactive", "--color=never", .. arguments])
+        {
+            WorkingDirectory = WorkingDirectory ?? Project.Root,
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        foreach (var (name, value) in Variables())
+            start.Environment[name] = value;
+        return start;
+    }
 
     private IEnumerable<KeyValuePair<string, string>> Variables() =>
         [.. VariablesFor(Path.Combine(Project.Root, ".pulumi-home")), new("PULUMI_CONFIG_PASSPHRASE", "test"), .. Environment];
