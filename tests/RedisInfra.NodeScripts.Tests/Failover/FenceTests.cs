@@ -58,18 +58,14 @@ public sealed class FenceTests
         await UntilSampled(primary);
         using var client = primary.Connect("default");
 
-        // The paused primary's loop asks a sentinel, or its replica, whether it is being replaced.
         using var observer = (lab.Sentinels.FirstOrDefault() ?? replica).Connect();
-        var before = Connections(observer);
-        primary.Freeze();
+        await FreezeUntilWatched(lab, primary, observer);
         client.Write("SET", "{b}", "kept");
-        await Eventually.Equal(true, () => Connections(observer) > before + 2, story: lab.Logs);
         primary.Thaw();
         Assert.Equal("OK", client.Read());
 
         await Eventually.Equal("OK", () => client.Send("SET", "{b}", "kept"), story: lab.Logs);
-        await UntilLoopIsQuiet(primary);
-        primary.Freeze();
+        await FreezeBetweenHeartbeats(lab, primary, observer);
         client.Write("SET", "{b}", "lost");
         foreach (var sentinel in lab.Sentinels)
             sentinel.Ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", "2000");
@@ -157,18 +153,29 @@ public sealed class FenceTests
         }
     }
 
-    /// <summary>
-    /// Waits until the loop has caught up, and has sent the heartbeat after which its connection is idle for two seconds. A pause that begins while
-    /// a heartbeat is on its way delays the fence.
-    /// </summary>
-    private static async Task UntilLoopIsQuiet(Node node)
+    /// <summary>Pauses the primary, and waits until its loop asks the observer whether it is being replaced.</summary>
+    private static async Task FreezeUntilWatched(Lab lab, Node primary, RespConnection observer)
     {
-        for (var heartbeats = 0; heartbeats < 3; heartbeats++)
-        {
-            var before = Calls(node, "client|getredir");
-            await Eventually.Equal(true, () => Calls(node, "client|getredir") > before);
-        }
+        primary.Freeze();
+        var before = Connections(observer);
+        await Eventually.Equal(true, () => Connections(observer) > before + 2, story: lab.Logs);
     }
+
+    /// <summary>An unanswered heartbeat would hold the fence back, and a slow loop can send one after the pause began.</summary>
+    private static Task FreezeBetweenHeartbeats(Lab lab, Node primary, RespConnection observer) => Eventually.TrueAsync(async () =>
+    {
+        var heartbeats = Calls(primary, "client|getredir");
+        await Eventually.Equal(true, () => Calls(primary, "client|getredir") > heartbeats + 1, story: lab.Logs);
+        var loop = primary.Ask("CLIENT", "LIST")!.Split('\n').First(line => line.Contains("name=redisinfra-monitor:", StringComparison.Ordinal));
+        var address = loop.Split(' ')[1]["addr=".Length..];
+
+        await FreezeUntilWatched(lab, primary, observer);
+        var socket = await ChildProcess.RunAsync(["ss", "-Htn", "state", "established", "src", primary.Address, "dst", address]);
+        var hasUnreadBytes = !socket.Output.StartsWith("0 ", StringComparison.Ordinal);
+        if (hasUnreadBytes)
+            primary.Thaw();
+        return !hasUnreadBytes;
+    });
 
     private static string? SamplerLine(Node node) => node.Ask("CLIENT", "LIST")!.Split('\n')
         .FirstOrDefault(line => MessageAssert.Has("idle=0 ... cmd=info ... user=operator", line) && !line.Contains(" age=0 ", StringComparison.Ordinal));
