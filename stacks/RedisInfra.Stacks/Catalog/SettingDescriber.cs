@@ -90,6 +90,7 @@ internal static class SettingDescriber
             Description = directive.Text,
             Choices = [.. form.Words.Select(word => (word, ""))],
             Limits = LimitsOf(form),
+            TakesAnyScalar = true,
             Example = ParseExample(directive.Example!.Value.Text, form.Range is null ? SettingType.Text : SettingType.Number),
         };
     }
