@@ -66,10 +66,10 @@ public sealed class UserRulesTests
 
     [Fact]
     public void All_invalid_user_settings_are_reported_together() => Assert.Equal(
-        ["auth.users.Shop", "auth.users.Shop.keys[0]", "auth.users.Shop.commands[0]", "auth.users.monitor", "auth.disabledCommands[0]"],
+        ["auth.users.-shop", "auth.users.-shop.keys[0]", "auth.users.-shop.commands[0]", "auth.users.monitor", "auth.disabledCommands[0]"],
         Errors(new()
         {
-            Users = With("Shop", new() { Keys = [" "], Commands = ["x"] }).Users.Add("monitor", s_shop),
+            Users = With("-shop", new() { Keys = [" "], Commands = ["x"] }).Users.Add("monitor", s_shop),
             DisabledCommands = ["nosuch"],
         }).Select(e => e.Path));
 

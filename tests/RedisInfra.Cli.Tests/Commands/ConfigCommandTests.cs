@@ -155,7 +155,7 @@ public sealed class ConfigCommandTests : IDisposable
     public async Task A_short_password_gets_a_warning_and_needs_a_waiver_in_production()
     {
         (_rig.Secret, _rig.Passphrase) = ("hunter2", "correct horse");
-        Assert.Equal(0, await _rig.RunAsync("init", "--stack", "dev", "--platform", "docker"));
+        Assert.Equal(0, await _rig.RunAsync("init", "--stack", "dev", "--platform", "kubernetes"));
         Assert.Equal(0, await _rig.RunAsync("config", "set", "--stack", "dev", "deployments.redis.auth.password", "--secret"));
         Assert.Equal(0, await _rig.RunAsync("render", "--stack", "dev", "--out", "manifests"));
         MessageAssert.Contains("auth.password ... [short-password]", _rig.Out + _rig.Error);

@@ -87,7 +87,7 @@ public sealed class UsersOnRealServers(UsersOnRealServers.Fixture fixture) : ICl
             return new OutputsCheck().RunOnceAsync(new(served, nodes) { ConnectAsync = () => throw new NotSupportedException() });
         }
 
-        MessageAssert.Contains("7 users ... 4 wrote", (await CheckWithServiceAtAsync(deployment.Nodes[0])).Detail);
+        MessageAssert.Contains("9 users ... 6 wrote", (await CheckWithServiceAtAsync(deployment.Nodes[0])).Detail);
         MessageAssert.Contains("shop ... READONLY ... [write-failed]", (await CheckWithServiceAtAsync(deployment.Nodes[1])).Detail);
     }
 
