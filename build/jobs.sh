@@ -17,12 +17,14 @@ run_tests() {
 }
 
 CONTAINER_PROJECTS='Kubernetes Docker'
+# These mostly compute, and have no servers that could fail over.
+COMPUTING_PROJECTS='Cli Components Stacks Topology Offline'
 # Only root can raise a priority. For others, nice warns and goes on.
 PRIORITY='nice -n -5'
 
 # Prints the other projects. Those that use one slot for long come first. Those that fill any free slot come last.
 projects() {
-  first='Cli Packages Components Stacks Topology Offline' last='PulumiEngine EndToEnd NodeScripts'
+  first="$COMPUTING_PROJECTS Packages" last='PulumiEngine EndToEnd NodeScripts'
   echo "$first"
   for file in tests/RedisInfra.*.Tests/*.csproj; do
     project=$(basename "${file##*/RedisInfra.}" .Tests.csproj)
@@ -74,11 +76,29 @@ publish() {
   all_jobs_passed
 }
 
+# lint COMMAND: COMMAND runs each linter, and takes the arguments of `job`.
 lint() {
-  job format sh build/format.sh
+  "$1" format sh build/format.sh
   ! command -v shellcheck >/dev/null ||
-    job shellcheck sh -c "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
+    "$1" shellcheck sh -c "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
 }
+
+run_at_low_priority() {
+  name=$1
+  shift
+  run_job "$name" sh build/low-priority.sh "$@"
+}
+
+# The tests that need a quiet machine mostly wait. These jobs use that time, one after the other.
+fill_idle_time() {
+  group=together
+  for project in $COMPUTING_PROJECTS; do
+    run_tests "$project" "$project" 'sh build/low-priority.sh' "$@"
+  done
+  [ $# -gt 0 ] || lint run_at_low_priority
+}
+
+has_run() { [ -e "$results/$1.job" ]; }
 
 test_together() {
   group=together
@@ -86,13 +106,13 @@ test_together() {
   for project in $(projects); do
     # The passes on other servers use the same ports as NodeScripts.
     if [ "$project" = NodeScripts ]; then wrapper=$isolate; else wrapper=; fi
-    tests "$project" "$project" "$wrapper" "$@"
+    has_run "$project" || tests "$project" "$project" "$wrapper" "$@"
   done
   if [ $# -eq 0 ] && includes ci; then
     test_with_chaos
     test_other_servers
   fi
-  [ $# -gt 0 ] || lint
+  [ $# -gt 0 ] || has_run format || lint job
   wait
 }
 
