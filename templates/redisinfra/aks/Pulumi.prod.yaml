@@ -9,7 +9,7 @@ config:
     aks:
       name: redis-prod
       location: swedencentral
-      version: "1.35"
+      version: "1.36"
       # Everyone signs in with Entra. `az aks install-cli` installs kubelogin for that.
       azureRbac: true
       # Daily backups, in a locked storage account outside the cluster's region. The account cannot move later.

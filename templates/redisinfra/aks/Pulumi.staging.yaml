@@ -8,7 +8,7 @@ config:
     aks:
       name: redis-staging
       location: swedencentral
-      version: "1.35"
+      version: "1.36"
       azureRbac: true
       system: { vmSize: Standard_D2ds_v5, min: 2, max: 3 }
       user: { vmSize: Standard_D2ds_v5, min: 3, max: 4 }
