@@ -27,6 +27,9 @@ internal sealed record ChangeImpact(string Deployment)
     /// <summary>Whether clients must wait for nodes to restart, because no replica can take over.</summary>
     public bool Interrupts { get; init; }
 
+    /// <summary>Whether the chain of continuous backups can end, so that it needs a new base.</summary>
+    public bool BreaksArchive { get; init; }
+
     public DataOutcome Data { get; init; }
 
     /// <summary>Null for a deployment that is removed, or keeps its settings and nodes.</summary>

@@ -27,6 +27,7 @@ internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentS
         var deferred = changes.FindAll(node => Rules.DefersRestarts && !_restartsAllAtOnce && node.Action == NodeAction.Restarts);
         ImmutableArray<NodeChange> nodes = [.. changes.Select(node => deferred.Contains(node) ? node with { Action = NodeAction.Adapts } : node)];
         var shards = previous is null || next is null || _restartsAllAtOnce ? [] : Simulate(previous, next, nodes);
+        var interrupts = next is null || shards.Any(shard => shard.Interrupts) || (_restartsAllAtOnce && nodes.Any(Stops));
         return new((next ?? previous)!.Name)
         {
             Settings = settings,
@@ -35,7 +36,8 @@ internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentS
             DeferredRestarts = [.. deferred.Select(node => node.Node)],
             RestartsProxies = (previous?.ProxyRevision, next?.ProxyRevision) is ({ } before, { } after) && before != after,
             Switchovers = shards.Sum(shard => shard.Switchovers),
-            Interrupts = next is null || shards.Any(shard => shard.Interrupts) || (_restartsAllAtOnce && nodes.Any(Stops)),
+            Interrupts = interrupts,
+            BreaksArchive = BreaksArchive(interrupts),
             Data = DataAfter(nodes),
         };
     }
@@ -46,6 +48,14 @@ internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentS
         change.Path == "modules"
         || change.Path.StartsWith($"{ExtraDirectiveRules.Setting}.", StringComparison.Ordinal)
         || (change.Path == "bundledModules" && (change.From == "true" || change.To == "true"));
+
+    private bool BreaksArchive(bool interrupts)
+    {
+        if (previous is null || next is not { IsArchived: true } || settings.Any(setting => setting.Path == "backup.continuous"))
+            return false;
+        var movesSlots = (previous.Shape.Primaries, previous.Shape.Slots) != (next.Shape.Primaries, next.Shape.Slots);
+        return interrupts || movesSlots;
+    }
 
     private NodeChange? ChangeOf(NodeOperation operation)
     {

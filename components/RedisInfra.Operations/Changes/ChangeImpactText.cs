@@ -23,6 +23,8 @@ internal static class ChangeImpactText
             yield return (ClientsFact, Clients(impact));
         if (impact.Data != DataOutcome.Untouched)
             yield return (DataFact, Of(impact.Data));
+        if (impact.BreaksArchive)
+            yield return ("archive", "expect a gap that `restore --at` cannot reach, from this change until the archiver's next base");
         foreach (var fact in (impact.Outline?.Facts() ?? []).Concat(impact.Drills.Facts()))
             yield return fact;
     }

@@ -63,6 +63,7 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
             Rotations = rotations,
             Directives = DeploymentSpec.DirectivesOf(Plan.DataNodes.Select(node => RunningNode.Of(node, control: null)).FirstOrDefault()),
             Arguments = Arguments,
+            IsArchived = Settings.Backup.Continuous,
             MayHoldSecret = PlatformMayHoldSecret
                 || Settings.Directives.Values.Any(value => !ArgumentSettings.IsFlagOrNumber(value.Text))
                 || Settings.ExtraDirectives?.Values.Any(value => !ArgumentSettings.IsFlagOrNumber(value.Text)) == true

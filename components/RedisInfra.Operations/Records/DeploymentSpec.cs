@@ -55,6 +55,10 @@ internal sealed record DeploymentSpec
     [JsonIgnore]
     public bool MayHoldSecret { get; init; }
 
+    /// <summary>Whether the deployment has continuous backups. Known only for planned settings.</summary>
+    [JsonIgnore]
+    public bool IsArchived { get; init; }
+
     /// <summary>The data nodes' directives, from <see cref="DirectivesOf"/>.</summary>
     public ImmutableSortedDictionary<string, string> Directives { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 

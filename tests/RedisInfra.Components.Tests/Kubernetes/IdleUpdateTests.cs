@@ -51,6 +51,21 @@ public sealed class IdleUpdateTests
         Assert.Contains("clients: are not affected", facts);
     }
 
+    [Fact]
+    public void Only_a_change_that_ends_the_archives_chain_announces_a_gap()
+    {
+        var previous = Describe(s_platform, new()).ToSpec() with { IsArchived = true };
+        var restarts = previous.DataNodes.Select(node => new NodeOperation(node.Name, NodeOperationKind.Replace));
+        bool HasGap(DeploymentSpec next) =>
+            ChangeImpactText.Facts(new ChangeImpactAnalyzer(previous, next, []).Analyze(restarts)).Any(fact => fact.Name == "archive");
+
+        var resharded = previous with { Shape = previous.Shape with { Primaries = 4 } };
+        Assert.True(HasGap(resharded));
+        Assert.True(HasGap(previous with { Tls = !previous.Tls }));
+        Assert.False(HasGap(previous));
+        Assert.False(HasGap(resharded with { IsArchived = false }));
+    }
+
     private static List<string> Preview(KubernetesPlatform platform, RedisSettings settings, KubernetesPlatform? before = null)
     {
         var (previous, next) = (Describe(before ?? s_platform, new()).ToSpec(), Describe(platform, settings));
