@@ -7,12 +7,17 @@ namespace RedisInfra.Backups;
 /// <param name="warn">Called for each backup with a damaged manifest, and if empty backups are passed over.</param>
 public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = null)
 {
+    /// <summary>A busy archive has a thousand bases.</summary>
+    private const int ConcurrentReads = 32;
+
     /// <param name="path">The prefix to list: <c>STACK/</c>, <c>STACK/DEPLOYMENT/</c>, or the path of one backup.</param>
     /// <returns>The backups, newest first.</returns>
     public async Task<ImmutableArray<BackupManifest>> ListAsync(string path, CancellationToken stop)
     {
         var names = (await store.ListAsync(path, stop)).Where(IsManifest);
-        var found = await Task.WhenAll(names.Select(name => ReadUndamagedAsync(name, stop)));
+        var found = new List<BackupManifest?>();
+        foreach (var batch in names.Chunk(ConcurrentReads))
+            found.AddRange(await Task.WhenAll(batch.Select(name => ReadUndamagedAsync(name, stop))));
         return [.. found.OfType<BackupManifest>().OrderByDescending(b => b.At).ThenBy(b => b.Deployment, StringComparer.Ordinal)];
     }
 
@@ -66,7 +71,7 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
             if (backup is null)
                 continue;
             var isEmpty = backup.Keys == 0;
-            if (isEmpty != (taken.Keys == 0) || backup.IsBase != taken.IsBase)
+            if (isEmpty != (taken.Keys == 0) || backup.IsBase)
                 continue;
             var isRecent = taken.At - backup.At < BackupLoss.Retention;
             if (kept.Count < keep || (isRecent && BackupLoss.IsLastCopy(backup, kept)))
@@ -75,6 +80,9 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
                 await DeleteAsync(folder, stop);
         }
     }
+
+    internal async Task DeleteAsync(BackupManifest backup, CancellationToken stop) =>
+        await DeleteAsync(await store.ListAsync($"{backup.Path}/", stop), stop);
 
     // Skips only a damaged manifest. A read failure is thrown, because otherwise an older backup would be mistaken for the newest.
     private async Task<BackupManifest?> ReadUndamagedAsync(string manifest, CancellationToken stop)

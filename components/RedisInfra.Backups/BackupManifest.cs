@@ -44,7 +44,7 @@ public sealed record BackupManifest
 
     public required ImmutableArray<BackupFile> Shards { get; init; }
 
-    /// <summary>Whether the archiver took the backup. Retention counts these separately, so that they never push out scheduled backups.</summary>
+    /// <summary>Whether the archiver took the backup. Only the archiver deletes these, and <c>backup.keep</c> does not count them.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsBase { get; init; }
 

@@ -13,10 +13,13 @@ namespace RedisInfra.Backups;
 public sealed class BackupRun(string stack, IBackupStore store, TimeProvider time, bool alone = false)
 {
     /// <summary>An unfinished backup that is older than this is assumed to have been interrupted.</summary>
-    private static readonly TimeSpan s_longestBackup = TimeSpan.FromHours(6);
+    internal static TimeSpan LongestBackup { get; } = TimeSpan.FromHours(6);
 
     /// <summary>The limit on concurrent snapshots. Each snapshot forks a server, which costs memory.</summary>
     private const int MaxConcurrentSnapshots = 4;
+
+    /// <summary>Each upload to S3 has a buffer of 32 MiB, and the archiver's pod also needs memory for the streams.</summary>
+    private const int MaxConcurrentBaseSnapshots = 2;
 
     /// <summary>Receives a line with the current phase and how far it has come, a few times a second and on any thread.</summary>
     public Action<string>? Progress { get; init; }
@@ -34,8 +37,10 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
         if (!deployment.ReachableFromHere)
             throw new BackupException($"{deployment.Name}: its pods can't be reached from here; set `backup.schedule` to take backups with a CronJob inside the cluster");
         var catalog = new BackupCatalog(store);
-        var interruptedBefore = time.GetUtcNow() - (alone ? TimeSpan.Zero : s_longestBackup);
-        await catalog.DeleteInterruptedAsync(stack, deployment.Name, interruptedBefore, stop);
+        var interruptedBefore = time.GetUtcNow() - (alone ? TimeSpan.Zero : LongestBackup);
+        // The archiver deletes files separately, because immutable storage refuses that.
+        if (!IsBase)
+            await catalog.DeleteInterruptedAsync(stack, deployment.Name, interruptedBefore, stop);
         using var nodes = new RedisNodes(deployment, time);
         try
         {
@@ -114,7 +119,8 @@ public sealed class BackupRun(string stack, IBackupStore store, TimeProvider tim
         var copied = ShardCopy.CreateCounter(Progress, time);
         var copy = new ShardCopy(deployment, nodes, store, copied, time) { Warn = Warn };
         var files = new BackupFile[shards.Length];
-        var options = new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentSnapshots, CancellationToken = stop };
+        var concurrency = IsBase ? MaxConcurrentBaseSnapshots : MaxConcurrentSnapshots;
+        var options = new ParallelOptions { MaxDegreeOfParallelism = concurrency, CancellationToken = stop };
         await Parallel.ForEachAsync(shards.Index(), options, async (shard, token) =>
         {
             var name = string.Create(CultureInfo.InvariantCulture, $"shard-{shard.Index}.rdb");

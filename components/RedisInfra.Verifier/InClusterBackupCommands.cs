@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using System.Net;
 using System.Text.Json;
 using RedisInfra.Backups;
 using RedisInfra.Operations;
@@ -60,12 +61,19 @@ internal static class InClusterBackupCommands
     public static Command Archive()
     {
         var target = new DeploymentArguments();
-        var command = new Command("archive", "Stores the deployment's replication streams until it is stopped") { s_stack, s_location, s_keep };
+        var days = new Option<int?>("--days") { Description = "How many days back a restore must reach; default: 7", HelpName = "N" };
+        var metrics = new Option<int?>("--metrics-port") { Description = "The port on which to serve the archive's lag", HelpName = "PORT" };
+        var command = new Command("archive", "Stores the deployment's replication streams until it is stopped")
+        {
+            s_stack, s_location, s_keep, days, metrics,
+        };
         target.AddTo(command);
         command.SetAction((parsed, stop) => RunAndReportAsync(async () =>
         {
-            var archiver = new Archiver(parsed.GetRequiredValue(s_stack), StoreOf(parsed), parsed.GetValue(s_keep), TimeProvider.System)
+            var archiver = new Archiver(parsed.GetRequiredValue(s_stack), () => Task.FromResult(StoreOf(parsed)), TimeProvider.System)
             {
+                Days = parsed.GetValue(days),
+                MetricsAddress = parsed.GetValue(metrics) is { } port ? new(IPAddress.Any, port) : null,
                 Print = Console.WriteLine,
                 Warn = Console.Error.WriteLine,
             };

@@ -8,6 +8,9 @@ internal static class RestoreMarker
 {
     public const string Key = UnfinishedLoad.Key;
 
+    /// <summary>The option of a load's <c>FLUSHALL</c>. Servers ignore its case but replicate it, so an archive can tell it from an accident.</summary>
+    public const string FlushOption = "aSYNc";
+
     private static readonly byte[] s_key = Encoding.UTF8.GetBytes(Key);
 
     public static bool Is(ReadOnlySpan<byte> key) => key.SequenceEqual(s_key);

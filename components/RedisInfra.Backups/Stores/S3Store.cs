@@ -13,6 +13,8 @@ internal sealed class S3Store : IBackupStore, IDisposable
     /// <summary>The size of one upload part. S3 allows 10,000 parts per object.</summary>
     private const int PartBytes = 32 * 1024 * 1024;
 
+    private static readonly TimeSpan s_abortTimeout = TimeSpan.FromSeconds(30);
+
     private readonly AmazonS3Client _client;
     private readonly string _bucket;
     private readonly string _path;
@@ -77,7 +79,9 @@ internal sealed class S3Store : IBackupStore, IDisposable
         }
         catch
         {
-            await _client.AbortMultipartUploadAsync(_bucket, key, upload, CancellationToken.None);
+            using var timeout = new CancellationTokenSource(s_abortTimeout);
+            Task aborting = _client.AbortMultipartUploadAsync(_bucket, key, upload, timeout.Token);
+            await aborting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
         }
     }, stop);

@@ -3,7 +3,7 @@ namespace RedisInfra.Topology;
 /// <summary>How Prometheus learns of the archiver. The servers count a command that it sends, so it needs no port and no scrape job of its own.</summary>
 internal static class ArchiveHeartbeat
 {
-    /// <summary>The command that follows each upload of a current, restorable segment, as the server's statistics name it.</summary>
+    /// <summary>The command that it sends every few seconds while the archive is current and restorable, as the server's statistics name it.</summary>
     public const string Command = "client|trackinginfo";
 
     private const int LookBackSeconds = 3600;

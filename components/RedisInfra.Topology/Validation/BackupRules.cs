@@ -21,6 +21,10 @@ internal static class BackupRules
                 code: "missing");
         }
 
+        (string Path, int? Value)[] ofArchiver = [("backup.archiveDays", backup.ArchiveDays), ("backup.metricsPort", backup.MetricsPort)];
+        foreach (var (path, value) in ofArchiver.Where(setting => setting.Value is not null && !backup.Continuous))
+            yield return CommonRules.Error(path, $"{value}", "applies only with `backup.continuous`; remove it", code: "needs-other-setting");
+
         if (backup.To is { } to)
         {
             foreach (var error in ValidateTarget(to))

@@ -44,6 +44,8 @@ internal sealed class AksBackupDefaults(ClusterConfig cluster)
             To = url is null ? null : new() { AzureBlob = url },
             Schedule = canRun ? backup.Schedule ?? Daily : null,
             Continuous = canRun && backup.Continuous,
+            ArchiveDays = canRun ? backup.ArchiveDays : null,
+            MetricsPort = canRun ? backup.MetricsPort : null,
         };
 
         var use = kubernetes.BackupServiceAccount is null ? AksBackupUse.NewAccount : AksBackupUse.ExistingAccount;

@@ -1,3 +1,4 @@
+using System.Net;
 using RedisInfra.Backups;
 using RedisInfra.Topology;
 
@@ -31,9 +32,27 @@ internal sealed class StackArchive(StackSession session, Func<CancellationToken,
 
     private async Task ArchiveAsync(DeployedStack stack, RunningDeployment target, BackupSettings settings, CancellationToken stop)
     {
-        var store = await new StackBackups(session).OpenToReadAsync(stack, target, from: null);
-        var archiver = new Archiver(session.Stack, store, settings.Keep, session.Time)
+        var isOpen = false;
+        async Task<IBackupStore> OpenAsync()
         {
+            try
+            {
+                var store = await new StackBackups(session).OpenToReadAsync(stack, target, from: null);
+                isOpen = true;
+                return store;
+            }
+            catch (Exception e) when (isOpen && e is CommandException or SettingsException or IOException)
+            {
+                // A stack file that is being edited must not end a running archiver.
+                throw new BackupException($"the storage fails, and cannot be opened again: {e.Message}", e);
+            }
+        }
+
+        var archiver = new Archiver(session.Stack, OpenAsync, session.Time)
+        {
+            Days = settings.ArchiveDays,
+            MetricsAddress = settings.MetricsPort is { } port ? new(IPAddress.Loopback, port) : null,
+            SharesDisks = true,
             Print = session.Output.WriteLine,
             Warn = session.Warn,
         };

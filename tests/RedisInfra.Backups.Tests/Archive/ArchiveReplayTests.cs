@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Backups.Tests;
@@ -9,11 +7,9 @@ namespace RedisInfra.Backups.Tests;
 [Runs(Needs.Redis)]
 public sealed class ArchiveReplayTests(TestDeployments deployments) : IDisposable
 {
-    private readonly TemporaryBackupFolder _folder = new();
-    private readonly ConcurrentQueue<string> _log = new();
-    private readonly CancellationTokenSource _stopping = new();
+    private readonly TestArchive _archive = new();
 
-    private SegmentStore Segments => new(_folder.Store, "test", "verify-standalone");
+    private SegmentStore Segments => _archive.Segments;
 
     [Fact]
     public async Task A_lone_primary_returns_to_the_moment_before_a_flush()
@@ -22,8 +18,7 @@ public sealed class ArchiveReplayTests(TestDeployments deployments) : IDisposabl
         await using var data = await Data.OfAsync(deployment);
         await data.Database.ExecuteAsync("FLUSHALL");
         await data.Database.StringSetAsync("in-base", 1);
-        var archiving = ArchiveAsync(deployment, spoolBytes: long.MaxValue);
-        await UntilArchivedAsync(DateTimeOffset.MinValue);
+        await _archive.StartAsync(deployment);
 
         // Replayed by a client, the counter would have expired and begin again.
         await data.Database.ScriptEvaluateAsync("redis.call('SET', 'counter', 5, 'PX', 100) redis.call('INCR', 'counter') redis.call('PERSIST', 'counter')");
@@ -31,18 +26,16 @@ public sealed class ArchiveReplayTests(TestDeployments deployments) : IDisposabl
         Assert.Equal(0, (int)await data.Database.ExecuteAsync("WAIT", 1, 600));
         var expected = await data.AllAsync();
         await data.Database.ExecuteAsync("FLUSHALL");
-        await UntilArchivedAsync(TimeProvider.System.GetUtcNow());
-        await _stopping.CancelAsync();
-        await archiving;
+        await _archive.StopAsync();
 
         var backups = await Segments.ListBackupsAsync(CancellationToken.None);
-        var flush = Assert.Single((await ArchiveListing.ReadAsync(Segments, backups, _log.Enqueue, CancellationToken.None))!.Flushes);
-        using var replayed = await ReplayAsync(deployment, new(flush.At));
+        var flush = Assert.Single((await ArchiveListing.ReadAsync(Segments, backups, _archive.Log.Enqueue, CancellationToken.None))!.Flushes);
+        using var replayed = await _archive.ReplayAsync(deployment, new(flush.At));
         await new RestoreRun(replayed.Store, TimeProvider.System).RestoreAsync(replayed.Manifest, deployment, empties: false, _ => { }, CancellationToken.None);
         Assert.Equal(expected, await data.AllAsync());
         Assert.Equal(flush.At, replayed.Manifest.At);
-        Assert.DoesNotContain(_log, line => line.Contains("[archive-gap]", StringComparison.Ordinal));
-        MessageAssert.Contains("[backup-after-loss]", (await Assert.ThrowsAsync<BackupException>(() => ReplayAsync(deployment, RecoveryPoint.Latest))).Message);
+        Assert.DoesNotContain(_archive.Log, line => line.Contains("[archive-gap]", StringComparison.Ordinal));
+        MessageAssert.Contains("[backup-after-loss]", (await Assert.ThrowsAsync<BackupException>(() => _archive.ReplayAsync(deployment, RecoveryPoint.Latest))).Message);
     }
 
     [Fact]
@@ -52,9 +45,8 @@ public sealed class ArchiveReplayTests(TestDeployments deployments) : IDisposabl
         await using var data = await Data.OfAsync(deployment);
         await data.Database.ExecuteAsync("FLUSHALL");
         await data.Database.StringSetAsync("counter", 0);
-        var storage = new SwitchedStorage(Path.Combine(_folder.Root, "test@archive"));
-        var archiving = ArchiveAsync(deployment, spoolBytes: 512 * 1024);
-        await UntilArchivedAsync(DateTimeOffset.MinValue);
+        var storage = new SwitchedStorage(Path.Combine(_archive.Folder.Root, "test@archive"));
+        await _archive.StartAsync(deployment, spoolBytes: 512 * 1024);
 
         await storage.FailAsync();
         await Eventually.TrueAsync(async () =>
@@ -65,11 +57,9 @@ public sealed class ArchiveReplayTests(TestDeployments deployments) : IDisposabl
         await storage.RecoverAsync();
 
         var counter = await data.Database.StringIncrementAsync("counter");
-        await UntilArchivedAsync(TimeProvider.System.GetUtcNow());
-        await _stopping.CancelAsync();
-        await archiving;
+        await _archive.StopAsync();
 
-        using var replayed = await ReplayAsync(deployment, RecoveryPoint.Latest);
+        using var replayed = await _archive.ReplayAsync(deployment, RecoveryPoint.Latest);
         await new RestoreRun(replayed.Store, TimeProvider.System).RestoreAsync(replayed.Manifest, deployment, empties: true, _ => { }, CancellationToken.None);
         Assert.Equal(counter, (long)await data.Database.StringGetAsync("counter"));
         var stored = SegmentStore.NewestFirst(await Segments.ListFilesAsync(CancellationToken.None));
@@ -80,51 +70,19 @@ public sealed class ArchiveReplayTests(TestDeployments deployments) : IDisposabl
     public async Task A_command_that_fails_in_the_replay_is_noticed()
     {
         var deployment = await deployments.StandaloneAsync();
-        var backup = await new BackupRun("test", _folder.Store, TimeProvider.System).TakeAsync(deployment, keep: 1, CancellationToken.None);
-        using var input = new ReplayInput(backup.Shards[0], Path.Combine(_folder.Root, "input.aof"));
-        await input.DownloadBaseAsync(new(_folder.Store, backup), CancellationToken.None);
+        var backup = await new BackupRun("test", _archive.Folder.Store, TimeProvider.System).TakeAsync(deployment, keep: 1, CancellationToken.None);
+        using var input = new ReplayInput(backup.Shards[0], Path.Combine(_archive.Folder.Root, "input.aof"));
+        await input.DownloadBaseAsync(new(_archive.Folder.Store, backup), CancellationToken.None);
         byte[] stream = [.. RawConnection.Encode(["SET", "text", "a"]), .. RawConnection.Encode(["LPUSH", "text", "b"])];
         var start = backup.Shards[0].Position!.Offset;
         await input.AppendAsync(new(start, []), new MemoryStream(stream), CancellationToken.None);
         input.CutAt(new(default, start + stream.Length));
 
-        await using var output = await ServerOutput.RunAsync(ServerOf(deployment), input.Path, ArchiveReplay.ServerOptions, CancellationToken.None);
+        await using var output = await ServerOutput.RunAsync(TestArchive.ServerOf(deployment), input.Path, ArchiveReplay.ServerOptions, CancellationToken.None);
 
         Assert.NotNull(ArchiveReplay.FindFailure(output));
         Assert.NotNull(output.Snapshot);
     }
 
-    public void Dispose()
-    {
-        _stopping.Cancel();
-        _stopping.Dispose();
-        _folder.Dispose();
-    }
-
-    private static TemporaryServer ServerOf(RunningDeployment deployment) =>
-        ShellTemporaryServer.Of(
-            deployment with { Rehearsal = $"sh -c {ShellWord.Of(NodeScripts.All[NodeScripts.Rehearsal])} rehearse" },
-            TimeProvider.System)!;
-
-    private Task<ReplayedBackup> ReplayAsync(RunningDeployment deployment, RecoveryPoint point) =>
-        new ArchiveReplay(Segments, ServerOf(deployment), TimeProvider.System).RunAsync(point, CancellationToken.None);
-
-    private Task ArchiveAsync(RunningDeployment deployment, long spoolBytes)
-    {
-        var archiver = new Archiver("test", _folder.Store, keep: 7, TimeProvider.System)
-        {
-            Print = _log.Enqueue,
-            Warn = _log.Enqueue,
-            Interval = TimeSpan.FromMilliseconds(200),
-            SpoolBytes = spoolBytes,
-        };
-        return archiver.RunAsync(deployment, _ => Task.FromResult(deployment), _stopping.Token);
-    }
-
-    private Task UntilArchivedAsync(DateTimeOffset moment) => Eventually.PollAsync(
-        async () => await Segments.FindRecentAsync(TimeProvider.System.GetUtcNow(), CancellationToken.None) is { LacksBase: false } newest
-            && newest.Through > moment,
-        TimeSpan.FromSeconds(90),
-        TimeSpan.FromMilliseconds(100),
-        () => Task.FromResult(string.Join('\n', _log)));
+    public void Dispose() => _archive.Dispose();
 }

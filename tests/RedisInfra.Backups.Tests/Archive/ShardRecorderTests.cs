@@ -28,6 +28,20 @@ public sealed class ShardRecorderTests
     }
 
     [Fact]
+    public void A_restore_is_recognized_and_messages_are_no_writes()
+    {
+        using var recorder = RecorderOf(slots: null);
+        recorder.Append(Commands("PING", "SELECT 0", "PUBLISH __sentinel__:hello x"));
+        Assert.Equal(0, recorder.Writes);
+
+        recorder.Append(Commands("FLUSHALL ASYNC", $"FLUSHALL {RestoreMarker.FlushOption}", $"UNLINK {RestoreMarker.Key}"));
+        Assert.Equal([false, true], MarksOf(recorder).Select(mark => mark.ByRestore));
+        var (later, parts) = recorder.Seal();
+        parts[0].Dispose();
+        Assert.True(later.WasLoaded);
+    }
+
+    [Fact]
     public void A_mark_waits_for_its_bytes_and_is_dropped_if_a_failover_loses_them()
     {
         using var recorder = RecorderOf(slots: null);

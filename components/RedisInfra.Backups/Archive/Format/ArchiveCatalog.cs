@@ -9,9 +9,10 @@ internal sealed class ArchiveCatalog(SegmentStore segments)
     public async Task<ImmutableArray<ArchiveRange>> FindRangesAsync(
         IEnumerable<string> files, ImmutableArray<BackupManifest> backups, CancellationToken stop)
     {
+        var complete = await segments.KeepCompleteAsync(backups, stop);
         var ranges = ImmutableArray.CreateBuilder<ArchiveRange>();
         foreach (var linked in Link([.. SegmentStore.NewestFirst(files)]))
-            ranges.Add(await AddBasesAsync(linked, backups, stop));
+            ranges.Add(await AddBasesAsync(linked, complete, stop));
         return ranges.ToImmutable();
     }
 

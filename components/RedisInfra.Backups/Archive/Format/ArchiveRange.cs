@@ -30,7 +30,16 @@ internal sealed record ArchiveRange(ImmutableArray<SegmentName> Segments)
     public static DateTimeOffset? FirstMomentOf(BackupManifest backup) =>
         backup.Shards.All(shard => shard.Position is not null) ? backup.Shards.Max(shard => shard.Position!.At).AddSeconds(1) : null;
 
+    /// <summary>Whether a restore or an import finished during the chain.</summary>
+    public bool WasLoaded => End!.Shards.Any(shard => shard.WasLoaded);
+
+    /// <summary>Returns whether both ranges are certain to come from the same deployment.</summary>
+    public bool SharesHistoryWith(ArchiveRange other) => Histories().Intersect(other.Histories(), StringComparer.Ordinal).Any();
+
     public bool Contains(DateTimeOffset moment) => !Bases.IsEmpty && From <= moment && moment <= To;
 
     public override string ToString() => $"{MomentText.Of(From)} to {MomentText.Of(To)}";
+
+    private IEnumerable<string> Histories() =>
+        End!.Shards.SelectMany(shard => shard.Lineage.Ancestors.Add(shard.Lineage.End)).Select(position => position.History);
 }

@@ -26,8 +26,12 @@ internal sealed record SegmentName(DateTimeOffset SealedAt, DateTimeOffset Throu
 
     public static string FolderOf(DateTimeOffset time) => $"{Format(time, HourFormat)}/";
 
-    /// <summary>Returns the hour of any file in the archive, or null if its folder is not an hour.</summary>
-    public static DateTimeOffset? HourOf(string path) => ParseTime(path.Split('/') is [.., var folder, _] ? folder : "", HourFormat);
+    /// <summary>Returns the start of each hour that a period touches.</summary>
+    public static IEnumerable<DateTimeOffset> HoursOf(DateTimeOffset from, DateTimeOffset to)
+    {
+        for (var hour = from.AddTicks(-(from.UtcTicks % TimeSpan.TicksPerHour)); hour <= to; hour = hour.AddHours(1))
+            yield return hour;
+    }
 
     /// <summary>Returns null for any other file, such as an interrupted write.</summary>
     public static SegmentName? Parse(string path)

@@ -5,8 +5,12 @@ namespace RedisInfra.Backups;
 /// <summary>One deployment's segments in a backup store, in a folder for each hour.</summary>
 internal sealed class SegmentStore(IBackupStore store, string stack, string deployment)
 {
+    private const int ConcurrentListings = 16;
+
     // Outside the stack's own folder, where every release takes a folder without a manifest for an interrupted backup.
     private readonly string _path = $"{stack}@archive/{deployment}/";
+
+    public string Stack => stack;
 
     public string Deployment => deployment;
 
@@ -21,14 +25,32 @@ internal sealed class SegmentStore(IBackupStore store, string stack, string depl
     /// <summary>Lists every file, including those of interrupted writes.</summary>
     public Task<ImmutableArray<string>> ListFilesAsync(CancellationToken stop) => store.ListAsync(_path, stop);
 
-    /// <summary>Returns the segment that reaches furthest, or null if none was stored in this hour or the last.</summary>
-    public async Task<SegmentName?> FindRecentAsync(DateTimeOffset now, CancellationToken stop)
+    public Task<ImmutableArray<string>> ListHourAsync(DateTimeOffset hour, CancellationToken stop) =>
+        store.ListAsync(_path + SegmentName.FolderOf(hour), stop);
+
+    /// <summary>Lists the files of a period, and of the hours around it, because the archiver's clock may differ.</summary>
+    public async Task<List<string>> ListFilesAsync(DateTimeOffset from, DateTimeOffset to, CancellationToken stop)
     {
-        // The next hour is included, because the archiver's clock may be ahead.
-        DateTimeOffset[] hours = [now.AddHours(-1), now, now.AddHours(1)];
-        var listings = await Task.WhenAll(hours.Select(hour => store.ListAsync(_path + SegmentName.FolderOf(hour), stop)));
-        return NewestFirst(listings.SelectMany(files => files)).FirstOrDefault();
+        var files = new List<string>();
+        foreach (var hours in SegmentName.HoursOf(from.AddHours(-1), to.AddHours(1)).Chunk(ConcurrentListings))
+        {
+            foreach (var listing in await Task.WhenAll(hours.Select(hour => ListHourAsync(hour, stop))))
+                files.AddRange(listing);
+        }
+
+        return files;
     }
+
+    /// <summary>Leaves out the backups that lack a snapshot.</summary>
+    public async Task<ImmutableArray<BackupManifest>> KeepCompleteAsync(IEnumerable<BackupManifest> backups, CancellationToken stop)
+    {
+        var stored = (await store.ListAsync(BackupManifest.PathOf(stack, deployment), stop)).ToHashSet(StringComparer.Ordinal);
+        return [.. backups.Where(backup => backup.Shards.All(shard => stored.Contains($"{backup.Path}/{shard.Name}")))];
+    }
+
+    /// <summary>Returns the segment that reaches furthest, or null if none was stored in this hour or the last.</summary>
+    public async Task<SegmentName?> FindRecentAsync(DateTimeOffset now, CancellationToken stop) =>
+        NewestFirst(await ListFilesAsync(now, now, stop)).FirstOrDefault();
 
     public static IEnumerable<SegmentName> NewestFirst(IEnumerable<string> files) => files
         .Select(SegmentName.Parse)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace RedisInfra.Backups;
 
@@ -12,5 +13,9 @@ internal sealed record ShardIndex(
     string? Slots, StreamLineage Lineage, DateTimeOffset Through, ImmutableSortedDictionary<int, long> Databases,
     ImmutableArray<StreamPart> Parts)
 {
+    /// <summary>Whether a restore or an import has finished since the chain began. Only the shard of its marker knows.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WasLoaded { get; init; }
+
     public BackupFile? SnapshotIn(BackupManifest backup) => backup.Shards.FirstOrDefault(file => file.Slots == Slots);
 }

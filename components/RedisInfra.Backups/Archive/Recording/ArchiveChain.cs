@@ -11,7 +11,7 @@ internal sealed class ArchiveChain(SegmentIndex start, SegmentName? previous, Se
     private const long LargestSegmentBytes = 16 * 1024 * 1024;
 
     private readonly ImmutableArray<ShardFollower> _shards = [.. start.Shards.Select(shard => new ShardFollower(shard, time))];
-    private long _sealedAt = time.GetTimestamp();
+    private readonly SealSchedule _schedule = new(interval, time);
     private volatile IReadOnlyList<BackupManifest>? _bases = previous is null ? [] : null;
 
     /// <summary>The index of the newest segment, which may not be stored yet.</summary>
@@ -44,8 +44,10 @@ internal sealed class ArchiveChain(SegmentIndex start, SegmentName? previous, Se
         foreach (var shard in _shards)
             await shard.StepAsync(watch, samples, isPaused);
 
+        var isSettled = Newest is { LacksBase: false } && Bases is not [] && Problem is null;
+        _schedule.Observe(_shards.Sum(shard => shard.Recorder.Writes), isSettled);
         var isLarge = _shards.Sum(shard => shard.Recorder.UnsealedBytes) >= LargestSegmentBytes;
-        if (!isPaused && (isLarge || time.GetElapsedTime(_sealedAt) >= interval))
+        if (!isPaused && (isLarge || _schedule.IsDue))
             Seal();
     }
 
@@ -76,7 +78,7 @@ internal sealed class ArchiveChain(SegmentIndex start, SegmentName? previous, Se
 
     private void Seal()
     {
-        _sealedAt = time.GetTimestamp();
+        _schedule.NoteSeal();
         if (!_shards.Any(shard => shard.Recorder.HasNews))
             return;
         var shards = _shards.Select(shard => shard.Recorder.Seal()).ToList();

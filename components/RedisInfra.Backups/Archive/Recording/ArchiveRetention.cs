@@ -1,30 +1,36 @@
 namespace RedisInfra.Backups;
 
-/// <summary>Decides which hours of an archive are deleted.</summary>
-internal static class ArchiveRetention
+/// <summary>Decides which bases and which hours of an archive a restore still needs.</summary>
+internal sealed class ArchiveRetention
 {
-    private static readonly TimeSpan s_longest = TimeSpan.FromDays(7);
-
     /// <summary>Allows for the clocks of the archiver and of the machine that took a backup.</summary>
     private static readonly TimeSpan s_margin = TimeSpan.FromMinutes(10);
 
-    /// <summary>
-    /// Returns the files from before the oldest backup of the last week. The stream that leads from a backup to a loss of
-    /// keys stays as long as that backup does, so that an empty source never expires a good chain.
-    /// </summary>
+    private readonly List<(DateTimeOffset From, DateTimeOffset To)> _kept = [];
+
     /// <param name="backups">The deployment's backups, newest first.</param>
-    public static IEnumerable<string> Expired(IEnumerable<string> files, IReadOnlyList<BackupManifest> backups, DateTimeOffset now)
+    /// <param name="days">How far back a restore must reach.</param>
+    public ArchiveRetention(IReadOnlyList<BackupManifest> backups, int days, DateTimeOffset now)
     {
-        if (backups.LastOrDefault(backup => now - backup.At < s_longest) is not { } oldest)
-            return [];
-        var kept = backups.Zip(backups.Skip(1), (newer, older) => (Older: older, Newer: newer))
-            .Where(pair => BackupLoss.HasLostData(pair.Newer, pair.Older))
-            .Select(pair => (From: pair.Older.At, To: pair.Newer.At))
-            .Append((From: oldest.At, To: DateTimeOffset.MaxValue))
-            .ToList();
+        var horizon = now.AddDays(-days);
+        var earlier = backups.Where(backup => ArchiveRange.FirstMomentOf(backup) <= horizon).ToList();
+        // `backup.keep` can delete any other backup at any time.
+        var oldestNeeded = earlier.Find(backup => backup.IsBase) ?? earlier.FirstOrDefault();
+        _kept.Add((oldestNeeded?.At ?? horizon, DateTimeOffset.MaxValue));
 
-        bool IsKept(DateTimeOffset hour) => kept.Exists(period => hour.AddHours(1) + s_margin > period.From && hour - s_margin < period.To);
-
-        return files.Where(file => SegmentName.HourOf(file) is { } hour && !IsKept(hour));
+        // The stream that leads to a loss of keys stays longer, so that an empty source never expires a good chain.
+        var lastWithKeys = backups.FirstOrDefault(backup => backup.Keys != 0);
+        foreach (var (index, backup) in backups.Index().Skip(1))
+        {
+            var isRecent = now - backup.At < BackupLoss.Retention;
+            if (backup == lastWithKeys || (isRecent && BackupLoss.IsLastCopy(backup, backups.Take(index))))
+                _kept.Add((backup.At, backups[index - 1].At));
+        }
     }
+
+    public bool Keeps(BackupManifest backup) =>
+        !backup.IsBase || _kept.Exists(period => period.From <= backup.At && backup.At <= period.To);
+
+    public bool KeepsHour(DateTimeOffset hour) =>
+        _kept.Exists(period => hour.AddHours(1) + s_margin > period.From && hour - s_margin < period.To);
 }

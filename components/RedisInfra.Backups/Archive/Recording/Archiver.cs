@@ -1,11 +1,12 @@
+using System.Net;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Backups;
 
 /// <summary>Stores a deployment's replication streams beside its backups, until it is stopped. It outlasts every fault of the nodes and the storage.</summary>
-/// <param name="keep">How many of its own bases the archiver keeps.</param>
-internal sealed class Archiver(string stack, IBackupStore store, int keep, TimeProvider time)
+/// <param name="open">Opens the store with its current credentials.</param>
+internal sealed class Archiver(string stack, Func<Task<IBackupStore>> open, TimeProvider time)
 {
     private const string Lag = "lag";
 
@@ -20,6 +21,15 @@ internal sealed class Archiver(string stack, IBackupStore store, int keep, TimeP
 
     public required Action<string> Warn { get; init; }
 
+    /// <inheritdoc cref="BackupSettings.ArchiveDays"/>
+    public int? Days { get; init; }
+
+    /// <summary>Where <see cref="ArchiveMetrics"/> are served, or null.</summary>
+    public IPEndPoint? MetricsAddress { get; init; }
+
+    /// <summary>Whether the nodes may keep their files on this machine's disks.</summary>
+    public bool SharesDisks { get; init; }
+
     /// <summary>The time between two segments. With a mark each second, at most this and a second of writes wait for an upload.</summary>
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(5);
 
@@ -33,15 +43,22 @@ internal sealed class Archiver(string stack, IBackupStore store, int keep, TimeP
         RunningDeployment deployment, Func<CancellationToken, Task<RunningDeployment>> describe, CancellationToken stop)
     {
         var log = new ArchiverLog(deployment.Name, Print, Warn, time);
-        var segments = new SegmentStore(store, stack, deployment.Name);
-        using var spool = new SegmentSpool(segments, SpoolBytes, time);
         await using var watch = new RenewedWatch(deployment, describe, log, time);
-        var run = new Run(segments, spool, watch, new(stack, segments, spool, keep, log, time), log);
-        using var uploading = new CancellationTokenSource();
-        var uploads = spool.UploadAsync(uploading.Token);
+        var reserve = new DiskReserve(() => SharesDisks ? DiskNeededBy(watch.Current) : null);
+        var segments = new SegmentStore(new UnattendedStore(await open(), open, reserve, time), stack, deployment.Name);
+        using var spool = new SegmentSpool(segments, SpoolBytes, reserve, time);
+        var run = new Run(segments, spool, watch, new(segments, spool, log, time), new(stack, deployment.Name, time), log);
+        var pruner = new ArchivePruner(segments, Days ?? BackupSettings.DefaultArchiveDays, log, time);
+        using var ending = new CancellationTokenSource();
+        Task[] background =
+        [
+            spool.UploadAsync(ending.Token),
+            Task.Run(() => pruner.RunAsync(ending.Token), ending.Token),
+            MetricsAddress is null ? Task.CompletedTask : run.Metrics.ServeAsync(MetricsAddress, log, ending.Token),
+        ];
         try
         {
-            await RecordAsync(run, uploads, stop);
+            await RecordAsync(run, background, stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -51,12 +68,15 @@ internal sealed class Archiver(string stack, IBackupStore store, int keep, TimeP
         }
         finally
         {
-            await uploading.CancelAsync();
-            await uploads.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ending.CancelAsync();
+            await Task.WhenAll(background).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private async Task RecordAsync(Run run, Task uploads, CancellationToken stop)
+    private static long DiskNeededBy(NodeWatch watch) => DiskReserve.NeededBy(
+        watch.Deployment.DataNodes.Count(), watch.Samples.Max(sample => sample.Info.Number("used_memory")) ?? 0);
+
+    private async Task RecordAsync(Run run, Task[] background, CancellationToken stop)
     {
         var (previous, start) = await RetryAsync(run, () => FindEndAsync(run.Segments, stop), stop);
         while (true)
@@ -68,7 +88,7 @@ internal sealed class Archiver(string stack, IBackupStore store, int keep, TimeP
             await using var chain = new ArchiveChain(start, previous, run.Spool, Interval, time);
             try
             {
-                await FollowAsync(run, chain, uploads, stop);
+                await FollowAsync(run, chain, background, stop);
             }
             catch (HistoryLostException e)
             {
@@ -80,27 +100,33 @@ internal sealed class Archiver(string stack, IBackupStore store, int keep, TimeP
         }
     }
 
-    private async Task FollowAsync(Run run, ArchiveChain chain, Task uploads, CancellationToken stop)
+    private async Task FollowAsync(Run run, ArchiveChain chain, Task[] background, CancellationToken stop)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var keeping = run.Bases.RunAsync(chain, () => run.Watch.Current.Deployment, ending.Token);
-        var began = time.GetTimestamp();
-        var announced = run.Spool.LastStored;
+        var announcedAt = time.GetTimestamp();
         try
         {
             while (true)
             {
-                // Both only end early with an unexpected error, which must not pass in silence.
-                if (Array.Find([uploads, keeping], task => task.IsFaulted && !stop.IsCancellationRequested) is { } failed)
+                // They only end early with an unexpected error, which must not pass in silence.
+                if (Array.Find([.. background, keeping], task => task.IsFaulted && !stop.IsCancellationRequested) is { } failed)
                     await failed;
                 await chain.StepAsync(run.Watch.Current);
                 await run.Watch.StepAsync(hasProblem: chain.Problem is not null, stop);
-                var stored = run.Spool.LastStored;
-                if (IsCurrent(stored, chain) && stored != announced)
+                var hasBase = run.Spool.LastStored is { LacksBase: false } && chain.Bases is not [];
+                run.Metrics.Restorable = hasBase ? run.Spool.LastStored : null;
+                if (FindProblem(run, chain) is { } problem)
+                {
+                    if (time.GetElapsedTime(announcedAt) > s_currentLag)
+                        WarnOfLag(run, problem);
+                }
+                else if (time.GetElapsedTime(announcedAt) >= Interval)
+                {
                     Announce(run, chain);
-                else if (!IsCurrent(stored, chain) && time.GetElapsedTime(began) > s_currentLag)
-                    WarnOfLag(run, run.Spool.Failure ?? chain.Problem ?? (stored is { LacksBase: true } ? "there is no base yet" : "it is catching up"));
-                announced = stored;
+                    announcedAt = time.GetTimestamp();
+                }
+
                 await Task.Delay(s_step, time, stop);
             }
         }
@@ -112,10 +138,19 @@ internal sealed class Archiver(string stack, IBackupStore store, int keep, TimeP
         }
     }
 
-    // Measured by the primaries' clocks, like the marks.
-    private bool IsCurrent(SegmentName? stored, ArchiveChain chain) => stored is { LacksBase: false }
-        && chain.Primaries.Any()
-        && chain.Primaries.Max(primary => primary.At + time.GetElapsedTime(primary.ReadAt)) - stored.Through < s_currentLag;
+    /// <summary>Returns why the archive does not count as current, or null.</summary>
+    private string? FindProblem(Run run, ArchiveChain chain)
+    {
+        var cause = run.Spool.Failure ?? chain.Problem;
+        if (run.Metrics.Restorable is not { } stored)
+            return cause ?? "there is no base yet";
+
+        // Measured by the primaries' clocks, like the marks.
+        var lag = chain.Primaries.Max(primary => (DateTimeOffset?)primary.At + time.GetElapsedTime(primary.ReadAt)) - stored.Through;
+        var mayBeIdle = cause is null && run.Spool.Waiting == 0;
+        var isCurrent = lag < s_currentLag + (mayBeIdle ? SealSchedule.IdleInterval : TimeSpan.Zero);
+        return isCurrent ? run.Bases.Problem : cause ?? "it is catching up";
+    }
 
     /// <summary>Sends the heartbeat that the alert watches. A failure is ignored, because the alert then reports it.</summary>
     private static void Announce(Run run, ArchiveChain chain)
@@ -154,5 +189,6 @@ internal sealed class Archiver(string stack, IBackupStore store, int keep, TimeP
         }
     }
 
-    private sealed record Run(SegmentStore Segments, SegmentSpool Spool, RenewedWatch Watch, BaseKeeper Bases, ArchiverLog Log);
+    private sealed record Run(
+        SegmentStore Segments, SegmentSpool Spool, RenewedWatch Watch, BaseKeeper Bases, ArchiveMetrics Metrics, ArchiverLog Log);
 }

@@ -3,19 +3,21 @@ using RedisInfra.Client;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Finds the ends of the commands in a replication stream. It keeps only a command's name, whatever the size of its values.</summary>
+/// <summary>Finds the ends of the commands in a replication stream. It keeps only the start of a command's first two words.</summary>
 /// <param name="start">An offset between two transactions.</param>
 /// <param name="onCommand">Gets each command's name in capitals, when the command is complete and before <see cref="Boundary"/> passes it.</param>
 internal sealed class CommandScanner(long start, CommandScanner.Handler onCommand)
 {
     private readonly RespParser _parser = new();
     private readonly byte[] _name = new byte[16];
+    private readonly byte[] _argument = new byte[64];
     private int _nameLength;
+    private int _argumentLength;
     private long _wordsLeft;
-    private bool _isInName;
+    private long _word;
     private bool _isInTransaction;
 
-    public delegate void Handler(ReadOnlySpan<byte> name);
+    public delegate void Handler(ReadOnlySpan<byte> name, ReadOnlySpan<byte> firstArgument);
 
     /// <summary>The offset after the last scanned byte.</summary>
     public long Received { get; private set; } = start;
@@ -33,15 +35,15 @@ internal sealed class CommandScanner(long start, CommandScanner.Handler onComman
             switch (token.Kind)
             {
                 case RespTokenKind.ArrayHeader when _wordsLeft == 0 && token.Type == '*':
-                    (_wordsLeft, _isInName, _nameLength) = (token.Length, true, 0);
+                    (_wordsLeft, _word, _nameLength, _argumentLength) = (token.Length, 0, 0, 0);
                     break;
                 case RespTokenKind.BulkHeader when _wordsLeft > 0 && token is { Type: '$', Length: not RespToken.UnknownLength }:
                     break;
                 case RespTokenKind.BulkPart:
-                    KeepIfName(token.Bytes);
+                    Keep(token.Bytes);
                     break;
                 case RespTokenKind.BulkEnd:
-                    KeepIfName(token.Bytes);
+                    Keep(token.Bytes);
                     EndWord(offset: Received - bytes.Length);
                     break;
                 default:
@@ -50,23 +52,29 @@ internal sealed class CommandScanner(long start, CommandScanner.Handler onComman
         }
     }
 
-    private void KeepIfName(ReadOnlySpan<byte> part)
+    private void Keep(ReadOnlySpan<byte> part)
     {
-        if (!_isInName)
-            return;
-        var count = Math.Min(part.Length, _name.Length - _nameLength);
-        part[..count].CopyTo(_name.AsSpan(_nameLength));
-        _nameLength += count;
+        if (_word == 0)
+            _nameLength += CopyWhatFits(part, _name.AsSpan(_nameLength));
+        else if (_word == 1)
+            _argumentLength += CopyWhatFits(part, _argument.AsSpan(_argumentLength));
+    }
+
+    private static int CopyWhatFits(ReadOnlySpan<byte> part, Span<byte> room)
+    {
+        var count = Math.Min(part.Length, room.Length);
+        part[..count].CopyTo(room);
+        return count;
     }
 
     private void EndWord(long offset)
     {
-        _isInName = false;
+        _word++;
         if (--_wordsLeft > 0)
             return;
         var name = _name.AsSpan(0, _nameLength);
         Ascii.ToUpperInPlace(name, out _);
-        onCommand(name);
+        onCommand(name, _argument.AsSpan(0, _argumentLength));
         _isInTransaction = name.SequenceEqual("MULTI"u8) || (_isInTransaction && !name.SequenceEqual("EXEC"u8));
         if (!_isInTransaction)
             Boundary = offset;

@@ -37,7 +37,7 @@ internal sealed class NodeWatch : IAsyncDisposable
     /// <exception cref="RedisNodeException">The node does not answer.</exception>
     public async Task<NodeSample> SampleAsync(RunningNode node)
     {
-        var info = InfoReply.Parse(await Nodes.TextAsync(node, Login.Operator, "INFO", "server", "replication", "keyspace", "persistence"));
+        var info = InfoReply.Parse(await Nodes.TextAsync(node, Login.Operator, "INFO", "server", "replication", "keyspace", "persistence", "memory"));
         if (info.Number("loading") is 1)
             throw new RedisNodeException(node.Name, "it is loading its data", refused: true);
         var sample = new NodeSample(node, info, _time.GetTimestamp());

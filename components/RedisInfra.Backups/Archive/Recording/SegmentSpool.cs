@@ -6,14 +6,11 @@ namespace RedisInfra.Backups;
 
 /// <summary>Keeps sealed segments on disk, and uploads them in order. Reading the nodes therefore never waits for the storage.</summary>
 /// <param name="capacity">The disk space at which the spool is full, in bytes.</param>
-internal sealed class SegmentSpool(SegmentStore segments, long capacity, TimeProvider time) : IDisposable
+internal sealed class SegmentSpool(SegmentStore segments, long capacity, DiskReserve reserve, TimeProvider time) : IDisposable
 {
     /// <summary>What a small segment counts as, which limits the number of open files.</summary>
     private const long LeastBytes = 256 * 1024;
 
-    private const double SlowestBytesPerSecond = 50_000;
-
-    private static readonly TimeSpan s_leastTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan s_retryPause = TimeSpan.FromSeconds(1);
 
@@ -27,7 +24,8 @@ internal sealed class SegmentSpool(SegmentStore segments, long capacity, TimePro
 
     public int Waiting => _waiting.Count;
 
-    public bool IsFull => Interlocked.Read(ref _bytes) >= capacity;
+    public bool IsFull => Interlocked.Read(ref _bytes) >= capacity
+        || (Waiting > 1 && reserve.FindShortage(Path.GetTempPath(), bytes: 0) is not null);
 
     /// <summary>Compresses the parts into a segment, and queues it.</summary>
     public SegmentName Add(SegmentIndex index, IEnumerable<IReadOnlyList<Stream>> parts, bool lacksBase)
@@ -81,20 +79,32 @@ internal sealed class SegmentSpool(SegmentStore segments, long capacity, TimePro
 
     private async Task<bool> TryUploadAsync(SegmentName name, FileStream file, CancellationToken stop)
     {
-        var limit = s_leastTimeout + TimeSpan.FromSeconds(file.Length / SlowestBytesPerSecond);
-        using var timeout = new CancellationTokenSource(limit, time);
-        await using var onStop = stop.Register(timeout.Cancel);
         try
         {
             file.Position = 0;
-            await segments.WriteAsync(name, file, timeout.Token);
+            await segments.WriteAsync(name, file, stop);
             Failure = null;
         }
-        catch (Exception e) when (!stop.IsCancellationRequested && (e is BackupException or OperationCanceledException || timeout.IsCancellationRequested))
+        catch (BackupException e)
         {
-            Failure = timeout.IsCancellationRequested ? $"{segments.Address} did not answer" : e.Message;
+            Failure = e.Message;
+            if (await IsStoredAsync(name, stop))
+                Failure = null;
         }
 
         return Failure is null;
+    }
+
+    // If only the answer to an upload was lost, immutable storage refuses every repetition.
+    private async Task<bool> IsStoredAsync(SegmentName name, CancellationToken stop)
+    {
+        try
+        {
+            return await segments.TryReadIndexAsync(name, stop) is not null;
+        }
+        catch (BackupException)
+        {
+            return false;
+        }
     }
 }

@@ -18,11 +18,13 @@ internal sealed class ShardRecorder : IDisposable
     private DateTimeOffset _through;
     private ImmutableSortedDictionary<int, long> _databases;
     private NodeSample? _primary;
+    private bool _wasLoaded;
 
     /// <param name="previous">The shard in the last stored segment, or at the start of a new chain.</param>
     public ShardRecorder(ShardIndex previous, TimeProvider time)
     {
         (Slots, _lineage, _through, _databases, _time) = (previous.Slots, previous.Lineage, previous.Through, previous.Databases, time);
+        _wasLoaded = previous.WasLoaded;
         _scanner = new(_lineage.End.Offset, OnCommand);
         _parts.Add(new(_scanner.Received));
     }
@@ -40,6 +42,9 @@ internal sealed class ShardRecorder : IDisposable
     }
 
     public long Received => _scanner.Received;
+
+    /// <summary>How many commands have changed data. The stream of an idle deployment still has pings and messages.</summary>
+    public long Writes { get; private set; }
 
     /// <summary>The bytes that no segment has taken yet.</summary>
     public long UnsealedBytes
@@ -104,7 +109,8 @@ internal sealed class ShardRecorder : IDisposable
             var parts = _parts;
             _parts = [new(_scanner.Received)];
             var described = parts.Select(part => new StreamPart(part.Start, [.. part.Marks]));
-            return (new(Slots, Lineage, _through, _databases, [.. described]), [.. parts.Select(part => part.Bytes)]);
+            var index = new ShardIndex(Slots, Lineage, _through, _databases, [.. described]) { WasLoaded = _wasLoaded };
+            return (index, [.. parts.Select(part => part.Bytes)]);
         }
     }
 
@@ -126,10 +132,20 @@ internal sealed class ShardRecorder : IDisposable
         _pending.RemoveRange(0, arrived);
     }
 
-    private void OnCommand(ReadOnlySpan<byte> name)
+    private static bool ChangesNoData(ReadOnlySpan<byte> name) =>
+        name.SequenceEqual("PING"u8) || name.SequenceEqual("PUBLISH"u8) || name.SequenceEqual("SELECT"u8) || name.SequenceEqual("REPLCONF"u8);
+
+    private void OnCommand(ReadOnlySpan<byte> name, ReadOnlySpan<byte> argument)
     {
+        if (ChangesNoData(name))
+            return;
+        Writes++;
+        _wasLoaded |= RestoreMarker.Is(argument) && (name.SequenceEqual("DEL"u8) || name.SequenceEqual("UNLINK"u8));
         if (name.SequenceEqual("FLUSHALL"u8) || name.SequenceEqual("FLUSHDB"u8))
-            _parts[^1].Marks.Add(new(EstimateFlushTime(), _scanner.Boundary, Encoding.ASCII.GetString(name)));
+        {
+            var mark = new TimeMark(EstimateFlushTime(), _scanner.Boundary, Encoding.ASCII.GetString(name));
+            _parts[^1].Marks.Add(mark with { ByRestore = Ascii.Equals(argument, RestoreMarker.FlushOption) });
+        }
 
         // Nothing orders two shards' streams, so a cut during a move could lose or double a key.
         var movesKeys = name.SequenceEqual("CLUSTER"u8) || name.SequenceEqual("TRIMSLOTS"u8) || name.SequenceEqual("RESTORE-ASKING"u8);

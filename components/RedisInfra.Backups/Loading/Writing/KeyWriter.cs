@@ -200,7 +200,8 @@ internal sealed class KeyWriter : IAsyncDisposable
         WithRetriesAsync(database, keys => keys.KeyDeleteAsync(key), stop);
 
     /// <summary>Deletes all keys. A synchronous flush could block a primary long enough to cause a failover.</summary>
-    public Task FlushAsync(CancellationToken stop) => OnEachPrimaryAsync(primary => primary.ExecuteAsync("FLUSHALL", "ASYNC"), stop);
+    public Task FlushAsync(CancellationToken stop) =>
+        OnEachPrimaryAsync(primary => primary.ExecuteAsync("FLUSHALL", RestoreMarker.FlushOption), stop);
 
     /// <summary>Waits until the memory of flushed keys is free, if the server reports that.</summary>
     public Task WaitForFreedMemoryAsync(CancellationToken stop)

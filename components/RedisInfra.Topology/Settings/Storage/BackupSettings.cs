@@ -5,6 +5,8 @@ namespace RedisInfra.Topology;
 /// <summary>Backups of a deployment.</summary>
 public sealed record BackupSettings
 {
+    internal const int DefaultArchiveDays = 7;
+
     /// <summary>Where backups are stored. Default: none, so no backups are taken.</summary>
     /// <example>{ "directory": "backups" }</example>
     public BackupTarget? To { get; init; }
@@ -40,4 +42,22 @@ public sealed record BackupSettings
     /// </remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Continuous { get; init; }
+
+    /// <summary>How many days back <c>restore --at</c> must reach, with <see cref="Continuous"/>. Default: 7.</summary>
+    /// <remarks>
+    /// <para>The archiver keeps the stream of these days, and its own bases for them. <c>keep</c> does not count or delete those bases.</para>
+    /// </remarks>
+    /// <example>3</example>
+    [Between(1, 35, Because = "a restore lists every file of the archive")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int? ArchiveDays { get; init; }
+
+    /// <summary>The port on which the archiver serves the metric <c>redisinfra_archive_unarchived_seconds</c>. Default: none.</summary>
+    /// <remarks>
+    /// <para>Outside Kubernetes, the archiver listens on 127.0.0.1, so each deployment needs a port of its own.</para>
+    /// </remarks>
+    /// <example>9122</example>
+    [Between(1024, 65535)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int? MetricsPort { get; init; }
 }

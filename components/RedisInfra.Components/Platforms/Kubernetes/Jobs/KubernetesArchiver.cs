@@ -1,3 +1,4 @@
+using System.Globalization;
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
@@ -23,8 +24,18 @@ internal sealed class KubernetesArchiver(PlatformRequest request, KubernetesName
     private static readonly string[] s_lostHostTaints = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
     /// <param name="container">The backup container, with the archiver's arguments.</param>
-    public void Register(KubernetesJobs jobs, ContainerArgs container, IEnumerable<VolumeArgs> volumes, BackupTarget to, Resource targets)
+    public void Register(KubernetesJobs jobs, ContainerArgs container, IEnumerable<VolumeArgs> volumes, BackupSettings backup, Resource targets)
     {
+        // An image from an earlier release refuses the options, so they are passed only if they are set.
+        if (backup.ArchiveDays is { } days)
+            container.Args.Add(string.Create(CultureInfo.InvariantCulture, $"--days={days}"));
+        if (backup.MetricsPort is { } port)
+        {
+            container.Args.Add(string.Create(CultureInfo.InvariantCulture, $"--metrics-port={port}"));
+            // A port named `metrics` would be scraped as a node.
+            container.Ports.Add(new ContainerPortArgs { Name = "archive-metrics", ContainerPortValue = port });
+        }
+
         container.VolumeMounts.Add(Pods.Mount(SpoolVolume, SpoolPath, readOnly: false));
         var spool = new VolumeArgs { Name = SpoolVolume, EmptyDir = new EmptyDirVolumeSourceArgs { SizeLimit = "1Gi" } };
         var (pod, spec) = jobs.PodOf(KubernetesBackup.Purpose, "Always", container, [.. volumes, spool]);
@@ -41,7 +52,7 @@ internal sealed class KubernetesArchiver(PlatformRequest request, KubernetesName
                 Replicas = 1,
                 RevisionHistoryLimit = 5,
                 // The new pod normally starts first, so that no write is missed. But a claim may not attach to two Kubernetes nodes.
-                Strategy = new DeploymentStrategyArgs { Type = to.Pvc is null ? "RollingUpdate" : "Recreate" },
+                Strategy = new DeploymentStrategyArgs { Type = backup.To!.Pvc is null ? "RollingUpdate" : "Recreate" },
                 Selector = new LabelSelectorArgs { MatchLabels = Metadata.Map(metadata.Selector(KubernetesBackup.Purpose).Add(Label, "true")) },
                 Template = new PodTemplateSpecArgs { Metadata = pod, Spec = spec },
             },

@@ -122,12 +122,13 @@ internal sealed class KubernetesPolicies(
             // Clients get no access to the cluster bus. The ports are named, because some pods still have the previous number during a rollout.
             Ports = [.. plan.Nodes.Select(n => n.Kind).Distinct().Select(kind => Port(NodePod.PortName(kind)))],
         };
-        if (plan.Exporter is { } exporter)
+        int?[] metricsPorts = [plan.Exporter?.Port, request.Args.Settings.Backup.MetricsPort];
+        foreach (var port in metricsPorts.OfType<int>().Distinct())
         {
             yield return new NetworkPolicyIngressRuleArgs
             {
                 From = [.. ScrapingNamespaces().Select(NamespacePeer)],
-                Ports = { Port(exporter.Port) },
+                Ports = { Port(port) },
             };
         }
     }
