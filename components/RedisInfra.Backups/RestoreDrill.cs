@@ -66,10 +66,11 @@ public sealed class RestoreDrill(TimeProvider time)
         string?[] findings = [lag.Problem, .. (await JudgeStoredAsync(deployment, stop))!.Problems];
         if (findings.OfType<string>().ToList() is [_, ..] problems)
             return Result(VerificationStatus.Failed, $"the archive replays, but {string.Join("; ", problems)}");
-        return Result(VerificationStatus.Passed, string.Create(
+        var summary = string.Create(
             CultureInfo.InvariantCulture,
             $"{replayed.Manifest.Keys:#,0} keys were recovered on a temporary server in {elapsed.TotalSeconds:0.0} s, "
-            + $"from the backup {replayed.Base.Id} and the archive. The last {lag.Lag!.Value.TotalSeconds:0.0} s of writes would have been lost"));
+            + $"from the backup {replayed.Base.Id} and the archive. The last {lag.Lag!.Value.TotalSeconds:0.0} s of writes would have been lost");
+        return Result(VerificationStatus.Passed, string.Join(". ", replayed.Doubts.Prepend(summary)));
     }
 
     private async Task<BackupVerdict?> JudgeStoredAsync(RunningDeployment deployment, CancellationToken stop)

@@ -31,6 +31,10 @@ internal static class BackupText
         }
 
         foreach (var flush in archive.Flushes)
-            yield return $"  just before {flush.Command}: --at {MomentText.Of(flush.At)}";
+        {
+            var cause = flush.ByRestore ? "a restore or an import replaced the keys" : flush.Command;
+            var shards = flush.Slots is null ? "" : $"only the slots {flush.Slots} were emptied; ";
+            yield return $"  {shards}just before {cause}: --at {MomentText.Of(flush.At)}";
+        }
     }
 }

@@ -36,6 +36,9 @@ internal sealed class RdbReader(Stream stream)
     /// <summary>Whether a module stored data outside keys, which is skipped. Known once the snapshot has been read completely.</summary>
     public bool HasModuleData { get; private set; }
 
+    /// <summary>Whether one of the keys read so far is a Redis hash with field TTLs.</summary>
+    public bool HasFieldTtls { get; private set; }
+
     /// <param name="values">Whether to return the values. If false, they are skipped.</param>
     /// <exception cref="InvalidDataException">The stream is not an RDB file, or is damaged.</exception>
     /// <exception cref="NotSupportedException">The file has an opcode or a value type that this release does not know.</exception>
@@ -75,6 +78,7 @@ internal sealed class RdbReader(Stream stream)
                 case >= 200:
                     throw new NotSupportedException($"unsupported RDB opcode {code}");
                 default:
+                    HasFieldTtls |= code is RdbType.RedisHashWithTtls or RdbType.RedisHashListpackWithTtls;
                     var key = new RdbEntry(database, _input.Text(), expiry, []);
                     var isSelected = values && Selects?.Invoke(key.Key!) != false;
                     yield return isSelected ? valueReader.ReadFirst(key, code) : valueReader.Skip(key, code);

@@ -23,6 +23,12 @@ internal sealed record RestoreRequest(string? Backup, string? Match, bool Overwr
             throw CommandException.Usage("no-archive", $"--archive {archive}: must be STACK/DEPLOYMENT");
         var point = RecoveryPoint.Parse(at, time)
             ?? throw CommandException.Usage("invalid-time", $"--at {at}: is not a time. Write it like {RecoveryPoint.Examples}");
+        if (point.OtherMeaning is { } other)
+        {
+            throw CommandException.Usage(
+                "ambiguous-moment", $"--at {at}: the clocks were changed in that hour. Pass --at {point} or --at {MomentText.Of(other)}");
+        }
+
         return this with { At = point, Archive = archive };
     }
 

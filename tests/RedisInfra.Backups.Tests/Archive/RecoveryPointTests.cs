@@ -29,6 +29,23 @@ public sealed class RecoveryPointTests
     public void A_time_is_read_as_people_type_it(string typed, string? expected) =>
         Assert.Equal(expected, RecoveryPoint.Parse(typed, new HalfPastMidnight())?.ToString());
 
+    [Theory]
+    [InlineData("2026-10-25 2:30", 60)]
+    [InlineData("2026-03-29 2:30", -60)]
+    [InlineData("2026-10-25 3:30", null)]
+    [InlineData("2026-10-25 2:30 +01", null)]
+    public void A_time_in_the_hour_of_a_clock_change_has_two_meanings(string typed, int? minutesApart)
+    {
+        var point = RecoveryPoint.Parse(typed, new CentralEurope())!;
+        Assert.Equal(minutesApart, (int?)(point.OtherMeaning - point.Moment)?.TotalMinutes);
+    }
+
+    private sealed class CentralEurope : TimeProvider
+    {
+        public override TimeZoneInfo LocalTimeZone => TimeZoneInfo.FromSerializedString(
+            "CET;60;CET;CET;CEST;[01:01:2000;12:31:2099;60;[0;02:00:00;3;5;0;];[0;03:00:00;10;5;0;];];");
+    }
+
     /// <summary>31 January 2027, two hours east of UTC.</summary>
     private sealed class HalfPastMidnight : TimeProvider
     {

@@ -9,9 +9,6 @@ internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer serve
 {
     private const int ConcurrentDownloads = 16;
 
-    /// <summary>A reached moment that is earlier than the requested one by more than this gets a warning.</summary>
-    private static readonly TimeSpan s_expectedDistance = TimeSpan.FromSeconds(10);
-
     /// <summary>A server takes a single file with the AOF's name for an AOF from before Redis 7, which may begin with a snapshot.</summary>
     public static ImmutableArray<string> ServerOptions { get; } =
     [
@@ -30,6 +27,8 @@ internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer serve
         var backups = await segments.ListBackupsAsync(stop);
         var ranges = await new ArchiveCatalog(segments).FindRangesAsync(await segments.ListFilesAsync(stop), backups, stop);
         var range = new RangeChoice(segments, ranges, backups, Warn).Choose(point);
+        var check = point.Moment is { } moment ? new MomentCheck(segments.Deployment, moment, Warn) : null;
+        check?.CheckFlushes(await ArchivedFlush.ReadAsync(segments, check.Around(range), Warn, stop));
         var replayed = new ReplayedBackup { Base = range.Bases.First(backup => !(ArchiveRange.FirstMomentOf(backup) > point.Moment)) };
         var inputs = new List<ReplayInput>();
         try
@@ -38,9 +37,12 @@ internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer serve
                 inputs.Add(new(shard.SnapshotIn(replayed.Base)!, Path.Combine(replayed.Directory, FileOf(index, "aof"))));
             var names = await ChooseSegmentsAsync(range, replayed.Base, point, stop);
             await DownloadAsync(replayed.Base, names, inputs, stop);
-            var cuts = StreamCut.Choose([.. inputs.Select(input => input.Marks)], point);
+            var marks = inputs.ConvertAll(input => input.Marks);
+            var cuts = StreamCut.Choose(marks, point);
+            check?.CheckCuts(marks, cuts);
+            foreach (var (input, cut) in inputs.Zip(cuts))
+                check?.CheckLostWrites(input.LostMarks, cut);
             await ReplayAsync(replayed, inputs, cuts, stop);
-            WarnOfGap(point, replayed.Manifest.At);
             return replayed;
         }
         catch (Exception e)
@@ -64,15 +66,6 @@ internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer serve
     };
 
     private static string FileOf(int shard, string extension) => string.Create(CultureInfo.InvariantCulture, $"shard-{shard}.{extension}");
-
-    private void WarnOfGap(RecoveryPoint requested, DateTimeOffset reached)
-    {
-        if (requested.Moment - reached > s_expectedDistance)
-        {
-            Warn?.Invoke($"{segments.Deployment}: the archiver noted no time between {MomentText.Of(reached)} and {requested}, "
-                + "so the earlier moment is used [archive-gap]");
-        }
-    }
 
     /// <summary>Returns the segments from the last one before the base to the first one after the moment.</summary>
     private async Task<ImmutableArray<SegmentName>> ChooseSegmentsAsync(
@@ -145,10 +138,12 @@ internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer serve
         var reached = cuts.Min(cut => cut.At);
         // The ID names the source in the marker of an unfinished restore, so the same moment resumes it.
         var manifest = replayed.Base with { Id = $"at-{BackupManifest.IdOf(reached)}", At = reached, Shards = [], Memory = 0 };
+        var repair = new ClockRepair(server, replayed.Base.Server);
         foreach (var (index, input) in inputs.Index())
         {
             Progress?.Invoke(inputs.Count == 1 ? "replaying the stream" : $"replaying shard {index + 1} of {inputs.Count}");
             input.CutAt(cuts[index]);
+            await repair.ApplyAsync(input.Path, input.StreamStart, stop);
             await using var output = await ServerOutput.RunAsync(server, input.Path, ServerOptions, stop);
             File.Delete(input.Path);
             if (FindFailure(output) is { } reason)
@@ -162,6 +157,9 @@ internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer serve
             };
         }
 
+        replayed.Doubts = [.. repair.Doubts().Select(doubt => $"{doubt} [replay-inexact]")];
+        foreach (var doubt in replayed.Doubts)
+            Warn?.Invoke($"{segments.Deployment}: {doubt}");
         (replayed.Manifest, replayed.Furthest) = (manifest, cuts.Max(cut => cut.At));
     }
 

@@ -15,6 +15,9 @@ internal sealed partial record RecoveryPoint(DateTimeOffset? Moment)
 
     public static RecoveryPoint Latest { get; } = new(Moment: null);
 
+    /// <summary>The other moment that the text can mean, because the clocks were changed in that hour.</summary>
+    public DateTimeOffset? OtherMeaning { get; private init; }
+
     [GeneratedRegex(
         @"^((?<count>[0-9]{1,6}(\.[0-9]+)?) ?(?<unit>s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?) ?)+ago\z",
         RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 10_000)]
@@ -33,7 +36,7 @@ internal sealed partial record RecoveryPoint(DateTimeOffset? Moment)
         text = string.Join(' ', text.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
         if (text.Equals(LatestText, StringComparison.OrdinalIgnoreCase))
             return Latest;
-        return (ParseUnixTime(text) ?? ParseAgo(text, time) ?? ParseClock(text, time)) is { } moment ? new(moment.ToUniversalTime()) : null;
+        return (ParseUnixTime(text) ?? ParseAgo(text, time)) is { } moment ? new(moment) : ParseClock(text, time);
     }
 
     public override string ToString() => Moment is { } moment ? MomentText.Of(moment) : LatestText;
@@ -57,13 +60,13 @@ internal sealed partial record RecoveryPoint(DateTimeOffset? Moment)
         return seconds < now.ToUnixTimeSeconds() ? now.AddSeconds(-seconds) : null;
     }
 
-    private static DateTimeOffset? ParseClock(string text, TimeProvider time)
+    private static RecoveryPoint? ParseClock(string text, TimeProvider time)
     {
         var parts = Clock.Match(text).Groups;
         if (!TimeOnly.TryParseExact(parts["time"].Value, s_times, CultureInfo.InvariantCulture, DateTimeStyles.None, out var clock))
             return null;
         var zone = parts["zone"].Success ? ZoneOf(parts) : time.LocalTimeZone;
-        DateTimeOffset On(DateOnly day) => new(day.ToDateTime(clock), zone.GetUtcOffset(day.ToDateTime(clock)));
+        RecoveryPoint On(DateOnly day) => InZone(day.ToDateTime(clock), zone);
 
         if (parts["date"].Success)
         {
@@ -77,8 +80,17 @@ internal sealed partial record RecoveryPoint(DateTimeOffset? Moment)
         // Just after midnight, 23:50 means yesterday. A time that is only a little ahead is more likely a wrong zone or a typing error.
         var isYesterday = parts["day"].Success
             ? parts["day"].Value.Equals("yesterday", StringComparison.OrdinalIgnoreCase)
-            : On(today) - now > TimeSpan.FromHours(14);
+            : On(today).Moment - now > TimeSpan.FromHours(14);
         return On(isYesterday ? today.AddDays(-1) : today);
+    }
+
+    private static RecoveryPoint InZone(DateTime local, TimeZoneInfo zone)
+    {
+        DateTimeOffset WithOffsetOf(DateTime day) => new DateTimeOffset(local, zone.GetUtcOffset(day)).ToUniversalTime();
+
+        return zone.IsAmbiguousTime(local) || zone.IsInvalidTime(local)
+            ? new(WithOffsetOf(local.AddDays(-1))) { OtherMeaning = WithOffsetOf(local.AddDays(1)) }
+            : new(WithOffsetOf(local));
     }
 
     private static TimeZoneInfo ZoneOf(GroupCollection parts)

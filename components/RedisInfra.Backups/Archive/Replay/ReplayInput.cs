@@ -12,7 +12,6 @@ internal sealed class ReplayInput(BackupFile snapshot, string path) : IDisposabl
     private readonly FileStream _file = PrivateFile.Open(path, FileMode.CreateNew);
     private readonly SnapshotPosition _base = snapshot.Position!;
     private readonly List<TimeMark> _marks = [];
-    private long _streamStart;
     private long? _end;
 
     public BackupFile Snapshot => snapshot;
@@ -22,11 +21,17 @@ internal sealed class ReplayInput(BackupFile snapshot, string path) : IDisposabl
     /// <summary>The points at which the file can be cut, beginning with the snapshot itself.</summary>
     public IReadOnlyList<TimeMark> Marks => [new(_base.At, _base.Offset), .. _marks];
 
+    /// <summary>The marks after writes that a failover lost.</summary>
+    public List<TimeMark> LostMarks { get; } = [];
+
+    /// <summary>The position in the file at which the stream begins.</summary>
+    public long StreamStart { get; private set; }
+
     public async Task DownloadBaseAsync(BackupSource backup, CancellationToken stop)
     {
         await backup.DownloadAsync(snapshot, _file, stop);
         await _file.WriteAsync(RawConnection.Encode(["SELECT", _base.Database.ToString(CultureInfo.InvariantCulture)]), stop);
-        _streamStart = _file.Length;
+        StreamStart = _file.Length;
     }
 
     /// <exception cref="InvalidDataException">The part does not continue the stream.</exception>
@@ -35,7 +40,11 @@ internal sealed class ReplayInput(BackupFile snapshot, string path) : IDisposabl
         if (part.Start > Math.Max(_end ?? 0, _base.Offset))
             throw new InvalidDataException($"the stream of {snapshot.Node} lacks the bytes before offset {part.Start}");
         if (part.Start < _end)
+        {
+            LostMarks.AddRange(_marks.Where(mark => mark.Offset > part.Start));
             _marks.RemoveAll(mark => mark.Offset > part.Start);
+        }
+
         _file.SetLength(PositionOf(Math.Max(part.Start, _base.Offset)));
         _file.Position = _file.Length;
 
@@ -55,7 +64,7 @@ internal sealed class ReplayInput(BackupFile snapshot, string path) : IDisposabl
 
     public void Dispose() => _file.Dispose();
 
-    private long PositionOf(long offset) => _streamStart + offset - _base.Offset;
+    private long PositionOf(long offset) => StreamStart + offset - _base.Offset;
 
     /// <summary>Returns how many bytes there were to skip.</summary>
     private static async Task<long> SkipAsync(Stream bytes, long count, CancellationToken stop)

@@ -19,5 +19,8 @@ internal sealed class ReplayedBackup : IDisposable
     /// <summary>The keys that the temporary server deleted, because they had expired since.</summary>
     public long Expired { get; set; }
 
+    /// <summary>What the replay could not make exact, one message each.</summary>
+    public IReadOnlyList<string> Doubts { get; set; } = [];
+
     public void Dispose() => System.IO.Directory.Delete(Directory, recursive: true);
 }
