@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using Spectre.Console;
@@ -23,7 +24,7 @@ internal static class StatusText
         var healthy = deployments.Where(d => d.Problems.IsEmpty).Select(HealthyLine);
         var services = deployments.SelectMany(d => ServiceLines(d.Service).Select(line => new Text($"{d.Name}: {line}")));
         var backups = deployments.Where(d => d.LastBackup is not null || d.BackupNote is not null).Select(d => BackupLine(d, now));
-        var archives = deployments.Where(d => d.UnarchivedSeconds is not null).Select(ArchiveLine);
+        var archives = deployments.Where(d => d.UnarchivedSeconds is not null).SelectMany(ArchiveLines);
         var zones = deployments.SelectMany(ZoneLines);
         return new Rows([table.Draw(), .. addresses, .. zones, .. servers, .. services, .. backups, .. archives, .. problems, .. healthy]);
     }
@@ -105,8 +106,18 @@ internal static class StatusText
         return new($"{deployment.Name}: age of the last good backup: {string.Join("; ", parts.OfType<string>())}");
     }
 
-    private static Text ArchiveLine(DeploymentStatus deployment) => new(string.Create(
-        CultureInfo.InvariantCulture, $"{deployment.Name}: a disaster would now lose the last {deployment.UnarchivedSeconds:0} s of writes"));
+    private static IEnumerable<Text> ArchiveLines(DeploymentStatus deployment)
+    {
+        const int MostGaps = 3;
+        yield return new(string.Create(
+            CultureInfo.InvariantCulture, $"{deployment.Name}: a disaster would now lose the last {deployment.UnarchivedSeconds:0} s of writes"));
+        if (deployment is not { RestorableSince: { } since, ArchiveGaps: { } gaps })
+            yield break;
+        var listed = string.Join(", ", gaps.TakeLast(MostGaps)).Replace("/", " to ", StringComparison.Ordinal);
+        var earlier = gaps.Count > MostGaps ? ", and earlier gaps that `backups` shows" : "";
+        var exceptions = gaps.Count == 0 ? "without a gap" : $"except for {listed}{earlier}";
+        yield return new($"{deployment.Name}: a restore can go back to {MomentText.Of(since)}, {exceptions}");
+    }
 
     private static IEnumerable<Markup> ProblemLines(DeploymentStatus deployment) =>
     [

@@ -10,7 +10,12 @@ internal sealed record BackupFinding(DateTimeOffset? At, string? Note, Immutable
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(20);
 
-    private TimeSpan? ArchiveLag { get; init; }
+    /// <summary>For a storage that has just listed its backups. A week of segments is 120,000 names.</summary>
+    private static readonly TimeSpan s_archiveTimeout = TimeSpan.FromMinutes(2);
+
+    private bool HasStoreAnswered { get; init; }
+
+    private ArchiveLag? Archive { get; init; }
 
     /// <summary>Judges the backups by their storage and their schedule. If one of the two cannot be read, the other still counts.</summary>
     /// <param name="readStore">Lists the backups, newest first. Returns null if only a pod can read them.</param>
@@ -21,8 +26,8 @@ internal sealed record BackupFinding(DateTimeOffset? At, string? Note, Immutable
         TimeProvider time,
         CancellationToken stop)
     {
-        var listing = TryReadAsync(readStore, time, stop);
-        var (schedule, scheduleFailure) = readSchedule is null ? default : await TryReadAsync(readSchedule, time, stop);
+        var listing = TryReadAsync(readStore, s_timeout, time, stop);
+        var (schedule, scheduleFailure) = readSchedule is null ? default : await TryReadAsync(readSchedule, s_timeout, time, stop);
         var (backups, storeFailure) = await listing;
         if (readSchedule is not null && schedule is null)
             scheduleFailure ??= "the backup CronJob is not deployed [no-scheduled-backup]";
@@ -37,7 +42,7 @@ internal sealed record BackupFinding(DateTimeOffset? At, string? Note, Immutable
             lacksReport ? "its Job's log is gone, so a loss of keys before it would not show" : null,
             storeFailure is null ? null : $"only the CronJob's backups count, because the storage cannot be read: {storeFailure}",
             scheduleFailure is null ? null : $"the schedule is unknown: {scheduleFailure}");
-        return new(verdict.LastGoodAt, note, verdict.Problems);
+        return new(verdict.LastGoodAt, note, verdict.Problems) { HasStoreAnswered = backups is not null };
     }
 
     /// <summary>Adds how far the archive is behind.</summary>
@@ -45,29 +50,31 @@ internal sealed record BackupFinding(DateTimeOffset? At, string? Note, Immutable
     public async Task<BackupFinding> WithArchiveAsync(
         Func<CancellationToken, Task<ArchiveLag?>> readArchive, TimeProvider time, CancellationToken stop)
     {
-        var (archive, failure) = await TryReadAsync(readArchive, time, stop);
+        var (archive, failure) = await TryReadAsync(readArchive, HasStoreAnswered ? s_archiveTimeout : s_timeout, time, stop);
         if (archive is null && failure is null)
             return this with { Note = Join(Note, "`backups --in-cluster` shows how far the archive in the claim reaches") };
         var problem = archive is null ? $"it is unknown how far the archive is behind: {failure} [backup-state-unknown]" : archive.Problem;
-        return this with { ArchiveLag = archive?.Lag, Warnings = problem is null ? Warnings : Warnings.Add(problem) };
+        return this with { Archive = archive, Warnings = problem is null ? Warnings : Warnings.Add(problem) };
     }
 
     public DeploymentStatus AddTo(DeploymentStatus status) => status with
     {
         LastBackup = At,
         BackupNote = Note,
-        UnarchivedSeconds = ArchiveLag is { } lag ? Math.Round(lag.TotalSeconds, 1) : null,
+        UnarchivedSeconds = Archive?.Lag is { } lag ? Math.Round(lag.TotalSeconds, 1) : null,
+        RestorableSince = Archive?.Since,
+        ArchiveGaps = Archive?.Since is null ? null : [.. Archive.Gaps.Select(gap => $"{MomentText.Of(gap.From)}/{MomentText.Of(gap.To)}")],
         Warnings = status.Warnings.AddRange(Warnings),
     };
 
     private static async Task<(T? Value, string? Failure)> TryReadAsync<T>(
-        Func<CancellationToken, Task<T?>> read, TimeProvider time, CancellationToken stop)
+        Func<CancellationToken, Task<T?>> read, TimeSpan timeout, TimeProvider time, CancellationToken stop)
         where T : class
     {
         using var abandon = CancellationTokenSource.CreateLinkedTokenSource(stop);
         try
         {
-            return (await read(abandon.Token).WaitAsync(s_timeout, time, stop), null);
+            return (await read(abandon.Token).WaitAsync(timeout, time, stop), null);
         }
         catch (Exception e) when (e is BackupException or CommandException or TimeoutException or IOException or OperationCanceledException)
         {

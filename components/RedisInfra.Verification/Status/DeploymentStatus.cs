@@ -31,6 +31,12 @@ public sealed record DeploymentStatus
     /// <summary>The seconds of writes that only the deployment has, and its archive lacks; null without continuous backups, or if that is unknown.</summary>
     public double? UnarchivedSeconds { get; init; }
 
+    /// <summary>The earliest moment that the archive can restore; null if there is none, or if that is unknown.</summary>
+    public DateTimeOffset? RestorableSince { get; init; }
+
+    /// <summary>The periods after <see cref="RestorableSince"/> that cannot be restored, oldest first, as <c>FROM/TO</c> in ISO 8601.</summary>
+    public IReadOnlyList<string>? ArchiveGaps { get; init; }
+
     /// <summary>The differences from the plan, one sentence each.</summary>
     public ImmutableArray<string> Problems { get; init; } = [];
 

@@ -60,8 +60,9 @@ internal sealed class BackupStatusReader(StackSession session, DeployedStack sta
         Task<IReadOnlyList<BackupManifest>?>? listing = null;
         Task<IReadOnlyList<BackupManifest>?> ReadStoreAsync(CancellationToken limited) => listing ??= ListAsync(limited);
 
+        var days = settings.ArchiveDays ?? BackupSettings.DefaultArchiveDays;
         async Task<ArchiveLag?> ReadArchiveAsync(CancellationToken limited) => await opening is { } stored
-            ? await ArchiveLag.ReadAsync(new(stored.Store, session.Stack, target.Name), session.Time, limited)
+            ? await ArchiveLag.ReadAsync(new(stored.Store, session.Stack, target.Name), days, session.Time.GetUtcNow(), limited)
             : null;
 
         async Task<BackupSchedule?> ReadScheduleAsync(CancellationToken limited) => planned.Platform.UsesSystemd

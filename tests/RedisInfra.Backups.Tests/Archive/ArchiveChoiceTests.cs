@@ -63,7 +63,7 @@ public sealed class ArchiveChoiceTests : IDisposable
     [Fact]
     public async Task A_backup_from_beyond_a_branch_is_no_base()
     {
-        await StoreSegmentsAsync("new", from: 0, to: 10, keys: 100, SegmentName.ChainStart, new ReplicationPosition("old", 500));
+        await StoreSegmentsAsync("new", from: 0, to: 10, keys: 100, SegmentName.ChainStart, ancestors: new ReplicationPosition("old", 500));
         await StoreBaseAsync("old", minute: 4, keys: 100);
         await StoreBaseAsync("old", minute: 6, keys: 100);
 
@@ -93,31 +93,101 @@ public sealed class ArchiveChoiceTests : IDisposable
         await AssertRefusedAsync(moment: null, "[archive-late]");
     }
 
-    [Theory]
-    [InlineData("20:100 15:100 14:100 1:100", "14 15 19")]
-    [InlineData("20:0 15:0 3:0 1:100", "1 2 3 15 19")] // an empty source expires no good chain
-    [InlineData("1:100", "0 1 2 3 13 14 15 19")]
-    public void The_stream_is_kept_for_a_week_and_before_a_loss(string daysAndKeys, string keptDays)
+    [Fact]
+    public async Task A_replacement_is_not_the_latest_however_many_keys_it_has_gained()
     {
-        int[] days = [0, 1, 2, 3, 13, 14, 15, 19];
-        var files = days.ToDictionary(day => $"{SegmentName.FolderOf(s_start.AddDays(day))}any.zip", StringComparer.Ordinal);
-        var backups = daysAndKeys.Split(' ').Select(pair => Array.ConvertAll(pair.Split(':'), int.Parse)).Select(pair => BaseOf("one", pair[0] * 24 * 60, pair[1]));
+        await StoreChainAsync("lost", from: 0, to: 10, keys: 100);
+        await StoreBaseAsync("new", minute: 20, keys: 0);
+        await StoreSegmentsAsync("new", from: 20, to: 30, keys: 500, SegmentName.ChainStart);
+        await AssertRefusedAsync(moment: null, "--at 2027-01-01T00:10:00.000Z ... --at 2027-01-01T00:30:00.000Z ... [ambiguous-moment]");
 
-        var expired = ArchiveRetention.Expired(files.Keys, [.. backups], s_start.AddDays(20));
-
-        Assert.Equal(keptDays, string.Join(' ', days.Except(expired.Select(file => files[file]))));
+        await StoreChainAsync("restarted", from: 40, to: 50, keys: 500);
+        await AssertRefusedAsync(moment: null, "--at 2027-01-01T00:10:00.000Z ... --at 2027-01-01T00:50:00.000Z ... [ambiguous-moment]");
     }
 
     [Fact]
-    public async Task The_archivers_bases_never_push_out_other_backups()
+    public async Task A_replacement_that_had_a_restore_is_the_latest_with_a_warning()
     {
-        var scheduled = await StoreBaseAsync("one", minute: 0, keys: 100, isBase: false);
-        await StoreBaseAsync("one", minute: 1, keys: 100);
-        var newest = await StoreBaseAsync("one", minute: 2, keys: 100);
+        await StoreChainAsync("lost", from: 0, to: 10, keys: 100);
+        await StoreBaseAsync("new", minute: 20, keys: 0);
+        await StoreSegmentsAsync("new", from: 20, to: 30, keys: 500, SegmentName.ChainStart, wasLoaded: true);
+
+        Assert.Equal(Minute(30), (await ChooseAsync(moment: null)).To);
+        MessageAssert.Contains("--at 2027-01-01T00:10:00.000Z ... [archive-gap]", Assert.Single(_warnings));
+    }
+
+    [Fact]
+    public async Task A_moment_at_which_two_sites_wrote_is_refused()
+    {
+        await StoreChainAsync("old", from: 0, to: 10, keys: 100);
+        await StoreChainAsync("new", from: 5, to: 12, keys: 90);
+
+        await AssertRefusedAsync(Minute(7).AddSeconds(1), "90 keys ... 100 keys ... [ambiguous-moment]");
+        await AssertRefusedAsync(moment: null, "[ambiguous-moment]");
+    }
+
+    [Fact]
+    public async Task The_status_promises_only_what_a_restore_can_reach()
+    {
+        Task<ArchiveLag> ReadAsync() => ArchiveLag.ReadAsync(Segments, days: 7, Minute(30), CancellationToken.None);
+
+        await StoreChainAsync("one", from: 0, to: 10, keys: 100);
+        var names = await StoreChainAsync("two", from: 20, to: 30, keys: 100);
+        var whole = await ReadAsync();
+        Assert.Equal((TimeSpan.Zero, null, Minute(0).AddSeconds(1)), (whole.Lag, whole.Problem, whole.Since));
+        Assert.Equal([(Minute(10), Minute(20).AddSeconds(1))], whole.Gaps);
+
+        File.Delete(PathOf(names[4]));
+        Assert.Equal(TimeSpan.FromMinutes(6), (await ReadAsync()).Lag);
+
+        _folder.Files.Where(file => file.EndsWith(".rdb", StringComparison.Ordinal)).ToList().ForEach(File.Delete);
+        Assert.True(await ReadAsync() is { Lag: null, Problem: not null });
+    }
+
+    [Theory]
+    [InlineData(7, "20:100 15:100 12:100 1:100", "12 13 15 19", "20 15 12")]
+    [InlineData(2, "20:100 15:100 12:100 1:100", "15 19", "20 15")]
+    [InlineData(7, "20:0 12:0 5:0 3:0 1:100", "1 2 3 12 13 15 19", "20 12 3 1")] // an empty source expires no good chain
+    [InlineData(7, "1:100", "1 2 3 12 13 15 19", "1")]
+    public void The_archive_keeps_its_days_and_the_period_before_a_loss(int reach, string daysAndKeys, string keptDays, string keptBases)
+    {
+        int[] days = [0, 1, 2, 3, 12, 13, 15, 19];
+        var pairs = daysAndKeys.Split(' ').Select(pair => Array.ConvertAll(pair.Split(':'), int.Parse));
+        var bases = pairs.Select(pair => BaseOf("one", pair[0] * 24 * 60, pair[1]) with { IsBase = true }).ToList();
+
+        var retention = new ArchiveRetention(bases, reach, s_start.AddDays(20));
+
+        Assert.Equal(keptDays, string.Join(' ', days.Where(day => retention.KeepsHour(s_start.AddDays(day)))));
+        Assert.Equal(keptBases, string.Join(' ', bases.Where(retention.Keeps).Select(backup => (backup.At - s_start).Days)));
+    }
+
+    [Fact]
+    public async Task Pruning_outlasts_a_refusal_and_leaves_the_oldest_moment_restorable()
+    {
+        await StoreChainAsync("one", from: 0, to: 3, keys: 100);
+        await StoreChainAsync("two", from: 600, to: 605, keys: 100);
+        var time = new ManualTime { Now = Minute(602).AddDays(1) };
+        var log = new ArchiverLog("cache", _warnings.Add, _warnings.Add, time);
+        var immutable = new SegmentStore(GatedStore.Refusing(_folder.Store, nameof(IBackupStore.DeleteAsync)), "test", "cache");
+
+        await new ArchivePruner(immutable, days: 1, log, time).PruneAsync(CancellationToken.None);
+        MessageAssert.Contains("[archive-not-pruned]", Assert.Single(_warnings));
+        await new ArchivePruner(Segments, days: 1, log, time).PruneAsync(CancellationToken.None);
+
+        Assert.True(Assert.Single(await FindRangesAsync()).Contains(Minute(602)));
+        Assert.Single(await Segments.ListBackupsAsync(CancellationToken.None));
+    }
+
+    [Fact]
+    public async Task The_count_of_backups_never_deletes_a_base()
+    {
+        var own = await StoreBaseAsync("one", minute: 0, keys: 100);
+        await StoreBaseAsync("one", minute: 1, keys: 100, isBase: false);
+        var newest = await StoreBaseAsync("one", minute: 2, keys: 100, isBase: false);
 
         await new BackupCatalog(_folder.Store).PruneAsync(newest, keep: 1, CancellationToken.None);
 
-        Assert.Equal([newest.Id, scheduled.Id], (await Segments.ListBackupsAsync(CancellationToken.None)).Select(backup => backup.Id));
+        Assert.Equal([newest.Id, own.Id], (await Segments.ListBackupsAsync(CancellationToken.None)).Select(backup => backup.Id));
     }
 
     public void Dispose() => _folder.Dispose();
@@ -151,6 +221,7 @@ public sealed class ArchiveChoiceTests : IDisposable
     private async Task<BackupManifest> StoreBaseAsync(string history, int minute, long keys, bool isBase = true)
     {
         var backup = BaseOf(history, minute, keys) with { IsBase = isBase };
+        await _folder.Store.WriteAsync($"{backup.Path}/shard-0.rdb", Stream.Null, CancellationToken.None);
         using var manifest = new MemoryStream(Encoding.UTF8.GetBytes(backup.ToJson()));
         await _folder.Store.WriteAsync($"{backup.Path}/manifest.json", manifest, CancellationToken.None);
         return backup;
@@ -163,7 +234,8 @@ public sealed class ArchiveChoiceTests : IDisposable
     }
 
     private async Task<List<SegmentName>> StoreSegmentsAsync(
-        string history, int from, int to, long keys, string previous, params ImmutableArray<ReplicationPosition> ancestors)
+        string history, int from, int to, long keys, string previous, bool wasLoaded = false,
+        params ImmutableArray<ReplicationPosition> ancestors)
     {
         var names = new List<SegmentName>();
         for (var minute = from + 1; minute <= to; minute++)
@@ -171,7 +243,7 @@ public sealed class ArchiveChoiceTests : IDisposable
             StreamPart part = new(100 * (minute - 1), []);
             var shard = new ShardIndex(Slots: null, new(new(history, 100 * minute), ancestors), Minute(minute), Databases(keys), [part]);
             using var file = new MemoryStream();
-            SegmentFile.Write(file, new(previous, [shard]), [[Stream.Null]]);
+            SegmentFile.Write(file, new(previous, [shard with { WasLoaded = wasLoaded }]), [[Stream.Null]]);
             names.Add(new(Minute(minute), Minute(minute), previous, SegmentName.ChecksumOf(Convert.ToHexStringLower(SHA256.HashData(file.ToArray())))));
             file.Position = 0;
             await Segments.WriteAsync(names[^1], file, CancellationToken.None);
