@@ -21,11 +21,16 @@ internal static class AksRegistry
                 "no-registry", $"stack '{session.Stack}' has no registry. Pass --repository REGISTRY/redis-verifier, or set `{AksBackupDefaults.Path}.enabled`");
         }
 
-        if (new BackupAddresses(settings) is { Url: not null, Repository: { } known })
-            return (known, []);
-        var name = await ReadDeployedNameAsync(session, stop);
-        var edit = new SettingEdit(["cluster", "aks", "backups", "name"], YamlFlow.Text(name));
-        return (new BackupAddresses(settings with { Name = name }).Repository!, [edit]);
+        ImmutableArray<SettingEdit> edits = [];
+        if (new BackupAddresses(settings) is not { Url: not null, Repository: not null })
+        {
+            settings = settings with { Name = await ReadOutputAsync(session, "name", stop) };
+            edits = [new(["cluster", "aks", "backups", "name"], YamlFlow.Text(settings.Name))];
+        }
+
+        // An existing registry's host does not follow from its name.
+        var addresses = new BackupAddresses(settings);
+        return (addresses.ExistingRegistry is null ? addresses.Repository! : await ReadOutputAsync(session, "repository", stop), edits);
     }
 
     // The rest of the file is not validated, because a schedule without the image is an error.
@@ -44,12 +49,12 @@ internal static class AksRegistry
         return settings;
     }
 
-    private static async Task<string> ReadDeployedNameAsync(StackSession session, CancellationToken stop)
+    private static async Task<string> ReadOutputAsync(StackSession session, string field, CancellationToken stop)
     {
         var pulumi = session.Pulumi
             ?? throw CommandException.Failed(MissingPulumi.Code, $"the stack's outputs name its registry, but {MissingPulumi.Text}");
         var outputs = await pulumi.OutputsAsync(session.Stack, showSecrets: false, stop);
-        return (outputs[OutputName] as JsonObject)?["name"]?.ToString() ?? throw CommandException.Failed(
+        return (outputs[OutputName] as JsonObject)?[field]?.ToString() ?? throw CommandException.Failed(
             "no-registry", $"stack '{session.Stack}' has not created its registry yet. Run `pulumi up --stack {session.Stack}` first");
     }
 }

@@ -28,7 +28,7 @@ internal sealed record RecordedProgram(ImmutableArray<string> Urns, IReadOnlyCol
         return RunAsync(config, mocks, mocks.Resources, preview);
     }
 
-    private static async Task<RecordedProgram> RunAsync(string config, IMocks mocks, IReadOnlyCollection<MockResourceArgs> resources, bool preview)
+    public static async Task<RecordedProgram> RunAsync(string config, IMocks mocks, IReadOnlyCollection<MockResourceArgs> resources, bool preview)
     {
         var stack = await WithConfigAsync(config, async () =>
             (await Deployment.TestAsync<RecordingStack>(mocks, Options(preview))).OfType<RecordingStack>().Single());

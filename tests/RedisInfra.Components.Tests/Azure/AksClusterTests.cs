@@ -68,6 +68,7 @@ public sealed class AksClusterTests
         OfBackups("K15", "backups.name", s_backups with { Name = "shop-redis" }, s_backups with { Name = "shopredis" }),
         OfBackups("K15", "backups.storage", s_backups with { Storage = AzureSamples.Subnet }, s_backups with { Storage = AccountIn("vault") }),
         OfBackups("K15", "backups.registry", s_backups with { Registry = "shop" }, s_backups with { Registry = "shop.azurecr.io" }),
+        OfBackups("K15", "backups.registryHasAbac", s_backups with { RegistryHasAbac = true }, s_backups),
         OfBackups("K15", "backups.identity", s_backups with { Identity = AzureSamples.Subnet }, s_backups),
         OfBackups("K15", "backups.readers", s_backups with { Readers = ["ops"] }, s_backups with { Readers = [$"{Guid.Empty}"] }),
         OfBackups("K15", "backups.readers", s_backups with { Readers = [$"{Guid.Empty}"], AssignRoles = false }, s_backups),

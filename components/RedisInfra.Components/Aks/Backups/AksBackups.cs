@@ -57,6 +57,13 @@ public sealed record AksBackups
     /// </summary>
     public string? Registry { get; init; }
 
+    /// <summary>
+    /// Whether the existing registry has ABAC repository permissions, and so ignores AcrPull and AcrPush. The stack then assigns Container Registry
+    /// Repository Reader and Writer instead. Default: no.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool RegistryHasAbac { get; init; }
+
     /// <summary>Resource id of an existing user-assigned identity for the backup pods, in the stack's subscription. Default: a new identity.</summary>
     public string? Identity { get; init; }
 

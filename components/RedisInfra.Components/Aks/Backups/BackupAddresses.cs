@@ -27,7 +27,11 @@ internal sealed class BackupAddresses(AksBackups settings)
     /// <summary>The repository of the verifier image. Null if it depends on the default name.</summary>
     public string? Repository => RegistryHost is { } host ? $"{host.ToLowerInvariant()}/redis-verifier" : null;
 
-    private string? RegistryHost => ExistingRegistry is { } existing ? HostOf(existing.Name) : settings.Registry ?? HostOf(settings.Name);
+    /// <summary>The host that Azure reports for <see cref="ExistingRegistry"/>. Only the program knows it.</summary>
+    public string? LoginServer { get; init; }
+
+    private string? RegistryHost =>
+        ExistingRegistry is { } existing ? LoginServer ?? HostOf(existing.Name) : settings.Registry ?? HostOf(settings.Name);
 
     private static string? HostOf(string? registry) => registry is null ? null : $"{registry}{RegistrySignIn.Domain}";
 }

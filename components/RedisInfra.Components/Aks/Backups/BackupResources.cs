@@ -25,7 +25,9 @@ internal sealed class BackupResources
         (_request, _settings, _given, _storage) = (request, settings, new(settings.Backups), new(request, settings, pools));
         var deployer = guard.Apply(_ => OutputGuard.RunAsync(ReadDeployerAsync));
         Name = deployer.Apply(own => OutputGuard.RunAsync(() => CheckedNameAsync(own.SubscriptionId, postponesGuards)));
-        Addresses = Name.Apply(name => new BackupAddresses(settings.Backups with { Name = name }));
+        var existing = deployer.Apply(own => OutputGuard.RunAsync(() => FindRegistryAsync(own.SubscriptionId)));
+        Addresses = Output.Tuple(Name, existing).Apply(
+            found => new BackupAddresses(settings.Backups with { Name = found.Item1 }) { LoginServer = found.Item2?.Host });
         Identity = BackupIdentity.Of(request, settings, group, Name);
         (var storageGroup, var accountId, ContainerId) = _storage.Register(Name);
         var registry = RegisterRegistry(group, storageGroup);
@@ -63,6 +65,10 @@ internal sealed class BackupResources
             await BackupRegionGuard.CheckAsync(name, _storage.GroupOf(name), _storage.Location, _request.Parent);
         return name;
     }
+
+    private async Task<ExistingRegistry?> FindRegistryAsync(string subscription) => _given.ExistingRegistry is { } id
+        ? await ExistingRegistry.FindAsync(id, subscription, _request.Parent)
+        : null;
 
     /// <summary>Returns the registry's resource id, or null if the settings give only its host.</summary>
     private Output<string>? RegisterRegistry(Output<string> clusterGroup, Output<string> storageGroup)

@@ -10,6 +10,8 @@ internal sealed class BackupRoles(ChildRequest request, AksBackups settings, Out
     private const string BlobDataReader = "2a2b9908-6ea1-4ae2-8e65-a410df84e7d1";
     private const string AcrPull = "7f951dda-4ed3-4680-a7ca-43fe172d538d";
     private const string AcrPush = "8311e382-0749-4cb8-b61a-304f252e45ec";
+    private const string RepositoryReader = "b93aa761-3e63-49ed-ac28-beffa264f7ac";
+    private const string RepositoryWriter = "2a1e307c-b015-4ebd-883e-5b7698a07328";
 
     private readonly BackupAddresses _addresses = new(settings);
 
@@ -35,9 +37,11 @@ internal sealed class BackupRoles(ChildRequest request, AksBackups settings, Out
     /// <summary>Returns the assignment that the pods need.</summary>
     public RoleAssignment OnRegistry(Output<string> registry, Output<string> kubelet)
     {
+        // The provider reads registries with an API version that does not report ABAC.
+        var (pull, push) = settings.RegistryHasAbac ? (RepositoryReader, RepositoryWriter) : (AcrPull, AcrPush);
         if (!settings.DeployerHasRoles)
-            _ = AksRoles.GrantToDeployer(request, "push", registry, Role(AcrPush, _addresses.ExistingRegistry), deployer);
-        return GrantToIdentity("pull", registry, Role(AcrPull, _addresses.ExistingRegistry), kubelet);
+            _ = AksRoles.GrantToDeployer(request, "push", registry, Role(push, _addresses.ExistingRegistry), deployer);
+        return GrantToIdentity("pull", registry, Role(pull, _addresses.ExistingRegistry), kubelet);
     }
 
     // Azure reports a role under the subscription of its scope. Another spelling would be a change after every refresh.

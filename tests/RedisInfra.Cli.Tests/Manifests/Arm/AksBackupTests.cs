@@ -172,6 +172,28 @@ public sealed class AksBackupTests
         Assert.Contains(await engine.RecordAsync(session.Run, store: null, ManifestWriters.All), r => r.Key.Type.EndsWith(":CronJob", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task An_existing_registry_has_its_own_host_and_roles()
+    {
+        var registry = $"/subscriptions/{Guid.Empty}/resourceGroups/shared/providers/Microsoft.ContainerRegistry/registries/own";
+        var mocks = new RecordingMocks();
+
+        var program = await RecordedProgram.RunAsync(
+            Stack($"name: shopredis, registry: {registry}, registryHasAbac: true"), new WithHashedRegistry(mocks), mocks.Resources, preview: false);
+
+        MessageAssert.Contains("own-e7ggejfuhzhgedc8.azurecr.io/redis-verifier", program.Outputs.ToJsonString());
+        MessageAssert.Contains("b93aa761 ... 2a1e307c", Inputs(program.Resources, "RoleAssignment"));
+    }
+
+    [Fact]
+    public async Task The_archiver_gets_its_days_and_its_metrics_port()
+    {
+        var program = await RecordedProgram.RunAsync(Stack("name: shopredis", "backup: { continuous: true, archiveDays: 3, metricsPort: 9122 }"));
+
+        MessageAssert.Contains("--stack ... --days=3 ... --metrics-port=9122", Inputs(program.Resources, "Deployment"));
+        MessageAssert.Contains("9122", Inputs(program.Resources, "NetworkPolicy"));
+    }
+
     private static void DefineOnExistingCluster()
     {
         var settings = new AksSettings
@@ -201,6 +223,15 @@ public sealed class AksBackupTests
 
     private static string Inputs(IEnumerable<MockResourceArgs> resources, string kind) =>
         string.Concat(resources.Where(r => r.Type!.EndsWith($":{kind}", StringComparison.Ordinal)).Select(r => JsonSerializer.Serialize(r.Inputs)));
+
+    private sealed class WithHashedRegistry(RecordingMocks mocks) : IMocks
+    {
+        public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args) => mocks.NewResourceAsync(args);
+
+        public Task<object> CallAsync(MockCallArgs args) => args.Token == "azure-native:containerregistry:getRegistry"
+            ? Task.FromResult<object>(args.Args.Add("loginServer", $"{args.Args["registryName"]}-e7ggejfuhzhgedc8.azurecr.io"))
+            : mocks.CallAsync(args);
+    }
 
     private sealed class WithoutWorkloadIdentity : IMocks
     {

@@ -116,7 +116,8 @@ internal sealed partial class VerifierImage
             if (failure is not null && await signIn(Registry, stop) is { } password)
             {
                 failure = await PublishAsync(WithLogin(request, password), stop);
-                remedy = "Check that you can pull the base image, and that you have the role AcrPush. A new role can take ten minutes to apply";
+                remedy = "Check that you can pull the base image, and that you have the role AcrPush, or with ABAC "
+                    + "Container Registry Repository Writer (`aks.backups.registryHasAbac`). A new role can take ten minutes to apply";
             }
         }
         catch (CommandException e)
