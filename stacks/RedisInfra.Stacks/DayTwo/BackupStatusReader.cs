@@ -62,7 +62,7 @@ internal sealed class BackupStatusReader(StackSession session, DeployedStack sta
 
         var days = settings.ArchiveDays ?? BackupSettings.DefaultArchiveDays;
         async Task<ArchiveLag?> ReadArchiveAsync(CancellationToken limited) => await opening is { } stored
-            ? await ArchiveLag.ReadAsync(new(stored.Store, session.Stack, target.Name), days, session.Time.GetUtcNow(), limited)
+            ? await ArchiveLag.ReadAsync(new(stored.Store, session.Stack, target.Name), days, session.Time, limited)
             : null;
 
         async Task<BackupSchedule?> ReadScheduleAsync(CancellationToken limited) => planned.Platform.UsesSystemd

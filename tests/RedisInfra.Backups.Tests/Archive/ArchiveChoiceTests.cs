@@ -129,7 +129,7 @@ public sealed class ArchiveChoiceTests : IDisposable
     [Fact]
     public async Task The_status_promises_only_what_a_restore_can_reach()
     {
-        Task<ArchiveLag> ReadAsync() => ArchiveLag.ReadAsync(Segments, days: 7, Minute(30), CancellationToken.None);
+        Task<ArchiveLag> ReadAsync() => ArchiveLag.ReadAsync(Segments, days: 7, new ManualTime { Now = Minute(30) }, CancellationToken.None);
 
         await StoreChainAsync("one", from: 0, to: 10, keys: 100);
         var names = await StoreChainAsync("two", from: 20, to: 30, keys: 100);

@@ -18,19 +18,23 @@ internal sealed record ArchiveLag(TimeSpan? Lag, string? Problem)
 
     /// <summary>Plans a restore of the newest moment.</summary>
     /// <param name="days">How far back the archive must reach. Much older periods are not listed.</param>
-    public static async Task<ArchiveLag> ReadAsync(SegmentStore segments, int days, DateTimeOffset now, CancellationToken stop)
+    public static async Task<ArchiveLag> ReadAsync(SegmentStore segments, int days, TimeProvider time, CancellationToken stop)
     {
+        var now = time.GetUtcNow();
         var backups = await segments.ListBackupsAsync(stop);
         // The base of the oldest moment can be over a day older than that moment.
         var from = backups.Select(backup => backup.At).Where(at => at > now.AddDays(-days - 2)).Append(now).Min();
-        var ranges = await new ArchiveCatalog(segments).FindRangesAsync(await segments.ListFilesAsync(from, now, stop), backups, stop);
+        var files = await segments.ListFilesAsync(from, now, stop);
+        // A long listing includes segments that were stored after it began.
+        var listedAt = time.GetUtcNow();
+        var ranges = await new ArchiveCatalog(segments).FindRangesAsync(files, backups, stop);
         if (ranges.IsEmpty)
             return new(Lag: null, $"no write of the last hour is archived. {Remedy}");
         var usable = ranges.Where(range => !range.Bases.IsEmpty).OrderBy(range => range.From).ToList();
         if (usable.Count == 0)
             return new(Lag: null, $"the archive lacks a base or a segment, so recent writes cannot be restored. {Remedy}");
 
-        var lag = Of(usable.Max(range => range.To), now) with { Since = usable[0].From, Gaps = [.. GapsBetween(usable)] };
+        var lag = Of(usable.Max(range => range.To), listedAt) with { Since = usable[0].From, Gaps = [.. GapsBetween(usable)] };
         try
         {
             new RangeChoice(segments, ranges, backups, warn: null) { IsForecast = true }.Choose(RecoveryPoint.Latest);
