@@ -60,6 +60,7 @@ public sealed class StackSettingsTests
             [
                 "platform.sku", "platform.alias", "platform.existingNetwork", "platform.hostAddress", "platform.scrapeInterval",
                 "platform.sentinelAlias", "platform.storage.existingClaim", "auth.passwordKey", "auth.users.NAME.passwordKey",
+                "backup.archiveDays", "backup.metricsPort",
                 "backup.to.credentials", "backup.to.endpoint", "backup.to.region", "tls.caSecret", "tls.files", "tls.secretKeys", "tls.source",
             ],
             refused.Select(r => r.Path));
