@@ -40,6 +40,28 @@ public sealed class ContinuousBackupTests(ITestOutputHelper output)
         MessageAssert.Contains("recovered ... would have been lost", (await project.Succeeds("verify", "--drill", "restore", "--stored", "--json", "-")).Output);
     }
 
+    [Fact, Runs(Tier.Ci, Needs.Redis, "git")]
+    public async Task An_archive_of_the_latest_release_is_continued_and_restored()
+    {
+        await using var project = new TestProject(StackOf(Standalone)) { Cli = await Release.CliAsync(Release.Latest) };
+        await project.Up();
+        var writer = await ReplayWorkload.StartAsync(project, isCluster: false);
+        using var released = new RunningArchiver(project);
+        await released.UntilCurrentAsync();
+        await writer.StopAsync();
+        var expected = await ReplayWorkload.DescribeAsync(project);
+        var beforeFlush = await FlushAsync(project, released);
+        await released.StopAsync();
+
+        project.Cli = TestProject.DefaultCli;
+        using var archiver = new RunningArchiver(project);
+        await project.Succeeds("restore", "--deployment", "cache", "--at", beforeFlush, "--overwrite");
+
+        Assert.Equal(expected, await ReplayWorkload.DescribeAsync(project));
+        await archiver.UntilCurrentAsync();
+        Assert.Single((await archiver.ListAsync())["ranges"]!.AsArray());
+    }
+
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(Standalone)]
     [InlineData("{ kind: replication, replicas: 2 }")]
