@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using System.Globalization;
+using static RedisInfra.Topology.AlertExpressions;
 using static RedisInfra.Topology.AlertSeverity;
 
 namespace RedisInfra.Topology;
@@ -20,8 +20,6 @@ public static class AlertRules
     /// it would go on to CONFIG GET on Valkey, which reveals passwords.
     /// </summary>
     internal const string NotDeniedToExporter = "cmd!=\"slowlog|get\",cmd!=\"command|info\"";
-
-    private const long DefaultMaxClients = 10_000;
 
     // In the expressions, `d` is the deployment, and `d["metric"]` is the PromQL selector for that metric of its nodes.
     internal static ImmutableArray<AlertRule> All { get; } =
@@ -210,6 +208,18 @@ public static class AlertRules
             Threshold = 10,
         },
         new(
+            "RedisClientsDropped", Warning, Minutes: 0,
+            Expression: DroppedClientsAbove,
+            Summary: "{{ $labels.node }} has disconnected clients whose buffers overflowed, so they lost messages or replies"),
+        new(
+            "RedisFsyncSlow", Warning, Minutes: 1,
+            Expression: (d, threshold) => $"increase({d.Over("redis_aof_delayed_fsync", "5m")}) > {threshold}",
+            Summary: "the disk of {{ $labels.node }} has delayed {{ printf \"%.0f\" $value }} fsyncs of the AOF in five minutes")
+        {
+            Applies = d => d.Settings.Persistence.AppendOnly,
+            Threshold = 2,
+        },
+        new(
             "RedisSaveFailed", Critical, Minutes: 1,
             Expression: (d, _) => AnySaveFailed(d),
             Summary: "{{ $labels.node }} can't write its data to disk")
@@ -273,162 +283,4 @@ public static class AlertRules
             return [];
         return All.Where(alert => alert.Applies(deployment) && !monitoring.Alerts.Off.Contains(alert.Name, StringComparer.Ordinal));
     }
-
-    // Suppresses an alert while no node responds, because RedisNodeDown or RedisUnwatched reports that.
-    private static string AnyNodeUp(WatchedDeployment d) => $"count({d["redis_up"]} == 1) > 0";
-
-    private static string Primaries(WatchedDeployment d) => d["redis_instance_info", "role=\"master\""];
-
-    // A large node loads or copies its data for minutes. RedisReplicaMissing reports a replica that does not finish.
-    private static string UnlessLoading(WatchedDeployment d) =>
-        $"unless on (node) ({d["redis_loading_dump_file"]} == 1 or {d["redis_master_sync_in_progress"]} == 1)";
-
-    // Only data nodes have these metrics.
-    private static string LoadedWithoutHeartbeat(WatchedDeployment d)
-    {
-        var heartbeats = d["redis_commands_total", $"cmd=\"{HeartbeatCommand}\""];
-        return $"{d["redis_loading_dump_file"]} == 0 unless on (node) rate({heartbeats}[5m]) > 0";
-    }
-
-    // The replica and AOF buffers of a busy node do not count towards maxmemory.
-    private static string MaxMemoryUsageAbove(WatchedDeployment d, int threshold)
-    {
-        var used = d["redis_memory_used_bytes"];
-        var counted = $"{used} - {d["redis_mem_not_counted_for_eviction_bytes"]} or {used}";
-        var usage = $"100 * ({counted}) / ({d["redis_memory_max_bytes"]} > 0)";
-        if (d.Settings.Memory is not { IsCache: true, EvictsAnyKey: false })
-            return $"{usage} > {threshold}";
-
-        // A volatile-* cache is healthy while it is full of keys that it can evict. So only the share of keys without a TTL counts.
-        var keys = $"sum by (node) ({d["redis_db_keys"]})";
-        var keysWithoutTtl = $"{keys} - sum by (node) ({d["redis_db_keys_expiring"]})";
-        return $"{usage} > on (node) group_left () {threshold} * {keys} / (({keysWithoutTtl}) > 0)";
-    }
-
-    // Every switchover causes a burst of READONLY or NOREPLICAS, so those count only while each scrape finds more of them.
-    private static string RejectedWritesAbove(WatchedDeployment d, int threshold)
-    {
-        const string OfRoleChange = "NOREPLICAS|READONLY";
-        return $"increase({Errors(d, $"OOM|MISCONF|{OfRoleChange}")}[5m]) > {threshold} unless irate({Errors(d, OfRoleChange)}[5m]) == 0";
-    }
-
-    // NOAUTH is left out, because healthy clients and probes cause it before they log in.
-    private static string FailedLoginsAbove(WatchedDeployment d, int threshold)
-    {
-        var failedLogins = $"increase({Errors(d, "WRONGPASS")}[5m]) > {threshold}";
-        // A replica pauses between failed syncs by logging in with a wrong user. RedisReplicaUnlinked reports that.
-        var replicaWasUnlinked = $"min_over_time({d.Over("redis_master_link_up", "5m")}) == 0";
-        return d.Replicas > 0 ? $"{failedLogins} unless on () {replicaWasUnlinked}" : failedLogins;
-    }
-
-    private static string Errors(WatchedDeployment d, string codes) => d["redis_errors_total", $"err=~\"{codes}\""];
-
-    private static string MainThreadUsageAbove(WatchedDeployment d, int threshold)
-    {
-        var user = Rate(d, "redis_cpu_user_main_thread_seconds_total", "5m");
-        var system = Rate(d, "redis_cpu_sys_main_thread_seconds_total", "5m");
-        return $"100 * ({user} + {system}) > {threshold} {UnlessLoading(d)}";
-    }
-
-    private static string Rate(WatchedDeployment d, string metric, string time) => $"rate({d.Over(metric, time)})";
-
-    // Needs more than one failure in ten seconds, because on an idle node a client's denied handshake is already a large share.
-    private static string FailureShareAbove(WatchedDeployment d, int threshold)
-    {
-        var commands = $"sum by (node) ({Rate(d, "redis_commands_total", "5m")})";
-        return $"100 * ({Failures(d)} > 0.1) / ({commands} > 1) > {threshold}";
-    }
-
-    // A cluster's rejected calls are left out, because every redirect to another node counts as one.
-    private static string Failures(WatchedDeployment d)
-    {
-        var failed = $"sum by (node) ({Rate(d, "redis_commands_failed_calls_total", "5m")})";
-        if (d.IsCluster)
-            return failed;
-        var rejected = d["redis_commands_rejected_calls_total", NotDeniedToExporter];
-        return $"{failed} + sum by (node) (rate({rejected}[5m]))";
-    }
-
-    // Measures the headroom above maxmemory, because a full cache uses nearly all of its memory limit by design.
-    private static string HeadroomUsageAbove(WatchedDeployment d, int threshold)
-    {
-        var maxMemory = MemoryBudget.For(d.Settings, d.Shape).MaxMemory.Bytes;
-        var headroom = d.Settings.Memory.Limit.Bytes - maxMemory;
-        return string.Create(CultureInfo.InvariantCulture, $"100 * ({d["redis_memory_used_rss_bytes"]} - {maxMemory}) / {headroom} > {threshold}");
-    }
-
-    private static string PrimaryChangedAfterOutage(WatchedDeployment d)
-    {
-        var recentPrimaries = $"count(count by (node) (last_over_time({Primaries(d)}[10m])))";
-        var nodeWasDown = $"min(min_over_time({d.Over("redis_up", "10m")})) == 0";
-        var exporterWasDown = $"min(min_over_time({d.Over("up", "10m")})) == 0";
-        return $"{recentPrimaries} > {d.Shape.Primaries} and ({nodeWasDown} or {exporterWasDown})";
-    }
-
-    private static string EvictionsRoseByFactor(WatchedDeployment d, int threshold)
-    {
-        const string Metric = "redis_evicted_keys_total";
-        var now = Rate(d, Metric, "10m");
-        var previousHour = $"rate({d.Over(Metric, "1h")} offset 10m)";
-        var oneHourAgo = $"rate({d.Over(Metric, "10m")} offset 1h)";
-        return $"{now} > {threshold} * {previousHour} and {now} > 1 and {oneHourAgo} > 0";
-    }
-
-    private static string HitRateBelow(WatchedDeployment d, int threshold)
-    {
-        var hits = Rate(d, "redis_keyspace_hits_total", "15m");
-        var reads = $"{hits} + {Rate(d, "redis_keyspace_misses_total", "15m")}";
-        return $"100 * {hits} / ({reads}) < {threshold} and ({reads}) > 10";
-    }
-
-    private static string MeanLatencyAbove(WatchedDeployment d, int threshold)
-    {
-        var seconds = Rate(d, "redis_commands_duration_seconds_total", "5m");
-        var commands = Rate(d, "redis_commands_total", "5m");
-        return $"1000 * {seconds} / ({commands} > 0) > {threshold}";
-    }
-
-    private static string AnySaveFailed(WatchedDeployment d) =>
-        $"{d["redis_aof_last_write_status"]} == 0 or {d["redis_aof_last_bgrewrite_status"]} == 0 or {d["redis_rdb_last_bgsave_status"]} == 0";
-
-    private static string SnapshotOlderThan(WatchedDeployment d, int threshold)
-    {
-        var ageInMinutes = $"(time() - {d["redis_rdb_last_save_timestamp_seconds"]}) / 60";
-        // By design, changes stay unsaved until they are numerous enough for a save point.
-        var allowedChanges = SavePoints(d).Min(point => point.Changes) - 1;
-        return $"{ageInMinutes} > {threshold} and {d["redis_rdb_changes_since_last_save"]} > {allowedChanges}";
-    }
-
-    // A snapshot is not late before the longest interval of the save points has passed.
-    private static int LimitToSavePoints(WatchedDeployment d, int minutes) =>
-        int.CreateSaturating(Math.Max(minutes, SavePoints(d).Max(point => point.Seconds) / 60));
-
-    private static string KeysAfterRestartBelow(WatchedDeployment d, int threshold)
-    {
-        var keys = $"sum by (node) ({d["redis_db_keys"]})";
-        // The last key count seen up to ten minutes ago, even if the node was down for a while. A recreated pod has a new `instance` label.
-        var keysBefore = $"min by (node) (sum by (node, instance) (last_over_time({d.Over("redis_db_keys", "1h")} offset 10m)))";
-        var restartedAndLoaded = $"{d["redis_uptime_in_seconds"]} < 600 {UnlessLoading(d)}";
-        return $"100 * ({keys}) / ({keysBefore} > 100) < {threshold} and on (node) ({restartedAndLoaded})";
-    }
-
-    // A node never has more clients than maxclients, so a higher threshold would silence the alert.
-    private static int LimitToMaxClients(WatchedDeployment d, int clients)
-    {
-        var isUsable = d.HasThreshold("RedisClientsMany") && clients < MaxClients(d);
-        return isUsable ? clients : (int)Math.Min(clients, MaxClients(d) * 8 / 10);
-    }
-
-    private static long MaxClients(WatchedDeployment d)
-    {
-        if (!d.Settings.Directives.TryGetValue("maxclients", out var configured))
-            return DefaultMaxClients;
-        return long.TryParse(configured.Text, CultureInfo.InvariantCulture, out var maxClients) ? maxClients : DefaultMaxClients;
-    }
-
-    private static IEnumerable<(long Seconds, long Changes)> SavePoints(WatchedDeployment d) => d.Settings.Persistence.SavePoints
-        .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-        .Select(number => long.Parse(number, CultureInfo.InvariantCulture))
-        .Chunk(2)
-        .Select(pair => (pair[0], pair[1]));
 }

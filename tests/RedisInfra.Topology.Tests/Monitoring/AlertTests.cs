@@ -52,6 +52,9 @@ public sealed class AlertTests
         ("RedisWritesRejected", s => s.SetErrors(Second, "READONLY", "_x40 1+50")), // a client that missed a failover
         ("RedisMainThreadSaturated", s => s.Set("redis_cpu_user_main_thread_seconds_total", First, "0+12x40 480+20")),
         ("RedisLoginsFailed", s => s.SetErrors(First, "WRONGPASS", "1x40 1+5")),
+        ("RedisLoginsFailed", s => s.Set("redis_acl_access_denied_auth_total", "orders-sentinel-0", "1x40 1+5")),
+        ("RedisClientsDropped", s => s.Set("redis_client_output_buffer_limit_disconnections_total", First, "0x40 3")),
+        ("RedisFsyncSlow", s => s.Set("redis_aof_delayed_fsync", First, "0x40 0+2")),
         ("RedisMemoryLimit", s => s.Set("redis_memory_used_rss_bytes", First, "10000000x40 130000000")),
         ("RedisConnectionsRejected", s => s.Set("redis_rejected_connections_total", First, "0x40 0+1")),
         ("RedisClientsMany", s => s.Set("redis_connected_clients", First, "20x40 9000")),
