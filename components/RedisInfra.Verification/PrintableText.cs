@@ -28,6 +28,10 @@ internal static class PrintableText
         return name.IsEmpty ? text.ToString() : $"{text}...";
     }
 
+    /// <summary>Escapes only what could act on a terminal in a line of a log, to which any script can write.</summary>
+    public static string OfLine(string line) => string.Concat(
+        line.TrimEnd('\r').EnumerateRunes().Select(rune => IsVisible(rune) || rune.Value == '\t' ? rune.ToString() : Of(rune.ToString())));
+
     private static bool IsVisible(Rune rune) => Rune.GetUnicodeCategory(rune) is not
         (UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator
         or UnicodeCategory.ParagraphSeparator or UnicodeCategory.OtherNotAssigned);

@@ -10,7 +10,7 @@ internal sealed class DamageRepair(RunningDeployment deployment, Func<RunningDep
 {
     // The codes of the problems that an interrupted slot migration can cause. `slot-open` alone is not enough, because a failover may have cleared the slot's
     // migrating or importing state.
-    private static readonly string[] s_slotCodes = ["[slot-open]", "[cluster-down]", "[slots-uncovered]", "[primary-count]", "[node-count]"];
+    private static readonly string[] s_slotCodes = ["slot-open", "cluster-down", "slots-uncovered", "primary-count", "node-count"];
 
     // The commands read all data files, possibly in a temporary container whose progress cannot be seen.
     private readonly TimeSpan _timeout = TimeSpan.FromMinutes(10) + deployment.Shape.Rollout;
@@ -34,10 +34,10 @@ internal sealed class DamageRepair(RunningDeployment deployment, Func<RunningDep
         }
 
         if (damaged.Count == 0)
-            others.AddRange(current.Problems.Where(OffersFailover).Select(problem => $"{deployment.Name}: {problem}"));
+            others.AddRange(current.CodedProblems.Where(OffersFailover).Select(problem => $"{deployment.Name}: {problem}"));
 
         var hasOtherCause = damaged.Count + others.Count > 0;
-        ImmutableArray<string> slotProblems = hasOtherCause ? [] : [.. current.Problems.Where(IsAboutSlots)];
+        ImmutableArray<string> slotProblems = hasOtherCause ? [] : [.. current.CodedProblems.Where(IsAboutSlots).Select(problem => problem.Message)];
         return new(damaged.ToImmutable(), slotProblems) { OtherProblems = others.ToImmutable() };
     }
 
@@ -73,9 +73,9 @@ internal sealed class DamageRepair(RunningDeployment deployment, Func<RunningDep
     }
 
     // Without its primary, a shard's slots are uncovered although no move was interrupted.
-    private bool OffersFailover(string problem) =>
+    private bool OffersFailover(StatusProblem problem) =>
         deployment.Shape is { Failover: FailoverMode.Cluster, ReplicasPerPrimary: > 0 }
-        && problem.EndsWith("[no-primary]", StringComparison.Ordinal);
+        && problem.Code is "no-primary";
 
-    private static bool IsAboutSlots(string problem) => s_slotCodes.Any(code => problem.EndsWith(code, StringComparison.Ordinal));
+    private static bool IsAboutSlots(StatusProblem problem) => s_slotCodes.Contains(problem.Code, StringComparer.Ordinal);
 }

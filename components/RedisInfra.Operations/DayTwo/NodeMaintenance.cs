@@ -54,7 +54,8 @@ internal class NodeMaintenance(RunningDeployment deployment, TimeProvider time)
     public virtual Task RequireRunningAsync(RunningNode node, CancellationToken stop) => Task.CompletedTask;
 
     /// <summary>Lists those of the named nodes that the platform reports as not running, each as <c>NODE: problem</c>.</summary>
-    public virtual Task<IReadOnlyList<string>> FindStoppedAsync(IEnumerable<string> nodes) => Task.FromResult<IReadOnlyList<string>>([]);
+    public virtual Task<IReadOnlyList<StatusProblem>> FindStoppedAsync(IEnumerable<string> nodes) =>
+        Task.FromResult<IReadOnlyList<StatusProblem>>([]);
 
     /// <summary>Waits until the nodes use the secrets of the last update, on a platform that delivers them later.</summary>
     /// <param name="certificates">Whether the servers must also have loaded their certificates.</param>

@@ -32,7 +32,7 @@ internal sealed class RollingRestart(
         using var connections = new RedisNodes(deployment, time);
         var wait = new DataWait(deployment, connections, time);
         var healthy = await WaitUntilHealthyAsync(wait, afterRestart: false, stop);
-        if (healthy.Problems.FirstOrDefault(problem => nodes.Any(node => FullDisk.IsAbout(node, problem))) is { } full)
+        if (healthy.CodedProblems.FirstOrDefault(problem => nodes.Any(node => FullDisk.IsAbout(node, problem))) is { } full)
             throw CommandException.Failed("restart-failed", $"{full}. Nothing was stopped, because the node could neither save its data nor synchronize");
         var primariesLast = healthy.Nodes.OrderBy(current => current.Role == NodeRole.Primary);
         var ordered = primariesLast.SelectMany(current => nodes.Where(node => node.Name == current.Name)).ToList();
@@ -62,7 +62,7 @@ internal sealed class RollingRestart(
     private async Task<DeploymentStatus> WaitUntilHealthyAsync(DataWait wait, bool afterRestart, CancellationToken stop)
     {
         static bool IsHealthy(DeploymentStatus status) => status.Problems.All(status.ServiceProblems.Contains);
-        static bool Has(DeploymentStatus status, string code) => status.Problems.Any(problem => problem.Contains(code, StringComparison.Ordinal));
+        static bool Has(DeploymentStatus status, string code) => status.CodedProblems.Any(problem => problem.Code == code);
         // A restarted replica may still finish its sync on a small volume, because a snapshot is compressed.
         bool CannotRecover(DeploymentStatus status) => Has(status, Diagnosis.ExpiredCertificate) || (!afterRestart && Has(status, FullDisk.Code));
 

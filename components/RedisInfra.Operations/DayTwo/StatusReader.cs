@@ -20,28 +20,32 @@ internal sealed class StatusReader(Func<RunningDeployment, Task<DeploymentStatus
 
     private static DeploymentStatus WithUnfinishedUpdate(DeploymentStatus status, DeployedStack stack) => status with
     {
-        Problems = status.Problems.Add(
-            $"an update has not finished, so the nodes may have different settings. Unless it is still running, run `{stack.UpCommand}` for the whole stack [update-unfinished]"),
+        CodedProblems = status.CodedProblems.Add(new(
+            $"an update has not finished, so the nodes may have different settings. Unless it is still running, run `{stack.UpCommand}` for the whole stack",
+            Code: "update-unfinished")),
     };
 
     private static IEnumerable<DeploymentStatus> StatusesOfUnreachable(DeployedStack stack) => stack.Unreachable.Select(each => new DeploymentStatus
     {
         Name = each.Key,
         Topology = stack.Deployments.FirstOrDefault(d => d.Name == each.Key)?.Topology ?? "",
-        Problems = [each.Value.Message],
+        CodedProblems = [StatusProblem.OfMessage(each.Value.Message, each.Value.Code)],
     });
 
     private async Task<DeploymentStatus> ReadAsync(RunningDeployment deployment, KeyCensus? recorded, TimeProvider time)
     {
         if (!PlatformSupport.IsSupported(DayTwoOperation.Status, deployment, out var refusal))
-            return new() { Name = deployment.Name, Topology = deployment.Topology, Problems = [refusal] };
+        {
+            var unsupported = StatusProblem.OfMessage(refusal, code: "unsupported-on-platform");
+            return new() { Name = deployment.Name, Topology = deployment.Topology, CodedProblems = [unsupported] };
+        }
 
         var reading = status(await verification.SignInAsync(deployment, CancellationToken.None));
         var loss = recorded is null ? null : await verification.FindLossAsync(deployment, recorded, CancellationToken.None);
         var current = await reading;
         var silent = current.Nodes.Where(node => node.Role is null).Select(node => node.Name).ToList();
-        if (silent.Count > 0)
-            current = current with { Problems = [.. await NodeMaintenance.Of(deployment, time).FindStoppedAsync(silent), .. current.Problems] };
-        return loss is null ? current : current with { Problems = current.Problems.Add(loss.Detail) };
+        var stopped = silent.Count > 0 ? await NodeMaintenance.Of(deployment, time).FindStoppedAsync(silent) : [];
+        StatusProblem[] lost = loss is null ? [] : [StatusProblem.OfMessage(loss.Detail, code: "keys-lost")];
+        return current with { CodedProblems = [.. stopped, .. current.CodedProblems, .. lost] };
     }
 }

@@ -2,6 +2,7 @@
 # usage: diagnose.sh NODE [failing] <LOG
 # Reads the end of a node's log and prints each unresolved failure with its remedy, one per line. If it recognizes none, it prints the last
 # relevant lines, provided that the log ends before the node served or `failing` is given. Needs no other file.
+# With WITH_CODES set, each line starts with its code, for programs.
 set -eu
 
 node=$1 failing=${2-}
@@ -20,7 +21,7 @@ while IFS= read -r line || [ -n "$line" ]; do
   case $line in [0-3][0-9]' '???' '????' '??:??:*) line=${line#* * * * } ;; esac
   case $line in
     '' | *masterauth* | *auth-pass* | *sentinel-pass*) continue ;; # a configuration error quotes its line
-    *'REPLICA sync started'* | *'Non blocking connect'* | *'replied to PING'*) continue ;;
+    *'REPLICA sync started'* | *'Non blocking connect'* | *'replied to PING'* | *'[counters]') continue ;;
     *'* Connecting to '* | *'* Reconnecting to '*) serving=no replica=yes && continue ;;
     *'Ready to accept connections'* | *'Sentinel ID is'*) serving=yes startup='' disk='' fork='' buffer='' overflow=none ;;
     *'Synchronization with replica'*succeeded*)
@@ -76,7 +77,8 @@ done
 
 [ "$serving/$failing" != yes/ ] || memory=''
 for cause in "$startup" "$memory" "$disk" "$fork" "$buffer" "$link"; do
-  [ -z "$cause" ] || printf '%s: %s (log: %.300s)\n' "$node" "${cause%%"$NL"*}" "${cause#*"$NL"}"
+  code=${cause%%]*}
+  [ -z "$cause" ] || printf '%s: %s (log: %.300s)\n' "${WITH_CODES:+${code#*\[} }$node" "${cause%%"$NL"*}" "${cause#*"$NL"}"
 done
 [ -z "$startup$memory$disk$fork$buffer$link" ] && [ "$serving/$failing" != yes/ ] && [ -n "$last3" ] || exit 0
-printf '%s: its log ends with: %.200s%s%.200s%s%.500s [last-log-lines]\n' "$node" "$last1" "${last1:+ | }" "$last2" "${last2:+ | }" "$last3"
+printf '%s: its log ends with: %.200s%s%.200s%s%.500s [last-log-lines]\n' "${WITH_CODES:+last-log-lines }$node" "$last1" "${last1:+ | }" "$last2" "${last2:+ | }" "$last3"

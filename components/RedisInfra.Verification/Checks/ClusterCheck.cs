@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Topology;
+using static System.FormattableString;
 
 namespace RedisInfra.Verification;
 
@@ -38,32 +39,36 @@ internal sealed class ClusterCheck() : Check("cluster")
     }
 
     /// <summary>Lists the problems in one node's <c>cluster_state</c> and <c>CLUSTER NODES</c>.</summary>
-    internal static IEnumerable<string> FindViewProblems(string state, ImmutableArray<ClusterNode> nodes, ExpectedShape shape)
+    internal static IEnumerable<StatusProblem> FindViewProblems(string state, ImmutableArray<ClusterNode> nodes, ExpectedShape shape)
     {
         if (state is not "ok")
-            yield return $"cluster_state is {state} [cluster-down]";
+            yield return new($"cluster_state is {state}", Code: "cluster-down");
         if (nodes.Any(n => n.MovesSlots))
-            yield return "has an open slot, which is migrating or importing. If no update is running, run the update to close it [slot-open]";
+            yield return new(
+                "has an open slot, which is migrating or importing. If no update is running, run the update to close it",
+                Code: "slot-open");
         if (nodes.Length != shape.DataNodes)
-            yield return string.Create(CultureInfo.InvariantCulture, $"knows {nodes.Length} nodes, planned {shape.DataNodes} [node-count]");
+            yield return new(Invariant($"knows {nodes.Length} nodes, planned {shape.DataNodes}"), Code: "node-count");
         foreach (var node in nodes.Where(n => n.Flags.Any(IsProblemFlag)))
-            yield return $"sees {node.Address} as {string.Join(',', node.Flags)} [node-flagged]";
+            yield return new($"sees {node.Address} as {string.Join(',', node.Flags)}", Code: "node-flagged");
 
         var covered = nodes.Where(n => n.IsPrimary).Sum(n => n.Slots.Sum(s => s.Count));
         if (covered != shape.Slots)
-            yield return string.Create(CultureInfo.InvariantCulture, $"{covered} of {shape.Slots} slots are covered [slots-uncovered]");
+            yield return new(Invariant($"{covered} of {shape.Slots} slots are covered"), Code: "slots-uncovered");
 
         var primaries = nodes.Where(n => n.IsPrimary && !n.Slots.IsEmpty).ToArray();
         if (primaries.Length != shape.Primaries)
-            yield return string.Create(CultureInfo.InvariantCulture, $"{primaries.Length} primaries hold slots, planned {shape.Primaries} [primary-count]");
+            yield return new(
+                Invariant($"{primaries.Length} primaries hold slots, planned {shape.Primaries}"),
+                Code: "primary-count");
         foreach (var primary in primaries)
         {
             var replicas = nodes.Count(n => string.Equals(n.PrimaryId, primary.Id, StringComparison.Ordinal));
             if (replicas != shape.ReplicasPerPrimary)
             {
-                yield return string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"primary {primary.Address} has {Count(replicas, "replica")}, planned {shape.ReplicasPerPrimary} [replica-count]");
+                yield return new(
+                    Invariant($"primary {primary.Address} has {Count(replicas, "replica")}, planned {shape.ReplicasPerPrimary}"),
+                    Code: "replica-count");
             }
         }
     }

@@ -24,7 +24,7 @@ internal sealed class PasswordCheck() : Check("password")
             : $"{Count(nodes.Length, "endpoint")} rejected missing and wrong passwords";
         if (open.Count > 0)
             summary += $"; {Count(open.Count, "sentinel")} allowed discovery without a password, but no admin commands";
-        var warnings = new[] { PasswordFiles.FindNewlines(context.Deployment), pending.Warning }.OfType<string>().ToList();
+        var warnings = new[] { PasswordFiles.FindNewlines(context.Deployment)?.Message, pending.Warning }.OfType<string>().ToList();
         return new Finding(problems, summary) { Warning = warnings.Count == 0 ? null : string.Join("; ", warnings) };
     }
 

@@ -16,8 +16,10 @@ internal static class PasswordFiles
     }
 
     /// <summary>Returns null if no password ends in a newline. This fails no check, because applications that trim the password can log in.</summary>
-    public static string? FindNewlines(RunningDeployment deployment) => deployment.UsersWithTrimmedPassword.IsEmpty
+    public static StatusProblem? FindNewlines(RunningDeployment deployment) => deployment.UsersWithTrimmedPassword.IsEmpty
         ? null
-        : $"the Secret's password of user {string.Join(", ", deployment.UsersWithTrimmedPassword)} ends in a newline, which the nodes drop. "
-            + "An application that sends it unchanged gets WRONGPASS. Remove the newline from the Secret, which changes nothing on the nodes [password-newline]";
+        : new(
+            $"the Secret's password of user {string.Join(", ", deployment.UsersWithTrimmedPassword)} ends in a newline, which the nodes drop. "
+                + "An application that sends it unchanged gets WRONGPASS. Remove the newline from the Secret, which changes nothing on the nodes",
+            Code: "password-newline");
 }

@@ -85,12 +85,13 @@ internal sealed class PersistenceCheck() : Check("persistence")
         if (Planned(node, "save") is { } planned && !string.Equals(save, planned, StringComparison.Ordinal))
             yield return $"{node.Name}: the snapshot schedule is \"{save}\", planned \"{planned}\" [save-differs]";
         foreach (var failed in FailedSaves(node, info))
-            yield return failed;
+            yield return failed.Message;
     }
 
     /// <summary>Lists the kinds of write to disk whose last attempt failed.</summary>
-    internal static IEnumerable<string> FailedSaves(RunningNode node, InfoReply info) =>
-        s_statuses.Where(s => info[s] is not ("ok" or "")).Select(status => $"{node.Name}: {status} is {info[status]} [save-failed]");
+    internal static IEnumerable<StatusProblem> FailedSaves(RunningNode node, InfoReply info) => s_statuses
+        .Where(status => info[status] is not ("ok" or ""))
+        .Select(status => new StatusProblem($"{status} is {info[status]}", Code: "save-failed").On(node.Name));
 
     private static string Summary(RunningNode node)
     {

@@ -12,7 +12,7 @@ internal sealed class ProtectionCheck() : Check("protection")
         var readings = report.Readings;
         var loading = readings.Where(r => r.State == MonitorState.Loading).Select(r => $"{r.Node.Name} is still loading its data [loading]");
         var summary = $"{Count(readings.Count(r => r.State == MonitorState.Armed), "monitor loop")} armed on {Count(readings.Count, "node")}";
-        return new Finding([.. report.Problems, .. loading], summary)
+        return new Finding([.. report.Problems.Select(problem => problem.Message), .. loading], summary)
         {
             Warning = report.Warnings.IsEmpty ? null : string.Join("; ", report.Warnings),
         };

@@ -12,20 +12,35 @@ internal sealed class ProtectionReport(IReadOnlyList<MonitorReading> readings)
 
     public IReadOnlyList<MonitorReading> Readings => readings;
 
-    public ImmutableArray<string> Problems =>
+    public ImmutableArray<StatusProblem> Problems =>
     [
-        .. Describe(MonitorState.Stopped, $"the monitor loop is not running, so its failover protections are off. {Remedy} [protection-stopped]"),
-        .. Describe(MonitorState.Unsupervised, $"the monitor loop has lost its supervisor, so nothing would restart it. {Remedy} [protection-unsupervised]"),
+        .. Describe(
+            MonitorState.Stopped,
+            $"the monitor loop is not running, so its failover protections are off. {Remedy}",
+            code: "protection-stopped"),
+        .. Describe(
+            MonitorState.Unsupervised,
+            $"the monitor loop has lost its supervisor, so nothing would restart it. {Remedy}",
+            code: "protection-unsupervised"),
         .. Describe(
             MonitorState.Unreadable,
-            "the monitor loop cannot read the server's INFO reply, so its failover protections are off. Use a supported server version [reply-unreadable]"),
-        .. readings.Select(reading => reading.Failure).OfType<string>(),
+            "the monitor loop cannot read the server's INFO reply, so its failover protections are off. Use a supported server version",
+            code: "reply-unreadable"),
+        .. readings.Where(r => r.Failure is not null).Select(r => new StatusProblem(r.Failure!, Node: r.Node.Name)),
     ];
 
-    public ImmutableArray<string> Warnings =>
+    public ImmutableArray<string> Warnings => [.. OfEarlierReleases.Select(problem => problem.Message)];
+
+    private IEnumerable<StatusProblem> OfEarlierReleases =>
     [
-        .. Describe(MonitorState.Outdated, $"the monitor loop is from an earlier release. {Remedy} [protection-outdated]"),
-        .. Describe(MonitorState.Absent, $"no monitor loop has reported. The server may be from an earlier release. {Remedy} [protection-absent]"),
+        .. Describe(
+            MonitorState.Outdated,
+            $"the monitor loop is from an earlier release. {Remedy}",
+            code: "protection-outdated"),
+        .. Describe(
+            MonitorState.Absent,
+            $"no monitor loop has reported. The server may be from an earlier release. {Remedy}",
+            code: "protection-absent"),
     ];
 
     /// <summary>Queries the nodes until the report is settled or the timeout expires. A node whose loop is armed is queried only once.</summary>
@@ -51,9 +66,9 @@ internal sealed class ProtectionReport(IReadOnlyList<MonitorReading> readings)
         return new([.. found.Select(r => expectsLoops && r.State == MonitorState.Absent ? r with { State = MonitorState.Stopped } : r)]);
     }
 
-    private IEnumerable<string> Describe(MonitorState state, string text)
+    private IEnumerable<StatusProblem> Describe(MonitorState state, string text, string code)
     {
         if (Has(state))
-            yield return $"{string.Join(", ", readings.Where(r => r.State == state).Select(r => r.Node.Name))}: {text}";
+            yield return new StatusProblem(text, code).On([.. readings.Where(r => r.State == state).Select(r => r.Node.Name)]);
     }
 }

@@ -28,7 +28,7 @@ internal sealed class ReadWriteCheck() : Check("read-write")
         {
             using var client = await context.ConnectAsync();
             var outcomes = await Task.WhenAll(shards.Select(shard => CheckShardAsync(context, client, shard)));
-            string[] unfinished = await client.GetAsync(UnfinishedLoad.Key) is { } source ? [UnfinishedLoad.Describe(source)] : [];
+            string[] unfinished = await client.GetAsync(UnfinishedLoad.Key) is { } source ? [UnfinishedLoad.Describe(source).Message] : [];
             var replicas = shards.Sum(s => s.Replicas.Length);
             var andReplicas = replicas > 0 ? $" and {Count(replicas, "replica")}" : "";
             var summary = Array.TrueForAll(outcomes, outcome => outcome.WasReadBack)
@@ -68,7 +68,7 @@ internal sealed class ReadWriteCheck() : Check("read-write")
             return new(problems, warning, WasReadBack: true);
 
         var info = InfoReply.Parse(await context.Nodes.TextAsync(shard.Primary, Login.Operator, "INFO", "memory", "errorstats", "keyspace"));
-        warning ??= WriteHealth.FindMemoryProblems(shard.Primary, info).FirstOrDefault();
+        warning ??= WriteHealth.FindMemoryProblems(shard.Primary, info).FirstOrDefault()?.Message;
         // Its short TTL can make the test key the first that a volatile policy evicts.
         var wasEvicted = isGone && KeyCount.Of(shard.Primary, info).Evicts;
         return new(wasEvicted ? [] : problems, warning, WasReadBack: !wasEvicted);

@@ -56,7 +56,7 @@ internal sealed class SentinelCheck() : Check("sentinels")
         problems.AddRange(Compare(sentinel, "quorum", state.Number("quorum"), context.Shape.Quorum));
         problems.AddRange(Compare(sentinel, "replicas", replicas.Length, context.Shape.ReplicasPerPrimary));
         problems.AddRange(replicas.Where(r => r["flags"] is not "slave").Select(r => $"{sentinel.Name} sees replica {r["name"]} as {r["flags"]}"));
-        problems.AddRange(await QuorumAsync(context.Nodes, sentinel, master));
+        problems.AddRange((await QuorumAsync(context.Nodes, sentinel, master)).Select(problem => problem.Message));
         return problems;
     }
 
@@ -82,7 +82,7 @@ internal sealed class SentinelCheck() : Check("sentinels")
     }
 
     /// <summary>Reports if the sentinel reaches too few others to fail over.</summary>
-    internal static async Task<IEnumerable<string>> QuorumAsync(IRedisNodes nodes, RunningNode sentinel, string master)
+    internal static async Task<IEnumerable<StatusProblem>> QuorumAsync(IRedisNodes nodes, RunningNode sentinel, string master)
     {
         try
         {
@@ -91,7 +91,10 @@ internal sealed class SentinelCheck() : Check("sentinels")
         }
         catch (RedisNodeException e) when (e.Refused)
         {
-            return [$"{e.Message}. No failover is possible. Start the missing sentinels, or run the update [no-quorum]"];
+            return [new(
+                $"{e.Message}. No failover is possible. Start the missing sentinels, or run the update",
+                Code: "no-quorum",
+                sentinel.Name)];
         }
     }
 

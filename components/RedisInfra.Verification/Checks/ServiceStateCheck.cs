@@ -18,14 +18,16 @@ internal sealed class ServiceStateCheck(TimeProvider time) : Check("service")
     };
 
     /// <summary>Reads the service's state, and lists its differences from the plan. If the query fails, the state is null and the problem says why.</summary>
-    public async Task<(ImmutableSortedDictionary<string, string>? State, ImmutableArray<string> Problems)> ReadAsync(RunningService service)
+    public async Task<(ImmutableSortedDictionary<string, string>? State, ImmutableArray<StatusProblem> Problems)> ReadAsync(RunningService service)
     {
         if (service.Observed is { } observed)
             return (observed, [.. Differences(service, observed)]);
 
         var query = await ShellProcess.ReadAsync(service.Show!, s_timeout, time, CancellationToken.None);
         if (!query.Succeeded)
-            return (null, [$"cannot query the service (its CLI must be installed and signed in): {query.Failure} [service-query-failed]"]);
+            return (null, [new(
+                $"cannot query the service (its CLI must be installed and signed in): {query.Failure}",
+                Code: "service-query-failed")]);
         try
         {
             var state = Parse(query.Output);
@@ -33,7 +35,7 @@ internal sealed class ServiceStateCheck(TimeProvider time) : Check("service")
         }
         catch (JsonException e)
         {
-            return (null, [$"the service's answer can't be read: {e.Message} [service-answer-invalid]"]);
+            return (null, [new($"the service's answer can't be read: {e.Message}", Code: "service-answer-invalid")]);
         }
     }
 
@@ -41,21 +43,22 @@ internal sealed class ServiceStateCheck(TimeProvider time) : Check("service")
     {
         var service = context.Deployment.Service!;
         var (state, problems) = await ReadAsync(service);
+        var messages = problems.Select(problem => problem.Message).ToImmutableArray();
         if (state is null)
-            return new Finding(problems, "");
+            return new Finding(messages, "");
 
         // The summary also lists the properties that the service reports but the plan does not specify.
         var reported = service.Expected.Concat(state.Where(s => !service.Expected.ContainsKey(s.Key)));
-        return new Finding(problems, string.Join(", ", reported.Where(e => e.Value.Length > 0).Select(e => $"{e.Key} {e.Value}")));
+        return new Finding(messages, string.Join(", ", reported.Where(e => e.Value.Length > 0).Select(e => $"{e.Key} {e.Value}")));
     }
 
-    private static IEnumerable<string> Differences(RunningService service, ImmutableSortedDictionary<string, string> state)
+    private static IEnumerable<StatusProblem> Differences(RunningService service, ImmutableSortedDictionary<string, string> state)
     {
         foreach (var (property, planned) in service.Expected)
         {
             var found = state.GetValueOrDefault(property, "");
             if (!string.Equals(found, planned, StringComparison.OrdinalIgnoreCase))
-                yield return $"{property} is {(found.Length > 0 ? found : "missing")}, planned {planned}";
+                yield return new($"{property} is {(found.Length > 0 ? found : "missing")}, planned {planned}");
         }
     }
 

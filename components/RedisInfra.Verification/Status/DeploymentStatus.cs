@@ -38,7 +38,11 @@ public sealed record DeploymentStatus
     public IReadOnlyList<string>? ArchiveGaps { get; init; }
 
     /// <summary>The differences from the plan, one sentence each.</summary>
-    public ImmutableArray<string> Problems { get; init; } = [];
+    public ImmutableArray<string> Problems
+    {
+        get => [.. CodedProblems.Select(problem => problem.Message)];
+        init => CodedProblems = [.. value.Select(message => new StatusProblem(message))];
+    }
 
     /// <summary>Findings that do not make the deployment unhealthy, such as a monitor loop from an earlier release.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
@@ -46,4 +50,7 @@ public sealed record DeploymentStatus
     /// <summary>The <see cref="Problems"/> that affect applications but leave the deployment redundant, such as a primary that is out of memory.</summary>
     [JsonIgnore]
     public ImmutableArray<string> ServiceProblems { get; init; } = [];
+
+    /// <summary>The <see cref="Problems"/> with their codes and nodes.</summary>
+    internal ImmutableArray<StatusProblem> CodedProblems { get; init; } = [];
 }

@@ -28,8 +28,9 @@ internal static class DeploymentStatusReader
         {
             Nodes = WithReplicationLag(deployment, [.. readings.Select(StatusOf)]),
             Failovers = sentinels.Max(s => s.Failovers),
-            Problems = [.. allProblems.Concat(protection.Problems).Distinct(StringComparer.Ordinal)],
-            ServiceProblems = [.. await serviceProblems, .. protection.Problems], // a restart repairs a loop, and so must not wait for one
+            CodedProblems = [.. allProblems.Concat(protection.Problems).DistinctBy(problem => problem.Message, StringComparer.Ordinal)],
+            // A restart repairs a loop, and so must not wait for one.
+            ServiceProblems = [.. (await serviceProblems).Concat(protection.Problems).Select(problem => problem.Message)],
             Warnings = PendingRestart.OfOutdatedNodes(deployment).Warning is { } pending ? protection.Warnings.Add(pending) : protection.Warnings,
         };
         return context.Locator is { } locator
@@ -51,7 +52,7 @@ internal static class DeploymentStatusReader
             return await ofEndpoint;
         var (state, problems) = await check.ReadAsync(context.Deployment.Service!);
         var status = await ofEndpoint;
-        return status with { Service = status.Service! with { State = state }, Problems = [.. problems, .. status.Problems] };
+        return status with { Service = status.Service! with { State = state }, CodedProblems = [.. problems, .. status.CodedProblems] };
     }
 
     /// <summary>Adds what the primaries behind a managed service's endpoint report. The service hides its replicas, and saves its data itself.</summary>
@@ -77,7 +78,7 @@ internal static class DeploymentStatusReader
                 Keys = isComplete ? readings.Sum(r => KeyCount.Of(r.Node, r.Info!).Keys) : null,
                 Replicas = isComplete ? readings.Min(r => r.Info!.Number("connected_slaves")) : null,
             },
-            Problems = [.. new StatusProblems(context, readings).OfManagedPrimaries(), .. unfinished],
+            CodedProblems = [.. new StatusProblems(context, readings).OfManagedPrimaries(), .. unfinished],
         };
     }
 

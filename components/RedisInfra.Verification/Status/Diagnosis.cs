@@ -4,6 +4,7 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using RedisInfra.Topology;
+using static System.FormattableString;
 
 namespace RedisInfra.Verification;
 
@@ -11,7 +12,7 @@ namespace RedisInfra.Verification;
 internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyList<NodeReading> readings)
 {
     /// <summary>The code of a problem that neither waiting nor a restart solves.</summary>
-    public const string ExpiredCertificate = "[certificate-expired]";
+    public const string ExpiredCertificate = "certificate-expired";
 
     // A replica without a link logs five lines a second, which must not hide the cause while it backs off for some minutes.
     private const int LogLines = 3000;
@@ -28,14 +29,14 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
     }
 
     /// <summary>Explains each node that does not reply to <c>INFO</c>, or is loading.</summary>
-    public Task<string[]> OfUnavailableNodesAsync() => CollectAsync(readings.Where(r => r.Info is null || r.IsLoading), async reading =>
+    public Task<StatusProblem[]> OfUnavailableNodesAsync() => CollectAsync(readings.Where(r => r.Info is null || r.IsLoading), async reading =>
     {
         var (replied, problem) = await PingAsync(reading);
         return [problem, .. replied ? [] : await FindCausesInLogAsync(reading.Node, isFailing: true)];
     });
 
     /// <summary>Explains replicas without a link. The cause is as often in the primary's log as in the replica's.</summary>
-    public async Task<string[]> OfBrokenLinksAsync()
+    public async Task<StatusProblem[]> OfBrokenLinksAsync()
     {
         var shards = readings.Where(r => r.Replication is { LinkUp: false })
             .GroupBy(r => r.Node.Shard)
@@ -43,7 +44,7 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
         return [.. (await Task.WhenAll(shards.Select(OfBrokenLinksInAsync))).SelectMany(causes => causes)];
     }
 
-    public Task<string[]> OfFailedSavesAsync() => CollectAsync(
+    public Task<StatusProblem[]> OfFailedSavesAsync() => CollectAsync(
         readings.Where(r => r.Info is not null && PersistenceCheck.FailedSaves(r.Node, r.Info).Any()),
         reading => FindCausesAsync(reading.Node, isFailing: true));
 
@@ -51,21 +52,21 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
     {
         if (result.Status != VerificationStatus.Failed)
             return result;
-        string[] causes = result.Name switch
+        StatusProblem[] causes = result.Name switch
         {
             "ping" => await OfUnavailableNodesAsync(),
             "replication" => await OfBrokenLinksAsync(),
             "persistence" => await OfFailedSavesAsync(),
             _ => [],
         };
-        return result with { Detail = string.Join("; ", causes.Prepend(result.Detail)) };
+        return result with { Detail = string.Join("; ", causes.Select(cause => cause.Message).Prepend(result.Detail)) };
     }
 
-    private static async Task<string[]> CollectAsync(IEnumerable<NodeReading> suspects, Func<NodeReading, Task<string[]>> causes) =>
+    private static async Task<StatusProblem[]> CollectAsync(IEnumerable<NodeReading> suspects, Func<NodeReading, Task<StatusProblem[]>> causes) =>
         [.. (await Task.WhenAll(suspects.Select(causes))).SelectMany(c => c)];
 
     /// <param name="shard">The primary, and the replicas that have no link to it.</param>
-    private async Task<string[]> OfBrokenLinksInAsync(IGrouping<int?, NodeReading> shard)
+    private async Task<StatusProblem[]> OfBrokenLinksInAsync(IGrouping<int?, NodeReading> shard)
     {
         var causes = await CollectAsync(shard, reading => FindCausesAsync(reading.Node, isFailing: !reading.Replication!.IsPrimary));
 
@@ -73,7 +74,7 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
         return causes.Length > 0 ? causes : [.. shard.Where(r => r.Node.Control?.Log is null).SelectMany(DetectResyncLoop)];
     }
 
-    private async Task<string[]> FindCausesAsync(RunningNode node, bool isFailing)
+    private async Task<StatusProblem[]> FindCausesAsync(RunningNode node, bool isFailing)
     {
         var logged = await FindCausesInLogAsync(node, isFailing);
         // A primary sends its snapshot without writing it, so its volume matters only if it fails itself.
@@ -87,20 +88,23 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
     }
 
     // Without the diagnosis script, a high sync_full count is the only sign that the replica output buffer overflows.
-    private IEnumerable<string> DetectResyncLoop(NodeReading reading)
+    private IEnumerable<StatusProblem> DetectResyncLoop(NodeReading reading)
     {
         if (reading.Info!.Number("sync_full") is { } syncs && syncs > context.Shape.DataNodes)
         {
-            yield return string.Create(
-                CultureInfo.InvariantCulture,
-                $"{reading.Node.Name} has started {syncs} full syncs. If that number keeps rising, writes probably overflow the replica output buffer: raise memory.replicaBuffer [resync-loop]");
+            yield return new(
+                Invariant($"{reading.Node.Name} has started {syncs} full syncs. If that number keeps rising, writes probably overflow the replica output buffer: raise memory.replicaBuffer"),
+                Code: "resync-loop",
+                reading.Node.Name);
         }
     }
 
     // StackExchange.Redis hides the error with which a server refuses its handshake, so this uses a raw connection.
-    private async Task<(bool Replied, string Problem)> PingAsync(NodeReading reading)
+    private async Task<(bool Replied, StatusProblem Problem)> PingAsync(NodeReading reading)
     {
         var node = reading.Node;
+        (bool, StatusProblem) Silent(string text, string code = "no-answer") => (false, new($"{node.Name} {text}", code, node.Name));
+
         try
         {
             return (true, ExplainReply(reading, await PingAsync(node)));
@@ -113,9 +117,9 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
         {
             var failure = e is RedisNodeException ? e.InnerException ?? e : e;
             if (failure is AuthenticationException && failure.Message.Contains(nameof(X509ChainStatusFlags.NotTimeValid), StringComparison.Ordinal))
-                return (false, $"{node.Name} has a certificate that has expired or is not valid yet. Renew the certificate, and run the update {ExpiredCertificate}");
+                return Silent("has a certificate that has expired or is not valid yet. Renew the certificate, and run the update", ExpiredCertificate);
             if (failure is GatewayException && await FindOwnReasonAsync(node) is { } reason)
-                return (false, $"{node.Name} doesn't answer, and its last message is: {reason} [no-answer]");
+                return Silent($"doesn't answer, and its last message is: {reason}");
             var cause = failure switch
             {
                 _ when RedisFailure.IsTimedOut(failure) => "The node is frozen, overloaded or cut off, or a long command blocks it",
@@ -124,7 +128,7 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
                 IOException => "It closes the connection. It is at maxclients, or its TLS settings differ from the plan",
                 _ => "Run the update to start it",
             };
-            return (false, $"{node.Name} doesn't answer at {node.Address}: {RedisFailure.ReasonOf(failure).TrimEnd('.')}. {cause} [no-answer]");
+            return Silent($"doesn't answer at {node.Address}: {RedisFailure.ReasonOf(failure).TrimEnd('.')}. {cause}");
         }
     }
 
@@ -136,32 +140,39 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
         return await connection.AskAsync("PING").WaitAsync(TimeSpan.FromSeconds(2), context.Time);
     }
 
-    private static string ExplainReply(NodeReading reading, string reply)
+    private static StatusProblem ExplainReply(NodeReading reading, string reply)
     {
         var error = reply.TrimStart('-');
-        var remedy = error.Split(' ')[0] switch
+        var node = reading.Node.Name;
+        StatusProblem Answer(string remedy, string code) => new($"{node} answers \"{error}\". {remedy}", code, node);
+
+        return error.Split(' ')[0] switch
         {
-            "BUSY" => "A script blocks it. Wait, or send SCRIPT KILL or FUNCTION KILL as operator [busy]",
-            "LOADING" => "Wait until it has loaded its data [loading]",
-            "WRONGPASS" or "NOAUTH" => "Its passwords differ from the plan. Run the update [login-failed]",
-            "ERR" when error.Contains("max number of clients", StringComparison.Ordinal) => "Close connections, or raise redis.maxclients [maxclients]",
-            _ => null,
+            "BUSY" => Answer("A script blocks it. Wait, or send SCRIPT KILL or FUNCTION KILL as operator", code: "busy"),
+            "LOADING" => Answer("Wait until it has loaded its data", code: "loading"),
+            "WRONGPASS" or "NOAUTH" => Answer("Its passwords differ from the plan. Run the update", code: "login-failed"),
+            "ERR" when error.Contains("max number of clients", StringComparison.Ordinal) =>
+                Answer("Close connections, or raise redis.maxclients", code: "maxclients"),
+            _ when reading.Failure is { } failure => StatusProblem.Of(failure),
+            _ => new($"{node} is still loading its data", Code: "loading", node),
         };
-        return remedy is not null
-            ? $"{reading.Node.Name} answers \"{error}\". {remedy}"
-            : reading.Failure?.Message ?? $"{reading.Node.Name} is still loading its data [loading]";
     }
 
     /// <summary>Pipes the end of the node's log through the diagnosis script, and returns the causes that it prints.</summary>
-    private async Task<string[]> FindCausesInLogAsync(RunningNode node, bool isFailing)
+    private async Task<StatusProblem[]> FindCausesInLogAsync(RunningNode node, bool isFailing)
     {
         if (node.Control?.Log is not { } log)
             return FullDisk.FindInLog(node, await ReadLogAsync(node)) is { } full ? [full] : [];
         var readLog = string.Create(CultureInfo.InvariantCulture, $"(LINES={LogLines} FOLLOW=; {log}) 2>&1");
         var script = NodeScripts.All[NodeScripts.Diagnosis];
-        var command = $"{readLog} | sh -c {ShellWord.Of(script)} sh {ShellWord.Of(node.Name)} {(isFailing ? "failing" : "")}";
+        var command = $"{readLog} | WITH_CODES=yes sh -c {ShellWord.Of(script)} sh {ShellWord.Of(node.Name)} {(isFailing ? "failing" : "")}";
         var result = await ShellProcess.ReadAsync(command, s_logTimeout, context.Time, CancellationToken.None);
-        return result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        return
+        [
+            .. from line in result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+               let fields = line.Split(' ', 2)
+               select StatusProblem.OfMessage(PrintableText.OfLine(fields[^1]), code: fields[0], node.Name),
+        ];
     }
 
     /// <summary>Returns the node script's last message, unless the server has logged since.</summary>
@@ -169,7 +180,8 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
     {
         var prefix = $"{node.Name}: ";
         return Enumerable.Reverse((await ReadLogAsync(node)).Split('\n', StringSplitOptions.RemoveEmptyEntries))
-            .Select(line => ScriptTime().Replace(line, ""))
+            .Select(line => PrintableText.OfLine(ScriptTime().Replace(line, "")))
+            .Where(line => !line.EndsWith("[counters]", StringComparison.Ordinal))
             .TakeWhile(line => line.StartsWith(prefix, StringComparison.Ordinal))
             .FirstOrDefault(line => !line.Contains("[dns-outage", StringComparison.Ordinal))?[prefix.Length..];
     }

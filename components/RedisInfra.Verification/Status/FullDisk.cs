@@ -7,14 +7,14 @@ namespace RedisInfra.Verification;
 internal static class FullDisk
 {
     /// <summary>The code of the problem, which neither waiting nor a restart solves.</summary>
-    public const string Code = "[disk-full]";
+    public const string Code = "disk-full";
 
     private const long Mebibyte = 1024 * 1024;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
 
     // A start is not among them, because a server can start on a full volume.
-    private static readonly string[] s_recoveries = ["terminated with success", "DB saved on disk", "write error looks solved", "sync: Finished with success"];
+    public static string[] Recoveries { get; } = ["terminated with success", "DB saved on disk", "write error looks solved", "sync: Finished with success"];
 
     /// <summary>Returns the free bytes of the node's volume. Null if its container does not run, or the account may not run commands in it.</summary>
     public static async Task<long?> ReadFreeSpaceAsync(VerificationContext context, RunningNode node)
@@ -29,21 +29,21 @@ internal static class FullDisk
     }
 
     /// <summary>Describes a volume that has no room for another copy of the data. A server deletes a partial copy, so such a volume is seldom quite full.</summary>
-    public static string? Describe(RunningNode node, long free, long data) => free < Math.Max(data, Mebibyte)
-        ? string.Create(
-            CultureInfo.InvariantCulture,
-            $"{node.Name}: its volume has only {(double)free / Mebibyte:0.#}Mi free, which is too little for a copy of its data. Enlarge the volume, or free space {Code}")
+    public static StatusProblem? Describe(RunningNode node, long free, long data) => free < Math.Max(data, Mebibyte)
+        ? Of(node, FormattableString.Invariant($"has only {(double)free / Mebibyte:0.#}Mi free, which is too little for a copy of its data"))
         : null;
 
     /// <summary>Looks for a write that failed for lack of space, with no successful write after it. Needs no shell, which the operator's machine may lack.</summary>
-    public static string? FindInLog(RunningNode node, string log)
+    public static StatusProblem? FindInLog(RunningNode node, string log)
     {
         int LastOf(string[] phrases) => phrases.Max(phrase => log.LastIndexOf(phrase, StringComparison.Ordinal));
 
-        return LastOf(LogPhrases.OfFullDisk) > LastOf(s_recoveries) ? $"{node.Name}: its volume is full. Enlarge the volume, or free space {Code}" : null;
+        return LastOf(LogPhrases.OfFullDisk) > LastOf(Recoveries) ? Of(node, "is full") : null;
     }
 
     /// <summary>Returns whether one of a status's problems says that this node's disk is full.</summary>
-    public static bool IsAbout(RunningNode node, string problem) =>
-        problem.StartsWith($"{node.Name}: ", StringComparison.Ordinal) && problem.Contains(Code, StringComparison.Ordinal);
+    public static bool IsAbout(RunningNode node, StatusProblem problem) => problem.Code is Code && problem.Node == node.Name;
+
+    private static StatusProblem Of(RunningNode node, string state) =>
+        new StatusProblem($"its volume {state}. Enlarge the volume, or free space", Code).On(node.Name);
 }

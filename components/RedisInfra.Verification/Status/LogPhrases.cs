@@ -11,6 +11,10 @@ internal static partial class LogPhrases
 {
     public static string[] OfFullDisk { get; } = Of("disk-full");
 
+    public static string[] OfDiskError { get; } = [.. OfFullDisk, .. Of("disk-unwritable")];
+
+    public static string[] OfFailedFork { get; } = Of("fork-failed");
+
     public static string[] OfCrash { get; } = [.. Of("server-crashed"), .. Of("out-of-memory")];
 
     /// <summary>Returns the patterns of the <c>case</c> branch that reports a code.</summary>

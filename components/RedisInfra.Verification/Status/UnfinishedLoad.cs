@@ -8,14 +8,15 @@ internal static class UnfinishedLoad
     public const string Key = "redisinfra:restoring";
 
     /// <param name="source">The key's value.</param>
-    public static string Describe(string source) =>
+    public static StatusProblem Describe(string source) => new(
         $"the restore or import of {source} is running or was interrupted, so keys may be missing. Let it finish, or run it again. "
-        + $"To accept the data as it is, delete the key {Key} [restore-unfinished]";
+            + $"To accept the data as it is, delete the key {Key}",
+        Code: "restore-unfinished");
 
-    public static async Task<IEnumerable<string>> FindProblemsAsync(VerificationContext context, IEnumerable<RunningNode> primaries) =>
-        (await Task.WhenAll(primaries.Select(primary => FindProblemAsync(context, primary)))).OfType<string>().Distinct(StringComparer.Ordinal);
+    public static async Task<IEnumerable<StatusProblem>> FindProblemsAsync(VerificationContext context, IEnumerable<RunningNode> primaries) =>
+        (await Task.WhenAll(primaries.Select(primary => FindProblemAsync(context, primary)))).OfType<StatusProblem>().Distinct();
 
-    private static async Task<string?> FindProblemAsync(VerificationContext context, RunningNode primary)
+    private static async Task<StatusProblem?> FindProblemAsync(VerificationContext context, RunningNode primary)
     {
         try
         {

@@ -1,5 +1,5 @@
-using System.Globalization;
 using RedisInfra.Topology;
+using static System.FormattableString;
 
 namespace RedisInfra.Verification;
 
@@ -21,7 +21,7 @@ internal static class WriteHealth
         ["NOREPLICAS"] = "Start its replicas, or repair their links",
     };
 
-    public static async Task<IEnumerable<string>> FindProblemsAsync(IRedisNodes nodes, RunningNode primary, InfoReply info)
+    public static async Task<IEnumerable<StatusProblem>> FindProblemsAsync(IRedisNodes nodes, RunningNode primary, InfoReply info)
     {
         try
         {
@@ -29,13 +29,17 @@ internal static class WriteHealth
         }
         catch (RedisNodeException e) when (!e.Refused)
         {
-            return [$"{primary.Name} does not complete writes, which may be paused: {e.Reason} [writes-blocked]"];
+            return [new(
+                $"{primary.Name} does not complete writes, which may be paused: {e.Reason}",
+                Code: "writes-blocked",
+                primary.Name)];
         }
         catch (RedisNodeException e)
         {
             // Report only the errors that reject writes. Other errors concern the probe script itself.
-            if (RemedyFor(e.Reason.Split(' ')[0], info) is { } remedy)
-                return [$"{primary.Name} rejects writes: \"{e.Reason}\". {remedy} [writes-rejected]"];
+            var error = e.Reason.Split(' ')[0];
+            if (RemedyFor(error, info) is { } remedy)
+                return [Rejection(primary, error, $"rejects writes: \"{e.Reason}\". {remedy}")];
         }
 
         return FindMemoryProblems(primary, info);
@@ -49,7 +53,7 @@ internal static class WriteHealth
         $"{primary.Name} is full, and rejects writes with OOM. {s_remedies["OOM"]} [writes-rejected]";
 
     /// <summary>Reports a nearly full primary that has returned OOM errors. Its memory use varies with client buffers, so the probe alone can pass.</summary>
-    public static IEnumerable<string> FindMemoryProblems(RunningNode primary, InfoReply info)
+    public static IEnumerable<StatusProblem> FindMemoryProblems(RunningNode primary, InfoReply info)
     {
         var used = info.Number("used_memory") - (info.Number("mem_not_counted_for_evict") ?? 0);
         var limit = info.Number("maxmemory");
@@ -57,11 +61,13 @@ internal static class WriteHealth
         var isFull = limit > 0 && used >= limit * FullShare;
         if (isFull && rejected > 0 && CannotEvict(primary, info))
         {
-            yield return string.Create(
-                CultureInfo.InvariantCulture,
-                $"{primary.Name} uses {used} of its {limit} bytes and has rejected {rejected} writes with OOM. {RemedyFor("OOM", info)} [writes-rejected]");
+            var text = Invariant($"uses {used} of its {limit} bytes and has rejected {rejected} writes with OOM");
+            yield return Rejection(primary, "OOM", $"{text}. {RemedyFor("OOM", info)}");
         }
     }
+
+    private static StatusProblem Rejection(RunningNode primary, string error, string text) =>
+        new($"{primary.Name} {text}", Code: "writes-rejected", primary.Name) { Error = error };
 
     // The error count is never reset, so it alone would also report a cache that has keys to evict again.
     private static bool CannotEvict(RunningNode primary, InfoReply info)

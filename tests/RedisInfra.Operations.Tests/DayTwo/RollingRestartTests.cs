@@ -20,7 +20,8 @@ public sealed class RollingRestartTests
     [InlineData(true, "restart-failed")]
     public async Task A_node_with_a_full_volume_is_not_stopped(bool isRedundant, string code)
     {
-        var status = new DeploymentStatus { Name = "data", Topology = "standalone", Problems = [Full], ServiceProblems = isRedundant ? [Full] : [] };
+        var problem = StatusProblem.OfMessage(Full, FullDisk.Code, "data-0");
+        var status = new DeploymentStatus { Name = "data", Topology = "standalone", CodedProblems = [problem], ServiceProblems = isRedundant ? [Full] : [] };
         var readings = 0;
         Task<DeploymentStatus> ReadAsync(RunningDeployment _)
         {

@@ -16,6 +16,6 @@ public sealed class DiagnosisTests
 
         var causes = await new Diagnosis(context, await NodeReading.OfAllAsync(context)).OfUnavailableNodesAsync();
 
-        Assert.Contains(": go back [data-too-new]", Assert.Single(causes), StringComparison.Ordinal);
+        Assert.Contains(": go back [data-too-new]", Assert.Single(causes).Message, StringComparison.Ordinal);
     }
 }

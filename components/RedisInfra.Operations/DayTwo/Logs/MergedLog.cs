@@ -108,7 +108,7 @@ internal sealed class MergedLog(IReadOnlyList<LogSource> sources, TextWriter out
         while (_unprinted.TryDequeue(out var entry))
             batch.Add(entry);
         foreach (var (node, line) in batch.OrderBy(entry => entry.Line.At))
-            output.WriteLine(sources.Count == 1 ? line.Text : $"{node.PadRight(_nameWidth)} | {line.Text}");
+            output.WriteLine(Verification.PrintableText.OfLine(sources.Count == 1 ? line.Text : $"{node.PadRight(_nameWidth)} | {line.Text}"));
         output.Flush();
     }
 }

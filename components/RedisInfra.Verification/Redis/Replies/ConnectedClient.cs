@@ -37,6 +37,12 @@ internal sealed partial record ConnectedClient
     /// <summary>The bytes of requests that the server has not run yet, and of replies that are not read yet.</summary>
     public required long BufferBytes { get; init; }
 
+    /// <summary>The commands that wait for <c>EXEC</c>; 0 outside a transaction.</summary>
+    public long QueuedCommands { get; init; }
+
+    /// <summary>The number of patterns to which it has subscribed.</summary>
+    public long Patterns { get; init; }
+
     public bool IsSubscriber => Flags.Contains('P', StringComparison.Ordinal);
 
     /// <summary>Whether the client is silent by design, as a subscriber, a blocked client or a monitor is.</summary>
@@ -84,6 +90,8 @@ internal sealed partial record ConnectedClient
         Flags = fields["flags"],
         IdleSeconds = fields.Number("idle") ?? 0,
         CommandCount = fields.Number("tot-cmds"),
+        QueuedCommands = Math.Max(0, fields.Number("multi") ?? 0),
+        Patterns = fields.Number("psub") ?? 0,
         BufferBytes = (fields.Number("omem") ?? 0) + (fields.Number("qbuf") ?? 0),
     };
 
