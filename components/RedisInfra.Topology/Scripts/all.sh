@@ -75,6 +75,7 @@
 . "$SCRIPTS/sync-backoff.sh"
 . "$SCRIPTS/dead-links.sh"
 . "$SCRIPTS/monitor-clients.sh"
+. "$SCRIPTS/monitor-counters.sh"
 . "$SCRIPTS/monitor-disk.sh"
 . "$SCRIPTS/migration-fork.sh"
 . "$SCRIPTS/monitor-sentinel.sh"

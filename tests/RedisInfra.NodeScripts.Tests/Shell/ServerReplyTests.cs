@@ -20,6 +20,17 @@ public sealed class ServerReplyTests
         "1/0/1 1/0/1 1/0/1 0/1/2 0/1/2",
         await Functions.RunInWorld(shell, RecordedReplies.DefaultServer, "recorded.sh", "count_plan_reads"));
 
+    [Theory, Runs(Needs.Redis, "busybox")]
+    [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
+    public async Task Counters_are_logged_only_when_a_fault_was_counted_and_need_no_program(string shell) => Assert.Equal(
+        "from total_connections_received:6 to evicted_keys:9 total_connections_received:7 [counters]",
+        await Functions.Run(shell, """
+            reply() { printf '%s\r\n' '# Stats' "total_connections_received:$1" "evicted_keys:$2" "errorstat_NOPERM:count=$1" cluster_enabled:0; }
+            log() { echo "$2"; }
+            ticks() { TICKS=0; }
+            { reply 5 0; reply 6 0; reply 7 9; reply 8 9; } | (PATH=/nonexistent && log_replies)
+            """));
+
     [Fact, Runs(Needs.Redis, "openssl", Needs.Isolation)]
     public async Task The_replies_of_the_installed_server_are_understood() => Assert.Equal("", await Functions.RunInWorld(
         "sh", RecordedReplies.DefaultServer, "recorded.sh", """sh "$REPLIES/../record.sh" "$WORK/new"; REPLIES=$WORK/new; check_fields; check_messages"""));

@@ -16,17 +16,13 @@ on_full_server() {
   tell_server CONFIG SET maxclients "$planned"
 }
 
-# log_clients: reads the replies on the loop's connection. Of each client list, it logs the five largest groups as
+# log_clients: reads a client list after its first line, and logs the five largest groups as
 # "COUNT addr=HOST name=NAME user=USER;". Names that differ only in a final number form one group.
 log_clients() {
   local line
-  # The oldest connection only announces the list. The shell would read the rest too slowly, and hold up the connection.
-  while read -r line; do
-    case $line in id=*) ;; *) continue ;; esac
-    # The first sort takes the whole list at once.
-    line=$(sed '/^id=/!q' | sort |
-      sed -n 's/^[^ ]*//;s/:[0-9]* laddr=.* name=/ name=/;s/[0-9][0-9]* age=/* age=/;s/ age=.* user=/ user=/;s/ redir=.*/;/p' |
-      sort | uniq -c | sort -rn | sed 5q | tr -s ' \n' ' ') || :
-    log "clients at maxclients:${line}[client-groups]" || :
-  done
+  # The shell would read the list too slowly, and hold up the connection. The first sort takes it at once.
+  line=$(sed '/^id=/!q' | sort |
+    sed -n 's/^[^ ]*//;s/:[0-9]* laddr=.* name=/ name=/;s/[0-9][0-9]* age=/* age=/;s/ age=.* user=/ user=/;s/ redir=.*/;/p' |
+    sort | uniq -c | sort -rn | sed 5q | tr -s ' \n' ' ') || :
+  log "clients at maxclients:${line}[client-groups]"
 }

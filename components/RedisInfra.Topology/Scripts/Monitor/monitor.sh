@@ -3,7 +3,7 @@
 
 # monitor_server PID: runs the loop until that process exits. Descriptor 7 leads to the loop's own connection.
 monitor_server() {
-  print_events "$1" | watch_samples 7>&1 >/dev/null | hold_connection | log_clients || :
+  print_events "$1" | watch_samples 7>&1 >/dev/null | hold_connection | log_replies || :
 }
 
 # print_events PID: prints the samples of that server until it exits, and for a data node also the ticks.
@@ -23,6 +23,15 @@ print_events() {
 # new one with the current password and certificate.
 hold_connection() {
   while read -r _; do read_operator || :; client '' -h "$LOOPBACK" -p "$PORT" || :; done 2>/dev/null
+}
+
+# log_replies: reads the replies on that connection, in a process of its own so that the fence does not wait for it.
+log_replies() {
+  local line
+  while read -r line; do
+    line=${line%"$CR"}
+    case $line in id=*) log_clients ;; *) add_counter "${line%%:*}" "${line#*:}" ;; esac || :
+  done
 }
 
 # tell_server COMMAND...: in the loop, sends a command over that connection without waiting for the reply.
@@ -93,7 +102,7 @@ report_alive() {
   # A saturated server answers one command per sample. More would queue up ahead of the one that closes the gate.
   REPORTS=$((REPORTS + 1))
   case $((REPORTS % 3)) in
-    1) tell_server CLIENT SETNAME "redisinfra-monitor:$MONITOR_REVISION:$1" ;;
+    1) ask_for_counters || tell_server CLIENT SETNAME "redisinfra-monitor:$MONITOR_REVISION:$1" ;;
     2) [ "$1" != armed ] || tell_server CLIENT GETREDIR ;;
   esac
 }

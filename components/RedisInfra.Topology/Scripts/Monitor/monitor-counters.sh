@@ -1,0 +1,37 @@
+# shellcheck shell=sh
+# A server has only totals of its errors and evictions. The loop logs when they grow, so that `diagnose` can date them.
+
+# ask_for_counters: asks a data node in one of 30 samples, and fails in the others. It replaces a heartbeat, because one more
+# command could hold up the fence. The cluster section only marks the end of the reply.
+ask_for_counters() {
+  [ $((REPORTS % 30)) = 7 ] && [ "$NODE_KIND" != sentinel ] && tell_server INFO stats commandstats errorstats cluster
+}
+
+# add_counter NAME VALUE: takes one line of that reply. Sets FAULTS to the counters whose growth is worth a log line,
+# and TRAFFIC to those that put them in proportion.
+add_counter() {
+  case $1 in
+    '# Stats') FAULTS='' TRAFFIC='' ;;
+    # ACL LOG dates these, and the exporter causes NOPERM at every scrape.
+    errorstat_NOPERM | errorstat_WRONGPASS) ;;
+    errorstat_* | evicted_* | rejected_connections | cmdstat_flush*) [ "$2" = 0 ] || FAULTS="${FAULTS-} $1:${2%%,*}" ;;
+    # Probes connect all the time, so only each thousandth connection is worth a line.
+    total_connections_received)
+      TRAFFIC=" $1:$2"
+      [ "$2" -lt 1000 ] || FAULTS="${FAULTS-} thousand_connections:${2%???}"
+      ;;
+    total_commands_processed | keyspace_*) TRAFFIC="${TRAFFIC-} $1:$2" ;;
+    cluster_enabled) log_counters ;;
+  esac
+}
+
+# log_counters: logs the previous and the current totals if a fault was counted between them, and otherwise starts no
+# process. Sets LAST_FAULTS, LAST_TRAFFIC and LAST_COUNTED, and empties TRAFFIC.
+log_counters() {
+  # The reader of a client list may have taken the start of this reply.
+  case ${TRAFFIC-} in *total_connections*) ;; *) return 0 ;; esac
+  ticks
+  [ "${FAULTS-}" = "${LAST_FAULTS-}" ] || log "in $(((TICKS - ${LAST_COUNTED:-$TICKS}) / 100)) s" \
+    "from${LAST_FAULTS-}${LAST_TRAFFIC-} to$FAULTS$TRAFFIC [counters]"
+  LAST_FAULTS=${FAULTS-} LAST_TRAFFIC=$TRAFFIC LAST_COUNTED=$TICKS TRAFFIC=''
+}
