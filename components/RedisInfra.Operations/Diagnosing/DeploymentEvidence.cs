@@ -13,6 +13,12 @@ internal sealed record DeploymentEvidence
 
     public ImmutableArray<LifecycleEvent> Events { get; init; } = [];
 
+    /// <summary>The growth of the data nodes' counters in the last hour, oldest first.</summary>
+    public ImmutableArray<CounterPeriod> Counters { get; init; } = [];
+
+    /// <summary>The faults that the nodes logged in the last hour, oldest first.</summary>
+    public ImmutableArray<LoggedFault> Faults { get; init; } = [];
+
     public ImmutableArray<SlowCommand> SlowCommands { get; init; } = [];
 
     public ImmutableArray<LatencyEvent> LatencyEvents { get; init; } = [];

@@ -9,7 +9,6 @@ namespace RedisInfra.Operations;
 internal sealed class EvidenceReader(RunningDeployment deployment, TimeProvider time) : IDisposable
 {
     private const int MaxSuspects = 50;
-    private const int LogLines = 1000;
 
     private static readonly TimeSpan s_observation = TimeSpan.FromSeconds(2);
 
@@ -28,33 +27,43 @@ internal sealed class EvidenceReader(RunningDeployment deployment, TimeProvider 
         var history = EventReader.ReadAsync(deployment, time, stop);
         var queried = await FindNodesAsync();
         var first = await ReadInfoAsync(queried.DataNodes);
+        var beganAt = time.GetUtcNow();
         var began = time.GetTimestamp();
         var answering = first.Where(reading => reading.Info is not null).ToList();
         var hotKeys = HotKeyReader.ReadAsync(_nodes, answering, s_observation, time, stop);
         await Task.Delay(s_observation, time, stop);
         var second = await ReadInfoAsync(answering.Select(reading => reading.Node));
-        var activity = ActivityOf(answering, second, time.GetElapsedTime(began));
+        var elapsed = time.GetElapsedTime(began);
+        var intervals = IntervalsOf(answering, second, elapsed);
         var hot = await hotKeys;
 
         // These come after the observation, so that they do not count as the application's work.
         var nodes = second.Where(reading => reading.Info is not null).Select(reading => reading.Node).ToList();
         var slowLogs = FromEachAsync(nodes, "the slow log", node => SlowLogReader.ReadAsync(_nodes, node));
         var stalls = FromEachAsync(nodes, "the latency monitor", node => LatencyReader.ReadAsync(_nodes, node));
-        var clients = FromEachAsync(nodes, "the clients", ReadClientsAsync);
-        var denials = FromEachAsync(nodes, "the failed logins", ReadDenialsAsync);
+        var clients = FromEachAsync(nodes, "the clients", node => ReadClientsAsync(node, stop));
+        var sentinels = queried.Nodes.Where(node => node.Kind == NodeKind.Sentinel);
+        var denials = FromEachAsync([.. nodes, .. sentinels], "the failed logins", ReadDenialsAsync);
         var silent = queried.DataNodes.Except(nodes).ToList();
-        var loggedClients = FromEachAsync(silent, "the log", node => ReadLoggedClientsAsync(node, stop));
         var slowCommands = await slowLogs;
         var keys = ExactKeys ?? await SampleAsync(queried, second, hot.Keys, slowCommands, stop);
         var events = await history;
+        var loggedClients = silent.SelectMany(node => LoggedClientsOf(node, events, beganAt));
+        var observed = intervals.Select(each => each.Interval.PeriodOf(each.Node.Name, beganAt + elapsed) with { IsObserved = true });
+        var periods = first
+            .SelectMany(reading => CounterHistory.Of(reading.Node.Name, events.LogOf(reading.Node.Name), reading.Info, beganAt))
+            .Concat(observed)
+            .Select(period => period with { IsDisturbed = events.IsDisturbed(period.From, period.To) });
         return new()
         {
             Status = await status,
-            Nodes = activity,
+            Nodes = [.. intervals.Select(each => each.Interval.ActivityOf(each.Node))],
+            Counters = [.. periods.OrderBy(period => period.To)],
+            Faults = [.. events.FaultsUntil(beganAt)],
             Events = SlowCommandBlame.Apply(deployment, events.Events, slowCommands),
             SlowCommands = [.. slowCommands.OrderByDescending(command => command.Milliseconds)],
             LatencyEvents = [.. (await stalls).OrderByDescending(stall => stall.Milliseconds)],
-            Clients = [.. (await clients).Concat(await loggedClients).OrderByDescending(group => group.Connections)],
+            Clients = [.. (await clients).Concat(loggedClients).OrderByDescending(group => group.Connections)],
             Denials = await denials,
             HotKeys = hot.Keys,
             Keys = keys,
@@ -67,11 +76,12 @@ internal sealed class EvidenceReader(RunningDeployment deployment, TimeProvider 
     private static string LimitOfSilent(RunningNode node) =>
         $"{node.Name} does not answer, so its load, slow commands and latency events are unknown";
 
-    private static ImmutableArray<NodeActivity> ActivityOf(List<NodeReading> first, NodeReading[] second, TimeSpan elapsed) =>
+    private static List<(RunningNode Node, InfoInterval Interval)> IntervalsOf(
+        List<NodeReading> first, NodeReading[] second, TimeSpan elapsed) =>
     [
         .. from pair in first.Zip(second)
            where pair.Second.Info is not null
-           select new InfoInterval(pair.First.Info!, pair.Second.Info!, elapsed).ActivityOf(pair.Second.Node),
+           select (pair.Second.Node, new InfoInterval(pair.First.Info!, pair.Second.Info!, elapsed)),
     ];
 
     private async Task<RunningDeployment> FindNodesAsync()
@@ -93,29 +103,25 @@ internal sealed class EvidenceReader(RunningDeployment deployment, TimeProvider 
 
     private Task<NodeReading[]> ReadInfoAsync(IEnumerable<RunningNode> nodes) => NodeReading.OfAsync(_nodes, nodes, "all");
 
-    private async Task<ImmutableArray<ClientGroup>> ReadClientsAsync(RunningNode node) =>
-        ClientList.Parse(node.Name, await _nodes.TextAsync(node, Login.Operator, "CLIENT", "LIST"));
+    private async Task<ImmutableArray<ClientGroup>> ReadClientsAsync(RunningNode node, CancellationToken stop)
+    {
+        Task<string> ListAsync() => _nodes.TextAsync(node, Login.Operator, "CLIENT", "LIST");
+
+        var first = await ListAsync();
+        if (!ClientList.HasLongTransaction(first))
+            return ClientList.Parse(node.Name, first);
+        await Task.Delay(s_observation, time, stop);
+        return ClientList.Parse(node.Name, await ListAsync(), first);
+    }
 
     private async Task<ImmutableArray<Denial>> ReadDenialsAsync(RunningNode node) =>
-        Denial.Parse(deployment, node.Name, await _nodes.TableAsync(node, Login.Operator, "ACL", "LOG", "50"));
+        Denial.Parse(deployment, node.Name, await _nodes.TableAsync(node, Login.Operator, "ACL", "LOG", "128"));
 
-    private async Task<ImmutableArray<ClientGroup>> ReadLoggedClientsAsync(RunningNode node, CancellationToken stop)
-    {
-        if (!PlatformSupport.IsSupported(DayTwoOperation.Logs, deployment, out _))
-            return [];
-        var lines = new List<LogLine>();
-        try
-        {
-            await NodeMaintenance.Of(deployment, time).ReadLogAsync(node, LogLines, follow: false, lines.Add, stop);
-        }
-        catch (CommandException)
-        {
-            return []; // the event history says so
-        }
-
-        var recent = lines.Where(line => time.GetUtcNow() - line.At <= s_loggedClientsAge);
-        return recent.Select(line => ClientList.ParseLogged(node.Name, line.Text)).LastOrDefault(groups => !groups.IsEmpty, []);
-    }
+    private static ImmutableArray<ClientGroup> LoggedClientsOf(RunningNode node, EventHistory history, DateTimeOffset now) =>
+        history.LogOf(node.Name)
+            .Where(entry => now - entry.At <= s_loggedClientsAge)
+            .Select(entry => ClientList.ParseLogged(node.Name, entry.Message))
+            .LastOrDefault(groups => !groups.IsEmpty, []);
 
     private async Task<KeyProfile?> SampleAsync(
         RunningDeployment queried,

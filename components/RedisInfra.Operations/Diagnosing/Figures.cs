@@ -24,4 +24,8 @@ internal static class Figures
 
     public static string Time(DateTimeOffset at) =>
         at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
+
+    /// <summary>Says when something was counted, from its start to its last period.</summary>
+    public static string Span(DateTimeOffset from, CounterPeriod last) =>
+        last.IsObserved ? $"this was counted since {Time(from)}, and goes on" : $"this happened between {Time(from)} and {Time(last.To)}";
 }

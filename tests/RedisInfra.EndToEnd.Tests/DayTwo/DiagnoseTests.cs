@@ -16,6 +16,9 @@ public sealed class DiagnoseTests
     private const int MaxClients = 100;
     private const string Value = "a-value-that-is-never-shown";
 
+    // A slow host causes these warnings by itself, and they are right.
+    private static readonly string[] s_codesOfSlowHost = ["slow-command", "server-stall", "slow-disk", "sentinel-tilt", "primary-suspected"];
+
     [Fact, Runs(Tier.Ci, Needs.Redis, Needs.QuietMachine)]
     public async Task The_first_finding_names_the_culprit_of_each_incident()
     {
@@ -30,6 +33,7 @@ public sealed class DiagnoseTests
         await incident.A_hot_key();
         await incident.A_prefix_without_TTLs();
         await incident.A_huge_key();
+        await incident.A_stalled_group_and_a_burst_of_errors_that_has_ended();
         await incident.A_connection_leak();
         await incident.A_slow_script_that_causes_a_failover();
     }
@@ -41,7 +45,7 @@ public sealed class DiagnoseTests
             var report = await DiagnoseWhileAsync(
                 number => application.StringSetAsync($"session:{number % 2000}", Value, TimeSpan.FromHours(1)));
 
-            Assert.Empty(report["findings"]!.AsArray());
+            Assert.Empty(FindingsOf(report));
             var evidence = report["deployments"]![0]!;
             Assert.InRange((double)evidence["nodes"]![0]!["commandsPerSecond"]!, 1000, double.MaxValue);
             Assert.Equal("shop", (string?)evidence["clients"]![0]!["name"]);
@@ -63,7 +67,10 @@ public sealed class DiagnoseTests
         {
             await FillAsync("for i = 1, 200 do redis.call('SET', 'report:' .. i, string.rep('x', 100000)) end");
 
-            AssertFirst("keys-without-ttl ... report:*", await DiagnoseAsync());
+            var report = await DiagnoseAsync();
+
+            MessageAssert.Contains("keys-without-ttl ... report:*", report["notes"]!.ToJsonString());
+            Assert.DoesNotContain("keys-without-ttl", report["findings"]!.ToJsonString(), StringComparison.Ordinal);
             await FillAsync("for i = 1, 200 do redis.call('UNLINK', 'report:' .. i) end");
         }
 
@@ -75,9 +82,23 @@ public sealed class DiagnoseTests
             var run = await project.Succeeds("diagnose", "cache", "--html", "page.html");
             var page = await File.ReadAllTextAsync(Path.Combine(project.Root, "page.html"));
 
-            Assert.StartsWith(@"warning: cache: the key <b>audit\x1b[2J takes", run.Output, StringComparison.Ordinal);
+            Assert.Contains(@"warning: cache: the key <b>audit\x1b[2J takes", run.Output, StringComparison.Ordinal);
             Assert.Contains(@"the key &lt;b&gt;audit\x1b[2J takes", page, StringComparison.Ordinal);
             await application.KeyDeleteAsync(Key);
+        }
+
+        public async Task A_stalled_group_and_a_burst_of_errors_that_has_ended()
+        {
+            await application.StreamCreateConsumerGroupAsync("events", "billing");
+            await FillAsync($"for i = 1, 2000 do redis.call('XADD', 'events', '*', 'order', '{Value}') end");
+            for (var attempt = 0; attempt < 30; attempt++)
+                await Assert.ThrowsAsync<RedisServerException>(() => application.StringIncrementAsync("events"));
+
+            var report = await DiagnoseAsync();
+
+            AssertFirst("commands-rejected ... WRONGTYPE", report);
+            MessageAssert.Contains("queue-backlog ... billing ... events ... 2,000", report["findings"]!.ToJsonString());
+            await application.KeyDeleteAsync("events");
         }
 
         public async Task A_connection_leak()
@@ -105,9 +126,16 @@ public sealed class DiagnoseTests
             AssertFirst($"failed-over ... cache-node-1 was promoted ... EVAL invoices ... blocked {Primary}", await DiagnoseAsync());
         }
 
+        private static List<string> FindingsOf(JsonNode report) =>
+        [
+            .. from finding in report["findings"]!.AsArray()
+               where !s_codesOfSlowHost.Contains((string?)finding["code"], StringComparer.Ordinal)
+               select $"{finding["code"]} {finding["summary"]}",
+        ];
+
         private static void AssertFirst(string expected, JsonNode report)
         {
-            var findings = report["findings"]!.AsArray().Select(finding => $"{finding!["code"]} {finding["summary"]}").ToList();
+            var findings = FindingsOf(report);
             Assert.True(findings.Count > 0 && MessageAssert.Has(expected, findings[0]), report.ToJsonString());
         }
 

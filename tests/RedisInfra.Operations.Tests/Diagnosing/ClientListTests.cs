@@ -19,6 +19,13 @@ public sealed class ClientListTests
         Assert.Equal(new("node-0", "pool-*", "default", "[fd00::7]", 3) { Idle = 1, BufferBytes = 30, Command = "GET" }, group);
     }
 
+    [Theory]
+    [InlineData("multi=90 tot-cmds=3", 90)]
+    [InlineData("multi=90 tot-cmds=700", 0)]
+    [InlineData("multi=-1 tot-cmds=3", 0)]
+    public void A_transaction_is_stuck_only_if_the_same_one_is_still_open(string later, int stuck) =>
+        Assert.Equal(stuck, ClientList.Parse("node-0", $"id=1 {later}", "id=1 multi=50 tot-cmds=3")[0].StuckCommands);
+
     private static string Line(string name, string user, string flags, int idle) =>
         $"id=7 addr=[fd00::7]:51234 laddr=[fd00::1]:6379 name={name} idle={idle} flags={flags} qbuf=0 omem=10 cmd=get user={user}";
 }

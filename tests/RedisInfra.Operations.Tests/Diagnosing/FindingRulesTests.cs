@@ -23,7 +23,7 @@ public sealed class FindingRulesTests
         CommandsPerSecond = 40_000,
         ConnectionsPerSecond = 150,
         BusyShare = 0.6,
-        Errors = Errors("NOPERM", 2),
+        RejectedCalls = Errors("SET", 900),
     };
 
     private static readonly NodeActivity s_full = s_node with { Memory = 999 * Mi };
@@ -34,6 +34,12 @@ public sealed class FindingRulesTests
 
     private static readonly LifecycleEvent s_promotion = new(s_now, "node-1", LifecycleEventKind.Promoted, EventCause.Drill, "a line");
 
+    private static readonly CounterPeriod s_period = new("node-0", s_now.AddSeconds(-90), s_now.AddSeconds(-60)) { Commands = 9000 };
+
+    private static readonly QueueState s_queue = new("bull:mail:wait", "node-0", 0, "list", 600_000);
+
+    private static readonly QueueState s_stream = new("events", "node-0", 0, "stream", 90_000);
+
     // A busy store that keeps its data without TTLs, on a host that sometimes holds up a command.
     private static readonly DeploymentEvidence s_healthy = new()
     {
@@ -43,7 +49,9 @@ public sealed class FindingRulesTests
         SlowCommands = [s_slow, s_slow with { Command = "SET", Milliseconds = 600, TakesConstantTime = true }],
         LatencyEvents = [new(s_now, "node-0", "fork", 300)],
         Clients = [s_pool],
-        Denials = [new("node-0", IsLogin: true, "default", "10.0.0.9", Command: null, Count: 2)],
+        Denials = [new("node-0", IsLogin: true, "default", "10.0.0.9", Command: null, Count: 2), new("node-0", IsLogin: false, "default", "10.0.0.9", "config|get", 90)],
+        Counters = [s_period with { Errors = Errors("NOPERM", 40).Add("NOSCRIPT", 40).Add("READONLY", 900), IsDisturbed = true }],
+        Faults = [new(s_now, "node-0", LoggedFaultKind.SlowFsync, "a line")],
         HotKeys = [new("leaders", "node-0", 0.1, 0.2)],
         Keys = Profile(Prefix("order:*", 800, hasTtl: false), Prefix("user:*", 100, hasTtl: false)) with
         {
@@ -65,17 +73,17 @@ public sealed class FindingRulesTests
         ["nearly all connections"] = (With(s_node with { MaxConnections = 1000 }), "Warning connection-leak ... checkout"),
         ["idle connections"] = (s_healthy with { Clients = [s_pool with { Idle = 790 }] }, "Warning connection-leak ... checkout"),
         ["a node at maxclients"] = (
-            WithProblem("node-0 is full [maxclients]") with { Nodes = [], Clients = [s_pool with { IsFromLog = true }] },
+            WithProblem(new("node-0 is full", "maxclients")) with { Nodes = [], Clients = [s_pool with { IsFromLog = true }] },
             "Critical connection-leak ... checkout"),
         ["a slow reader"] = (
             s_healthy with { Clients = [s_pool with { BufferBytes = 30 * Mi }] }, "Warning client-buffers ... checkout ... 30Mi"),
         ["MONITOR"] = (s_healthy with { Clients = [s_pool with { Command = "MONITOR" }] }, "Warning monitor-running ... 10.0.0.7"),
-        ["a connection for each request"] = (With(s_node with { ConnectionsPerSecond = 9000 }), "Warning connection-churn ... 9,000"),
+        ["a connection for each request"] = (With(s_period with { Connections = 270_000 }), "Warning connection-churn ... 9,000"),
         ["a prefix without TTLs in a cache"] = (
-            s_healthy with { Keys = Profile(Prefix("report:*", 600, hasTtl: false), Prefix("session:*", 300, hasTtl: true)) },
+            With(s_node with { Memory = 850 * Mi }) with { Keys = Profile(Prefix("report:*", 600, hasTtl: false), Prefix("session:*", 300, hasTtl: true)) },
             "Warning keys-without-ttl ... report:*"),
         ["a full volatile cache"] = (
-            With(s_full with { Policy = "volatile-lru" }) with { Status = WithProblem("OOM [writes-rejected]").Status },
+            With(s_full with { Policy = "volatile-lru" }) with { Status = WithProblem(new("OOM", "writes-rejected") { Error = "OOM" }).Status },
             "Critical keys-without-ttl ... order:*"),
         ["a store that is filling up"] = (
             With(s_node with { Memory = 850 * Mi }) with { Keys = Profile(Prefix("session:*", 900, hasTtl: true)) },
@@ -84,7 +92,7 @@ public sealed class FindingRulesTests
             s_healthy with
             {
                 Keys = s_healthy.Keys! with { Largest = [new("audit", "node-0", 0, "list", 80 * Mi, 2_000_000)] },
-                SlowCommands = [s_slow with { Milliseconds = 900 }],
+                SlowCommands = [s_slow with { Milliseconds = 900, Key = "audit" }],
             },
             "Warning huge-key ... audit ... 80Mi"),
         ["a huge key that the sample missed"] = (
@@ -101,11 +109,37 @@ public sealed class FindingRulesTests
             s_healthy with { Events = [new(s_now.AddHours(-5), "node-0", LifecycleEventKind.Restarted, EventCause.Crash, "")] },
             "Past node-restarted ... node-0"),
         ["an old password"] = (
-            s_healthy with { Denials = [s_healthy.Denials[0] with { Count = 400 }] }, "Warning failed-logins ... 10.0.0.9"),
-        ["writes to a replica"] = (With(s_node with { Errors = Errors("READONLY", 80) }), "Critical commands-rejected ... READONLY"),
+            s_healthy with { Denials = [s_healthy.Denials[0] with { Count = 400 }] }, "Critical failed-logins ... 10.0.0.9"),
+        ["writes to a replica"] = (With(s_period with { Errors = Errors("READONLY", 80) }), "Critical commands-rejected ... READONLY"),
+        ["errors half an hour ago"] = (
+            With(s_period with { Errors = Errors("OOM", 80), To = s_now.AddMinutes(-30) }), "Past commands-rejected ... OOM"),
+        ["refused connections"] = (With(s_period with { RejectedConnections = 70 }), "Critical maxclients ... 70"),
+        ["an eviction storm"] = (With(s_period with { EvictedKeys = 5000, Hits = 100, Misses = 900 }), "Warning evictions ... 10 %"),
+        ["a flood that skews the shards"] = (
+            With(s_node with { CommandsPerSecond = 120_000, CommandRates = s_node.CommandRates.Add("CLUSTER SLOTS", 80_000) }),
+            "Warning command-flood ... CLUSTER SLOTS"),
+        ["a forgotten transaction"] = (s_healthy with { Clients = [s_pool with { StuckCommands = 400 }] }, "Warning open-transaction ... 10.0.0.7"),
+        ["a flush"] = (With(s_period with { Flushes = 1 }), "Warning keys-flushed"),
+        ["a denied channel"] = (
+            s_healthy with { Denials = [s_healthy.Denials[1] with { Command = null, Channel = "restock" }] },
+            "Critical commands-rejected ... restock"),
+        ["delayed fsyncs"] = (s_healthy with { Faults = [.. s_healthy.Faults, .. s_healthy.Faults] }, "Warning slow-disk ... node-0"),
+        ["scripts that fill a node"] = (With(s_full with { Scripts = 9000, ScriptBytes = 900 * Mi }), "Critical script-cache"),
+        ["a backlog that fills a node"] = (
+            With(s_full) with { Keys = Profile(Prefix("bull:mail:*", 900, hasTtl: false)) with { Queues = [s_queue] } },
+            "Critical queue-backlog ... bull:mail:wait"),
+        ["a group that never acknowledges"] = (
+            With(s_stream with { Groups = [new("billing", 1, 0, 90_000) { Reads = true }] }), "Warning queue-backlog ... billing ... events"),
+        ["a slow command beside an unrelated huge key"] = (
+            s_healthy with
+            {
+                Keys = s_healthy.Keys! with { Largest = [new("audit", "node-0", 0, "list", 80 * Mi, 2_000_000)] },
+                SlowCommands = [s_slow with { Milliseconds = 900, At = s_now.AddMinutes(-10) }],
+            },
+            "Warning slow-command ... cart:1"),
         ["one hash tag"] = (With(s_node with { DataBytes = 900 * Mi }), "Warning shard-skew ... node-0"),
         ["fragmentation"] = (With(s_node with { FragmentedBytes = 400 * Mi }), "Warning fragmentation ... 400Mi"),
-        ["a problem in the status"] = (WithProblem("node-1 has no link [link-down]"), "Critical link-down ... node-1 has no link"),
+        ["a problem in the status"] = (WithProblem(new("node-1 has no link", "link-down")), "Critical link-down ... node-1 has no link"),
     };
 
     public static TheoryData<string> Incidents => [.. s_incidents.Keys];
@@ -115,7 +149,35 @@ public sealed class FindingRulesTests
 
     [Fact]
     public void A_full_cache_that_evicts_has_no_finding() =>
-        Assert.Empty(FindingsOf(With(s_full with { Policy = "allkeys-lru", EvictionsPerSecond = 500 })));
+        Assert.Empty(FindingsOf(With(s_full with { Policy = "allkeys-lru", EvictionsPerSecond = 500 }) with
+        {
+            Counters = [s_period with { EvictedKeys = 15_000, Hits = 90_000, Misses = 15_000 }],
+            Keys = Profile(Prefix("task:*", 900, hasTtl: false)),
+        }));
+
+    [Fact]
+    public void Queues_whose_workers_keep_up_have_no_finding()
+    {
+        Assert.Empty(FindingsOf(With(s_queue with { Growth = -300 }) with { HotKeys = [new(s_queue.Key, "node-0", 0.9, 0.9)] }));
+        Assert.Empty(FindingsOf(With(s_stream with { Groups = [new("billing", 9, 2000, 2000) { Reads = true, Acknowledges = true }] })));
+    }
+
+    [Fact]
+    public void A_key_that_the_host_held_up_once_is_not_hot() =>
+        Assert.Empty(FindingsOf(With(s_node with { BusyShare = 0.05 }) with { HotKeys = [new("page:65", "node-0", 0.4, null)] }));
+
+    [Fact]
+    public void A_dead_node_is_one_finding()
+    {
+        var status = s_healthy.Status with
+        {
+            Nodes = [new() { Name = "node-0" }, new() { Name = "node-1", Role = Topology.NodeRole.Primary }],
+            CodedProblems = [new("silent", "no-answer", "node-0"), new("crashed", "server-crashed", "node-0"), new("sees it fail", "node-flagged", "node-1")],
+        };
+        var promotion = s_promotion with { Cause = EventCause.Crash, Replaced = "node-0" };
+
+        Assert.Equal("server-crashed", Assert.Single(FindingsOf(s_healthy with { Status = status, Events = [promotion] })).Code);
+    }
 
     [Fact]
     public void The_only_key_of_an_idle_node_is_not_hot()
@@ -140,8 +202,8 @@ public sealed class FindingRulesTests
 
     [Theory]
     [InlineData("cart:7", "MEMORY USAGE cart:7")]
-    [InlineData("$(reboot)", "MEMORY USAGE KEY")]
-    [InlineData("a b", "MEMORY USAGE KEY")]
+    [InlineData("$(reboot)", "explain hot-key")]
+    [InlineData("a {b}", "MEMORY USAGE \"a {b}\"")]
     public void A_suggested_command_has_a_key_only_if_every_shell_leaves_it_alone(string key, string end)
     {
         var finding = Assert.Single(FindingsOf(s_healthy with { HotKeys = [new(key, "node-0", 1, 1)] }));
@@ -154,8 +216,12 @@ public sealed class FindingRulesTests
 
     private static DeploymentEvidence With(NodeActivity first) => s_healthy with { Nodes = s_healthy.Nodes.SetItem(0, first) };
 
-    private static DeploymentEvidence WithProblem(string problem) =>
-        s_healthy with { Status = new DeploymentStatus { Name = "shop", Topology = "cluster", Problems = [problem] } };
+    private static DeploymentEvidence With(CounterPeriod period) => s_healthy with { Counters = [period] };
+
+    private static DeploymentEvidence With(QueueState queue) => s_healthy with { Keys = s_healthy.Keys! with { Queues = [queue] } };
+
+    private static DeploymentEvidence WithProblem(StatusProblem problem) =>
+        s_healthy with { Status = new DeploymentStatus { Name = "shop", Topology = "cluster", CodedProblems = [problem] } };
 
     private static ImmutableSortedDictionary<string, long> Errors(string word, long count) =>
         ImmutableSortedDictionary<string, long>.Empty.Add(word, count);

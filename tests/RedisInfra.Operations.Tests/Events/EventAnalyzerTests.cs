@@ -49,6 +49,8 @@ public sealed class EventAnalyzerTests
     [InlineData("b Promoted Unknown", Primary, "a 110 M Background saving started", Replica, Promotion)]
     [InlineData("b Promoted Operator", Primary, Replica, "sentinel 99 X Executing user requested FAILOVER of 'mymaster'", Promotion)]
     [InlineData("", Primary, "a 8 S Connecting to MASTER", "a 9 S FAILOVER to 10.0.0.2:6379 aborted: Failover manually aborted", "a 9 M Discarding")]
+    [InlineData("", Replica, "b 9 M Connection with master lost.", "b 9 M Caching the disconnected master state.", "b 9 S Connecting to MASTER")]
+    [InlineData("b Promoted DiskError", Primary, "a 90 C Write error saving DB on disk: No space left on device", Replica, Down, Promotion)]
     public void The_cause_is_only_what_the_logs_show(string expected, params string[] lines)
     {
         var events = Analyze(lines.Select(line => line.Split(' ', 4)).Select(fields =>

@@ -37,11 +37,52 @@ internal sealed class InfoInterval(InfoReply before, InfoReply after, TimeSpan e
             EvictionsPerSecond = Rate("evicted_keys"),
             BusyShare = BusyShare(),
             CommandShares = commandTimes.ToImmutableSortedDictionary(
-                each => each.Key.Replace('|', ' ').ToUpperInvariant(),
+                each => CommandOf(each.Key),
                 each => Math.Round(each.Value / commandTime, 3),
                 StringComparer.Ordinal),
-            Errors = GrowthOfEach(ErrorPrefix, "count").ToImmutableSortedDictionary(StringComparer.Ordinal),
+            Errors = Errors(),
+            CommandRates = GrowthOfEach(CommandPrefix, "calls")
+                .ToImmutableSortedDictionary(each => CommandOf(each.Key), each => each.Value / Seconds, StringComparer.Ordinal),
+            Scripts = after.Number("number_of_cached_scripts") ?? 0,
+            ScriptBytes = (after.Number("used_memory_scripts") ?? 0) + (after.Number("used_memory_vm_total") ?? 0),
+            ClientBytes = after.Number("mem_clients_normal") ?? 0,
+            TrackedKeys = after.Number("tracking_total_keys") ?? 0,
+            Patterns = after.Number("pubsub_patterns") ?? 0,
+            FailedCalls = CallsOf("failed_calls"),
+            RejectedCalls = CallsOf("rejected_calls"),
         };
+    }
+
+    public CounterPeriod PeriodOf(string node, DateTimeOffset end) => new(node, end - elapsed, end)
+    {
+        Commands = Growth("total_commands_processed"),
+        Connections = Growth("total_connections_received"),
+        RejectedConnections = Growth("rejected_connections"),
+        Hits = Growth("keyspace_hits"),
+        Misses = Growth("keyspace_misses"),
+        EvictedKeys = Growth("evicted_keys"),
+        EvictedScripts = Growth("evicted_scripts"),
+        Flushes = GrowthOfEach($"{CommandPrefix}flush", "calls").Values.Sum(),
+        Errors = Errors(),
+    };
+
+    private static string CommandOf(string field) => field.Replace('|', ' ').ToUpperInvariant();
+
+    // A script can return any word as its error.
+    private ImmutableSortedDictionary<string, long> Errors() => GrowthOfEach(ErrorPrefix, "count")
+        .GroupBy(error => PrintableText.Of(error.Key), error => error.Value, StringComparer.Ordinal)
+        .ToImmutableSortedDictionary(same => same.Key, same => same.Sum(), StringComparer.Ordinal);
+
+    /// <summary>Returns one total of applications' commands. If some of them still grow, it returns only those.</summary>
+    private ImmutableSortedDictionary<string, long> CallsOf(string counter)
+    {
+        var growing = GrowthOfEach(CommandPrefix, counter);
+        var totals = new InfoInterval(InfoReply.Parse(""), after, elapsed).GrowthOfEach(CommandPrefix, counter)
+            .Where(total => !SlowLogEntry.IsMaintenance(total.Key.Split('|')[0]))
+            .ToList();
+        var current = totals.FindAll(total => growing.GetValueOrDefault(total.Key) > 1); // `status` sends one probe
+        return (current.Count > 0 ? current : totals)
+            .ToImmutableSortedDictionary(total => CommandOf(total.Key), total => total.Value, StringComparer.Ordinal);
     }
 
     private double? BusyShare()
@@ -56,7 +97,7 @@ internal sealed class InfoInterval(InfoReply before, InfoReply after, TimeSpan e
     private double Rate(string field) => Math.Round(Growth(field) / Seconds, 1);
 
     // A counter starts again when the server restarts, or after CONFIG RESETSTAT.
-    private long Growth(string field) => Math.Max(0, after.Number(field) - before.Number(field) ?? 0);
+    private long Growth(string field) => Math.Max(0, (after.Number(field) ?? 0) - (before.Number(field) ?? 0));
 
     /// <summary>Returns the growth of one counter in each field with this prefix, if it has grown.</summary>
     private Dictionary<string, long> GrowthOfEach(string prefix, string counter)

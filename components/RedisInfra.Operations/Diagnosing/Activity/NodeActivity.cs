@@ -45,5 +45,29 @@ internal sealed record NodeActivity
     public ImmutableSortedDictionary<string, long> Errors { get; init; } =
         ImmutableSortedDictionary<string, long>.Empty;
 
+    /// <summary>The number of cached scripts.</summary>
+    public long Scripts { get; init; }
+
+    /// <summary>The bytes of scripts and functions, with their interpreters.</summary>
+    public long ScriptBytes { get; init; }
+
+    /// <summary>The bytes of all clients' buffers.</summary>
+    public long ClientBytes { get; init; }
+
+    /// <summary>The number of keys that the server remembers for client-side caching.</summary>
+    public long TrackedKeys { get; init; }
+
+    /// <summary>The number of patterns to which clients have subscribed.</summary>
+    public long Patterns { get; init; }
+
+    /// <summary>The calls since the server's start that ran and failed, by command.</summary>
+    internal ImmutableSortedDictionary<string, long> FailedCalls { get; init; } = ImmutableSortedDictionary<string, long>.Empty;
+
+    /// <summary>The calls since the server's start that it refused to run, by command.</summary>
+    internal ImmutableSortedDictionary<string, long> RejectedCalls { get; init; } = ImmutableSortedDictionary<string, long>.Empty;
+
+    /// <summary>The calls a second, by command.</summary>
+    internal ImmutableSortedDictionary<string, double> CommandRates { get; init; } = ImmutableSortedDictionary<string, double>.Empty;
+
     internal double MemoryShare => MaxMemory is { } limit ? (double)Memory / limit : 0;
 }

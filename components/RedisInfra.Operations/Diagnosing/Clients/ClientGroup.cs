@@ -17,5 +17,10 @@ internal sealed record ClientGroup(string Node, string Name, string User, string
     /// <summary>The most frequent last command.</summary>
     public string? Command { get; init; }
 
+    /// <summary>The commands that wait in transactions which stay open.</summary>
+    internal long StuckCommands { get; init; }
+
+    internal long Patterns { get; init; }
+
     internal string Description => $"{(Name.Length > 0 ? Name : "a client without a name")} (user {User}, at {Address})";
 }

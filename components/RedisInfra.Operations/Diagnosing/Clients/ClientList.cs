@@ -9,10 +9,21 @@ namespace RedisInfra.Operations;
 internal static partial class ClientList
 {
     private const int IdleSeconds = 60;
+    private const int LongTransaction = 20;
+
+    /// <summary>Returns whether only a second reading can tell a client's transaction from a forgotten one.</summary>
+    public static bool HasLongTransaction(string reply) => ConnectedClient.ParseAll(reply).Any(IsInLongTransaction);
 
     /// <summary>Groups the reply to <c>CLIENT LIST</c>, without the deployment's own connections.</summary>
-    public static ImmutableArray<ClientGroup> Parse(string node, string reply)
+    /// <param name="earlierReply">The reply a moment before, if it had a long transaction.</param>
+    public static ImmutableArray<ClientGroup> Parse(string node, string reply, string earlierReply = "")
     {
+        var earlier = ConnectedClient.ParseAll(earlierReply).Where(IsInLongTransaction).ToLookup(client => client.Id);
+
+        // A queued command is not counted until EXEC.
+        bool IsStuck(ConnectedClient client) => earlier[client.Id]
+            .Any(before => client.CommandCount == before.CommandCount && client.QueuedCommands >= before.QueuedCommands);
+
         var groups =
             from client in ConnectedClient.ParseAll(reply)
             where !client.IsOwn
@@ -22,6 +33,8 @@ internal static partial class ClientList
                 Idle = same.Count(client => client.IdleSeconds >= IdleSeconds && !client.IsWaiting),
                 BufferBytes = same.Sum(client => client.BufferBytes),
                 Command = same.CountBy(CommandOf).MaxBy(command => command.Value).Key,
+                StuckCommands = same.Where(IsStuck).Sum(client => client.QueuedCommands),
+                Patterns = same.Sum(client => client.Patterns),
             };
         return [.. groups.OrderByDescending(group => group.Connections)];
     }
@@ -40,6 +53,16 @@ internal static partial class ClientList
             select Create(node, name, user, match.Groups["host"].Value, count) with { IsFromLog = true };
         return [.. groups];
     }
+
+    /// <summary>Names one client as its group is named, with its last command.</summary>
+    public static string Describe(ConnectedClient client)
+    {
+        var group = Create("", ConnectedClient.WithoutNumber(client.Name), client.User, client.Host, connections: 1);
+        return client.Command is "" or "NULL" ? group.Description : $"{group.Description} after {PrintableText.Of(CommandOf(client))}";
+    }
+
+    private static bool IsInLongTransaction(ConnectedClient client) =>
+        client is { QueuedCommands: >= LongTransaction } or { QueuedCommands: > 0, IdleSeconds: >= IdleSeconds };
 
     private static ClientGroup Create(string node, string name, string user, string address, long connections) =>
         new(node, PrintableText.Of(name), PrintableText.Of(user), PrintableText.Of(address), connections);

@@ -8,7 +8,23 @@ namespace RedisInfra.Operations;
 /// <param name="Command">The denied command; null for a failed login, and for a denied key or channel.</param>
 internal sealed record Denial(string Node, bool IsLogin, string User, string Address, string? Command, long Count)
 {
-    private const int RecentSeconds = 120;
+    // A replica pauses between failed syncs by logging in as this user.
+    private const string PausingReplica = "sync-backoff";
+
+    /// <summary>The denied key, if that was the reason.</summary>
+    public string? Key { get; init; }
+
+    /// <summary>The denied channel, if that was the reason.</summary>
+    public string? Channel { get; init; }
+
+    /// <summary>The client's name; empty if it has none.</summary>
+    public string Client { get; init; } = "";
+
+    /// <summary>The seconds since the last of these denials.</summary>
+    public double AgeSeconds { get; init; }
+
+    /// <summary>Whether a check, the exporter or a node caused the entry, and no application.</summary>
+    public bool IsOwn { get; init; }
 
     /// <param name="entries">The reply to <c>ACL LOG</c>, in which names and values alternate.</param>
     public static ImmutableArray<Denial> Parse(RunningDeployment deployment, string node, string[][] entries)
@@ -16,16 +32,32 @@ internal sealed record Denial(string Node, bool IsLogin, string User, string Add
         var denials =
             from entry in entries
             let fields = InfoReply.Parse(string.Join('\n', entry.Chunk(2).Select(FieldLine)))
-            where fields.Real("age-seconds") <= RecentSeconds
+            where fields.Real("age-seconds") <= Recency.Remembered.TotalSeconds
+            let client = InfoReply.ParseClient(fields["client-info"])
             select new Denial(
                 node,
                 IsLogin: fields["reason"] is "auth",
                 KnownUser(deployment, fields["username"]),
-                PrintableText.Of(ConnectedClient.HostOf(InfoReply.ParseClient(fields["client-info"])["addr"])),
-                fields["reason"] is "command" ? PrintableText.Of(fields["object"]) : null,
-                fields.Number("count") ?? 1);
+                PrintableText.Of(ConnectedClient.HostOf(client["addr"])),
+                ObjectOf(fields, "command"),
+                fields.Number("count") ?? 1)
+            {
+                Key = ObjectOf(fields, "key"),
+                Channel = ObjectOf(fields, "channel"),
+                Client = PrintableText.Of(client["name"]),
+                AgeSeconds = fields.Real("age-seconds") ?? 0,
+                IsOwn = IsOwnEntry(fields) || ConnectedClient.IsOwnName(client["name"]),
+            };
         return [.. denials.OrderByDescending(denial => denial.Count)];
     }
+
+    private static string? ObjectOf(InfoReply fields, string reason) =>
+        fields["reason"] == reason ? PrintableText.Of(fields["object"]) : null;
+
+    private static bool IsOwnEntry(InfoReply fields) =>
+        fields["username"] is AclUsers.Operator or PausingReplica
+        || ConnectedClient.IsOwnUser(fields["username"])
+        || fields["object"].StartsWith("redisinfra:", StringComparison.Ordinal);
 
     private static string FieldLine(string[] pair) => string.Join(':', pair).ReplaceLineEndings(" ");
 

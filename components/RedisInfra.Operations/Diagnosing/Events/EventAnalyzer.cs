@@ -63,7 +63,8 @@ internal sealed class EventAnalyzer
             if (promotion.IsNoFailover)
                 continue;
             var (cause, evidence) = _activities.Explain(change.At) ?? promotion.Explain();
-            yield return (run.Node, new(change.At, run.Node.Name, LifecycleEventKind.Promoted, cause, evidence));
+            var promoted = new LifecycleEvent(change.At, run.Node.Name, LifecycleEventKind.Promoted, cause, evidence);
+            yield return (run.Node, promoted with { Replaced = promotion.FindOldPrimary()?.Node.Name });
         }
     }
 
@@ -77,7 +78,7 @@ internal sealed class EventAnalyzer
                 && promotion.Event.At > roleSince
                 && promotion.Event.At - change.At <= s_exchangeTime);
             if (change.IsOfReplica && successor.Event is { } promoted)
-                yield return promoted with { At = change.At, Node = run.Node.Name, Kind = LifecycleEventKind.Demoted };
+                yield return promoted with { At = change.At, Node = run.Node.Name, Kind = LifecycleEventKind.Demoted, Replaced = null };
             roleSince = change.At;
         }
     }

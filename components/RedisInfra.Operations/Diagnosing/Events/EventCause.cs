@@ -21,4 +21,7 @@ internal enum EventCause
 
     /// <summary>The primary did not answer in time, because one command blocked it.</summary>
     SlowCommand,
+
+    /// <summary>The primary answered with errors, because it could not write to its disk.</summary>
+    DiskError,
 }

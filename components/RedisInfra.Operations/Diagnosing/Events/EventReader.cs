@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Topology;
 
@@ -17,7 +18,7 @@ internal static class EventReader
         if (!PlatformSupport.IsSupported(DayTwoOperation.Logs, deployment, out _))
         {
             var source = deployment.Service is null ? "The nodes' logs cannot be read from this machine" : "The service exposes no server log";
-            return new([], [$"{source}, so restarts and failovers are unknown."]);
+            return new([], [$"{source}, so restarts, failovers and earlier errors are unknown."]);
         }
 
         var maintenance = NodeMaintenance.Of(deployment, time);
@@ -29,7 +30,11 @@ internal static class EventReader
         var limits = logs.Select(log => log.Failure ?? FindGap(log.Node, log.Lines)).OfType<string>().ToList();
         if (deployment.DataNodes.Any(node => node.Configuration.GetValueOrDefault("loglevel") == "warning"))
             limits.Add("With redis.loglevel warning, the servers do not log every restart and role change.");
-        return new(EventAnalyzer.Analyze(logs.Select(log => (log.Node, log.Lines))), [.. limits]);
+        return new(EventAnalyzer.Analyze(logs.Select(log => (log.Node, log.Lines))), [.. limits])
+        {
+            Logs = logs.ToImmutableDictionary(
+                log => log.Node.Name, log => log.Lines.Select(LogEntry.Of).ToImmutableArray(), StringComparer.Ordinal),
+        };
     }
 
     private static async Task<(RunningNode Node, IReadOnlyList<LogLine> Lines, string? Failure)> ReadLogAsync(

@@ -33,6 +33,9 @@ internal sealed class NotedActivities(IEnumerable<LogEntry> entries)
         return end is not null && end.At - at <= s_assumedDuration ? Of(end.Activity) : null;
     }
 
+    public bool RanBetween(DateTimeOffset from, DateTimeOffset to) =>
+        Explain(from) is not null || _notes.Exists(note => note.At >= from && note.At <= to);
+
     private static Explanation Of(string activity) =>
         new(activity == LogNote.FailoverCommand ? EventCause.Operator : EventCause.Drill, $"{activity} was running");
 

@@ -1,4 +1,5 @@
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -45,7 +46,7 @@ internal sealed class PromotionCause(IReadOnlyList<ServerRun> runs, ServerRun pr
         if (request is null)
             return Explanation.From(EventCause.Operator, byHand);
         var diskFailure = Find(Peers, s_failoverTime, entry => entry.HasCode("disk-switchover"));
-        return Explanation.From(EventCause.Unknown, diskFailure) ?? new(EventCause.Rollout, "the primary switched over");
+        return Explanation.From(EventCause.DiskError, diskFailure) ?? new(EventCause.Rollout, "the primary switched over");
     }
 
     private Explanation? ExplainFailure()
@@ -76,6 +77,12 @@ internal sealed class PromotionCause(IReadOnlyList<ServerRun> runs, ServerRun pr
             return new(EventCause.Unresponsive, $"the script {script} blocked the primary");
         }
 
+        // Such a primary answers even PING with MISCONF, which sentinels take for no answer.
+        var lastWrite = primary?.Entries.LastOrDefault(
+            entry => entry.At <= at && (entry.Says(LogPhrases.OfDiskError) || entry.Says(FullDisk.Recoveries)));
+        if (lastWrite?.Says(LogPhrases.OfDiskError) == true)
+            return Of(primary!, new(EventCause.DiskError, lastWrite.Message));
+
         // A primary that has logged nothing since may be blocked, frozen, or on a lost host.
         return keptRunning
             ? new(EventCause.Unresponsive, $"{primary!.Node.Name} kept running, but did not answer in time")
@@ -85,7 +92,7 @@ internal sealed class PromotionCause(IReadOnlyList<ServerRun> runs, ServerRun pr
     private static Explanation Of(ServerRun primary, Explanation end) => end with { Evidence = $"{primary.Node.Name}: {end.Evidence}" };
 
     // A peer that died as the primary long ago has an earlier last line than its successor.
-    private ServerRun? FindOldPrimary() => Peers
+    public ServerRun? FindOldPrimary() => Peers
         .Where(run => !(run.Next?.Start?.At <= at) && run.LastRoleAt(at) is { IsOfPrimary: true })
         .MaxBy(run => run.LastRoleAt(at)!.At);
 

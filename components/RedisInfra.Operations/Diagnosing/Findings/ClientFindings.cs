@@ -9,6 +9,7 @@ internal static class ClientFindings
     private const int ManyConnections = 500;
     private const double MostlyIdle = 0.9;
     private const long LargeBuffer = 8 << 20;
+    private const double LargeShare = 0.1;
     private const int HighConnectionRate = 100;
     private const int FewCommandsPerConnection = 10;
 
@@ -37,6 +38,7 @@ internal static class ClientFindings
             Evidence = [$"it has {Number(clients.Connections)} connections, and its last command is {clients.Command}"],
             Advice = "Make the client read its replies and messages faster. Buffers take the memory of the data",
             Next = FindingContext.Explain("redis.maxmemory-clients"),
+            Explains = other => other.Shows(Symptom.FullMemory, clients.Node) && clients.BufferBytes >= LargeShare * node?.Memory,
         };
 
     public static IEnumerable<Finding> FindMonitors(FindingContext context) =>
@@ -47,21 +49,60 @@ internal static class ClientFindings
             Evidence = ["the node sends that client a copy of every command"],
             Advice = "End it",
             Next = context.Ask(clients.Node, "CLIENT LIST"),
+            Explains = other => other.Shows(Symptom.HighLoad, clients.Node),
+        };
+
+    public static IEnumerable<Finding> FindOpenTransactions(FindingContext context) =>
+        from clients in context.Evidence.Clients
+        where clients.StuckCommands > 0
+        select new Finding(Severity.Warning, "open-transaction", $"{clients.Description} stays in MULTI on {clients.Node}")
+        {
+            Evidence = [$"{Number(clients.StuckCommands)} commands were answered with QUEUED, and have not run"],
+            Advice = "End each transaction with EXEC or DISCARD before its connection returns to the pool. "
+                + "Closing the connection discards those commands",
+            Next = context.Ask(clients.Node, "CLIENT LIST"),
+            Harm = Harm.Failures,
         };
 
     public static IEnumerable<Finding> FindChurn(FindingContext context) =>
-        from node in context.Evidence.Nodes
-        where node.ConnectionsPerSecond >= HighConnectionRate
-        where node.CommandsPerSecond < FewCommandsPerConnection * node.ConnectionsPerSecond
+        from period in context.Evidence.Counters
+        where IsChurn(period)
+        group period by period.Node into same
+        let periods = context.Latest(same, period => period.To)
+        let peak = periods.MaxBy(period => period.Connections / period.Seconds)
         select new Finding(
             Severity.Warning,
             "connection-churn",
-            $"clients open {Number(node.ConnectionsPerSecond)} connections a second to {node.Name}")
+            $"clients opened {Number(peak.Connections / peak.Seconds)} connections a second to {same.Key}")
         {
-            Evidence = [$"they send only {Number(node.CommandsPerSecond)} commands a second"],
+            Evidence = [$"they sent only {Number(peak.Commands / peak.Seconds)} commands a second", Span(periods[0].From, periods[^1])],
             Advice = "Keep connections open, because a connection costs more than a command, above all with TLS",
-            Next = context.Ask(node.Name, "CLIENT LIST"),
+            Next = context.Ask(same.Key, "CLIENT LIST"),
+            LastSeen = periods[^1].To,
+            Explains = other => periods[^1].IsObserved
+                && (other.Shows(Symptom.HighLoad, same.Key) || other.Shows(Symptom.Overhead, same.Key)),
         };
+
+    public static IEnumerable<Finding> FindRefusedConnections(FindingContext context) =>
+        from period in context.Evidence.Counters
+        where period.RejectedConnections > 0
+        group period by period.Node into same
+        let periods = context.Latest(same, period => period.To)
+        let count = periods.Sum(period => period.RejectedConnections)
+        select new Finding(Severity.Critical, "maxclients", $"{same.Key} refused {Number(count)} connections at maxclients")
+        {
+            Evidence = [Span(periods[0].From, periods[^1])],
+            Advice = "Limit the clients' pools, or raise redis.maxclients. The node's log lists the clients if it stayed full for a second",
+            Next = context.Logs,
+            LastSeen = periods[^1].To,
+            Node = same.Key,
+            Symptom = Symptom.RefusedConnections,
+        };
+
+    private static bool IsChurn(CounterPeriod period) =>
+        (period.IsObserved || period.Connections >= ManyConnections)
+        && period.Connections >= HighConnectionRate * period.Seconds
+        && period.Commands < FewCommandsPerConnection * period.Connections;
 
     /// <param name="application">The groups with one name and user on one node, largest first.</param>
     private static Finding? FindLeak(FindingContext context, List<ClientGroup> application)
@@ -91,6 +132,9 @@ internal static class ClientFindings
             Advice = "Restart that client, and make it reuse its connections. "
                 + "If it needs them all, raise redis.maxclients, which an update applies even to a full node",
             Next = isFull ? FindingContext.Explain("redis.maxclients") : context.Ask(largest.Node, "CLIENT LIST"),
+            Harm = isFull ? Harm.Outage : Harm.Risk,
+            Explains = other => other.Shows(Symptom.RefusedConnections, largest.Node)
+                || (isFull && other.Shows(Symptom.Unavailable, largest.Node)),
         };
     }
 }

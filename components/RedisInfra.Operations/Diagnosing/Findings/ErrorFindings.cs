@@ -2,57 +2,83 @@ using static RedisInfra.Operations.Figures;
 
 namespace RedisInfra.Operations;
 
-/// <summary>Finds commands and logins that the nodes reject.</summary>
+/// <summary>Finds the error replies of the last hour, from the history of the nodes' counters.</summary>
 internal static class ErrorFindings
 {
-    // Our own checks cause one error of each kind, and so do client libraries when they connect.
-    private const int RepeatedErrors = 5;
-    private const int RepeatedLogins = 10;
+    // Our own checks cause a few errors of some kinds in a period.
+    private const int RepeatedNow = 5;
+    private const int RepeatedInPeriod = 20;
 
-    private static readonly Dictionary<string, string> s_causes = new(StringComparer.Ordinal)
-    {
-        ["NOAUTH"] = "A client sends no password. Give it the deployment's outputs",
-        ["NOPERM"] = "A client's user may not run a command. Change the client, or its rules in auth.users",
-        ["READONLY"] = "A client writes to a replica. Connect it in a way that follows the primary",
-        ["CROSSSLOT"] = "A client uses keys of several slots in one command. Give those keys one hash tag",
-        ["OOM"] = "The node is full. Delete keys, or raise memory.limit",
-        ["NOREPLICAS"] = "The primary lacks replicas. Start them, or repair their links",
-        ["MISCONF"] = "The node cannot save its data. Free disk space, or fix the error in its log",
-    };
+    // A library may try some commands that the server lacks, whenever it connects.
+    private const int ErrorsOfHandshake = 3;
+    private const double LargeShare = 0.05;
+    private const int MaxCommands = 3;
 
     public static IEnumerable<Finding> Find(FindingContext context) =>
-        FindFailedLogins(context).Concat(FindRejectedCommands(context));
+        from period in context.Evidence.Counters
+        from error in period.Errors
+        let meaning = ErrorMeaning.Of(error.Key)
+        where meaning is not null && IsIncident(context, period, error.Value, meaning)
+        group period by (Word: error.Key, Meaning: meaning) into same
+        select Describe(context, same.Key.Word, same.Key.Meaning, context.Latest(same, period => period.To));
 
-    private static IEnumerable<Finding> FindFailedLogins(FindingContext context) =>
-        from denial in context.Evidence.Denials
-        where denial.IsLogin && denial.Count >= RepeatedLogins
-        select new Finding(
-            Severity.Warning,
-            "failed-logins",
-            $"a client at {denial.Address} keeps failing to log in to {denial.Node} as user {denial.User}")
-        {
-            Evidence = [$"{Number(denial.Count)} logins failed, the last within two minutes"],
-            Advice = "Give the client the current password. After a rotation, restart it",
-            Next = $"redisinfra outputs --stack {context.Stack}",
-        };
+    private static bool IsIncident(FindingContext context, CounterPeriod period, long count, ErrorMeaning meaning)
+    {
+        var isNeverOurs = meaning is { ComesWithDisturbance: false, IsRoutine: false };
+        if (count < (period.IsObserved || isNeverOurs ? RepeatedNow : RepeatedInPeriod))
+            return false;
+        if (meaning.ComesWithDisturbance && period is { IsDisturbed: true, IsObserved: false })
+            return false;
+        if (isNeverOurs)
+            return true;
 
-    private static IEnumerable<Finding> FindRejectedCommands(FindingContext context) =>
-        from node in context.Evidence.Nodes
-        from error in node.Errors
-        where error.Value >= RepeatedErrors && s_causes.ContainsKey(error.Key)
-        select new Finding(Severity.Critical, "commands-rejected", $"{node.Name} rejects commands with {error.Key}")
+        // Probes, sentinels and handshakes send none of the commands that are counted here.
+        var hitsApplications = CommandsOf(context, period.Node, meaning).Sum(command => command.Value) >= count / 2;
+        if (!meaning.IsRoutine)
+            return hitsApplications || period.IsObserved;
+        var mayBeUnknownCommands = meaning.IsOfExecution && count > Math.Max(RepeatedInPeriod, ErrorsOfHandshake * period.Connections);
+        return count >= LargeShare * period.Commands && (hitsApplications || mayBeUnknownCommands);
+    }
+
+    private static Finding Describe(FindingContext context, string word, ErrorMeaning meaning, List<CounterPeriod> periods)
+    {
+        var last = periods[^1];
+        var nodes = periods.Select(period => period.Node).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
+        var commands = CommandsOf(context, last.Node, meaning).Take(MaxCommands).ToList();
+        var count = periods.Sum(period => period.Errors[word]);
+
+        // Libraries retry after the other routine errors, so the server cannot tell whether an application saw them.
+        var hasFailed = !meaning.IsRoutine || (word is "ERR" && commands.Exists(command => command.Value >= Math.Max(RepeatedInPeriod, count / 2)));
+        var summary = $"{string.Join(", ", nodes)} answered {Number(count)} commands with {word}";
+        return new(hasFailed ? Severity.Critical : Severity.Warning, "commands-rejected", summary)
         {
             Evidence =
             [
-                $"it sent {Number(error.Value)} such errors during the observation",
-                .. error.Key is "NOPERM" ? DescribeDenials(context, node) : [],
+                Span(periods[0].From, last),
+                .. commands.Select(command => $"{command.Key} has failed {Number(command.Value)} times since {last.Node} started"),
+                .. ClientsOf(context, last.Node, commands).Select(client => $"{client.Description} last sent {client.Command}"),
             ],
-            Advice = s_causes[error.Key],
-            Next = context.Ask(node.Name, "INFO commandstats"),
+            Advice = meaning.Advice,
+            Next = context.Ask(last.Node, "INFO errorstats commandstats"),
+            LastSeen = last.To,
+            Harm = Harm.Failures,
+            Node = nodes is [var only] ? only : null,
+            Key = word,
+            Symptom = meaning.Symptom,
+            Explains = other => other.Key is "EXECABORT",
         };
+    }
 
-    private static IEnumerable<string> DescribeDenials(FindingContext context, NodeActivity node) =>
-        from denial in context.Evidence.Denials
-        where denial.Node == node.Name && !denial.IsLogin && denial.Count >= RepeatedErrors
-        select $"user {denial.User} at {denial.Address} was denied {denial.Command ?? "a key or channel"}";
+    private static IEnumerable<KeyValuePair<string, long>> CommandsOf(FindingContext context, string node, ErrorMeaning meaning)
+    {
+        if (context.ActivityOf(node) is not { } activity)
+            return [];
+        var calls = meaning.IsOfExecution ? activity.FailedCalls : activity.RejectedCalls;
+        return calls.Where(command => command.Value >= RepeatedNow).OrderByDescending(command => command.Value);
+    }
+
+    private static IEnumerable<ClientGroup> ClientsOf(FindingContext context, string node, List<KeyValuePair<string, long>> commands) =>
+        context.Evidence.Clients
+            .Where(client => client.Node == node && commands.Exists(command => command.Key == client.Command))
+            .Take(MaxCommands);
 }

@@ -17,11 +17,12 @@ internal static class EventText
     {
         EventCause.Drill => "of a drill",
         EventCause.Rollout => "of a rollout or a switchover",
-        EventCause.Operator => "of the `failover` command",
+        EventCause.Operator => "of the failover command",
         EventCause.OomKill => "of an OOM kill",
         EventCause.Crash => "a server crashed or was killed",
         EventCause.Unresponsive => "the primary did not answer",
         EventCause.SlowCommand => "of a slow command",
+        EventCause.DiskError => "the primary could not save to its disk",
         _ => "of a cause that the logs do not show",
     };
 }

@@ -16,4 +16,22 @@ internal sealed record Finding(Severity Severity, string Code, string Summary)
 
     /// <summary>The command to run next. It changes no data.</summary>
     public required string Next { get; init; }
+
+    /// <summary>When it was last seen; null if it describes the present.</summary>
+    public DateTimeOffset? LastSeen { get; init; }
+
+    internal Harm Harm { get; init; } = Severity is Severity.Critical ? Harm.Failures : Harm.Delay;
+
+    /// <summary>The node at fault; null if that is unknown, or if there are several.</summary>
+    internal string? Node { get; init; }
+
+    /// <summary>The key, the command or the first word of the error that the finding is about.</summary>
+    internal string? Key { get; init; }
+
+    internal Symptom Symptom { get; init; }
+
+    /// <summary>Returns whether another finding is only an effect of this one.</summary>
+    internal Func<Finding, bool> Explains { get; init; } = _ => false;
+
+    internal bool Shows(Symptom symptom, string? node) => Symptom == symptom && (Node is null || node is null || Node == node);
 }

@@ -3,14 +3,6 @@ namespace RedisInfra.Operations;
 /// <summary>The input of the rules, and the commands that they suggest.</summary>
 internal sealed record FindingContext(string Stack, DateTimeOffset Now, DeploymentEvidence Evidence)
 {
-    /// <summary>Returns a key as an argument that every shell leaves unchanged, or else a placeholder.</summary>
-    public static string ArgumentOf(string key)
-    {
-        var isPlain = key is [not '-', ..] && !key.EndsWith("...", StringComparison.Ordinal)
-            && key.All(character => char.IsAsciiLetterOrDigit(character) || character is ':' or '_' or '.' or '-');
-        return isPlain ? key : "KEY";
-    }
-
     public string Logs => $"redisinfra logs {Evidence.Status.Name} --stack {Stack}";
 
     public static string Explain(string settingOrCode) => $"redisinfra explain {settingOrCode}";
@@ -21,4 +13,28 @@ internal sealed record FindingContext(string Stack, DateTimeOffset Now, Deployme
         : $"redisinfra connect --stack {Stack} --deployment {Evidence.Status.Name} -- {command}";
 
     public NodeActivity? ActivityOf(string node) => Evidence.Nodes.FirstOrDefault(each => each.Name == node);
+
+    /// <summary>Returns a command that ends with a key, or else <c>explain</c> if a shell would change the key.</summary>
+    public string AskAbout(string node, string command, string key, string code) =>
+        ArgumentOf(key) is { } argument ? Ask(node, $"{command} {argument}") : Explain(code);
+
+    /// <summary>Returns the recent ones of some occurrences, or all of them if none is recent.</summary>
+    public List<T> Latest<T>(IEnumerable<T> occurrences, Func<T, DateTimeOffset> time)
+    {
+        var byAge = occurrences.OrderBy(time).ToLookup(each => Now - time(each) <= Recency.Recent);
+        return [.. byAge[byAge.Contains(true)]];
+    }
+
+    // Double quotes mean the same to sh, PowerShell and cmd, as long as they hold only these characters.
+    private static string? ArgumentOf(string key)
+    {
+        bool HasOnly(string signs) => key.All(each => char.IsLetterOrDigit(each) || signs.Contains(each, StringComparison.Ordinal));
+
+        var isShortened = key.EndsWith("...", StringComparison.Ordinal);
+        if (isShortened || key is [] or ['-' or '@', ..])
+            return null;
+        if (HasOnly(":_.-"))
+            return key;
+        return HasOnly(":_.-{}[]()*?/#@=+,;~' ") ? $"\"{key}\"" : null;
+    }
 }

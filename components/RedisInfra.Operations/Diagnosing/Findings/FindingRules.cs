@@ -1,48 +1,40 @@
-using System.Text.RegularExpressions;
-
 namespace RedisInfra.Operations;
 
-/// <summary>Turns a deployment's evidence into findings.</summary>
-internal static partial class FindingRules
+/// <summary>Turns a deployment's evidence into findings. <see cref="FindingRanking"/> decides their order.</summary>
+internal static class FindingRules
 {
-    // Among findings of one severity, causes come before their symptoms.
     private static readonly Func<FindingContext, IEnumerable<Finding>>[] s_rules =
     [
+        AccessFindings.Find,
         ClientFindings.FindLeaks,
         ClientFindings.FindLargeBuffers,
-        MemoryFindings.FindHugeKeys,
-        MemoryFindings.FindFullNodes,
-        EventFindings.Find,
-        FindStatusProblems,
-        LatencyFindings.FindSlowCommands,
-        LoadFindings.FindHotKeys,
-        MemoryFindings.FindUnnamedHugeKeys,
         ClientFindings.FindMonitors,
+        ClientFindings.FindOpenTransactions,
         ClientFindings.FindChurn,
-        LoadFindings.FindSaturatedNodes,
+        ClientFindings.FindRefusedConnections,
         ErrorFindings.Find,
+        EventFindings.Find,
+        KeyLossFindings.FindEvictions,
+        KeyLossFindings.FindFlushes,
+        LatencyFindings.FindSlowCommands,
         LatencyFindings.FindStalls,
+        LoadFindings.FindHotKeys,
+        LoadFindings.FindStuckLocks,
+        LoadFindings.FindManyPatterns,
+        LoadFindings.FindSaturatedNodes,
         LoadFindings.FindSkew,
+        LogFindings.Find,
+        MemoryFindings.FindHugeKeys,
+        MemoryFindings.FindUnnamedHugeKeys,
+        MemoryFindings.FindScripts,
+        MemoryFindings.FindFullNodes,
         MemoryFindings.FindFragmentation,
+        OverheadFindings.Find,
+        QueueFindings.Find,
+        StatusFindings.Find,
     ];
 
     public static IEnumerable<Finding> Apply(FindingContext context) =>
-        from rule in s_rules
-        from finding in rule(context)
+        from finding in FindingRanking.Combine(s_rules.SelectMany(rule => rule(context)), context.Now)
         select finding with { Deployment = context.Evidence.Status.Name };
-
-    private static IEnumerable<Finding> FindStatusProblems(FindingContext context) =>
-        from problem in context.Evidence.Status.Problems
-        let code = FinalCode().Match(problem)
-        select new Finding(
-            Severity.Critical,
-            code.Success ? code.Groups["code"].Value : "not-as-planned",
-            code.Success ? problem[..code.Index] : problem)
-        {
-            Evidence = ["`redisinfra status` reports this"],
-            Next = context.Evidence.Status.Service is null ? context.Logs : $"redisinfra verify --stack {context.Stack}",
-        };
-
-    [GeneratedRegex(@" \[(?<code>[a-z0-9-]+)\]\z", RegexOptions.NonBacktracking)]
-    private static partial Regex FinalCode();
 }

@@ -10,12 +10,11 @@ internal static class LatencyFindings
 
     // A busy host can hold up any command or event for some hundred milliseconds.
     private const double StallMs = 1000;
-
-    private static readonly TimeSpan s_recent = TimeSpan.FromHours(1);
-    private static readonly TimeSpan s_ongoing = TimeSpan.FromMinutes(5);
+    private const double RepeatedStallsMs = 2000;
+    private const double LargeShare = 0.3;
 
     public static IEnumerable<Finding> FindSlowCommands(FindingContext context) => context.Evidence.SlowCommands
-        .Where(command => context.Now - command.At <= s_recent)
+        .Where(command => context.Now - command.At <= Recency.Remembered)
         .Where(command => !command.TakesConstantTime || command.Milliseconds >= StallMs)
         .GroupBy(command => command.Command, StringComparer.Ordinal)
         .Where(runs => runs.Max(run => run.Milliseconds) >= LongCommandMs || TotalOf(runs) >= StallMs)
@@ -25,24 +24,30 @@ internal static class LatencyFindings
 
     public static IEnumerable<Finding> FindStalls(FindingContext context) =>
         from stall in context.Evidence.LatencyEvents
-        where context.Now - stall.At <= s_recent && stall.Milliseconds >= StallMs
+        where context.Now - stall.At <= Recency.Remembered
         group stall by (stall.Node, stall.Kind) into same
         let longest = same.MaxBy(stall => stall.Milliseconds)
+        let recent = same.Where(stall => context.Now - stall.At <= Recency.Ongoing)
+        where longest.Milliseconds >= StallMs || recent.Sum(stall => stall.Milliseconds) >= RepeatedStallsMs
         select new Finding(
-            SeverityOf(context, same.Max(stall => stall.At)),
+            Severity.Warning,
             "server-stall",
             $"{longest.Node} stalled for {Milliseconds(longest.Milliseconds)} in {longest.Kind}")
         {
             Evidence = [$"the longest of {Topology.Plural.Count(same.Count(), "stall")} was at {Time(longest.At)}"],
             Advice = AdviceFor(longest.Kind),
             Next = context.Ask(longest.Node, "LATENCY DOCTOR"),
+            LastSeen = same.Max(stall => stall.At),
+            Node = longest.Node,
+            Symptom = longest.Kind.StartsWith("aof", StringComparison.Ordinal) ? Symptom.SlowDisk : Symptom.None,
         };
 
     private static Finding Describe(FindingContext context, List<SlowCommand> runs)
     {
         var longest = runs.MaxBy(run => run.Milliseconds)!;
         var last = runs.Max(run => run.At);
-        return new(SeverityOf(context, last), "slow-command", longest.Sentence)
+        var share = context.ActivityOf(longest.Node)?.CommandShares.GetValueOrDefault(longest.Command.Split(' ')[0]);
+        return new(Severity.Warning, "slow-command", longest.Sentence)
         {
             Evidence =
             [
@@ -54,13 +59,17 @@ internal static class LatencyFindings
                 ? "This command is slow only with a huge value, or if the host gives the server no CPU time"
                 : "Every other client waits meanwhile. Do the work in small steps, for example with SCAN or UNLINK",
             Next = context.Ask(longest.Node, "SLOWLOG GET"),
+            LastSeen = last,
+            Node = longest.Node,
+            Key = longest.Key,
+            Symptom = Symptom.Blocked,
+            Explains = other => (other.Key is "BUSY" && longest.Milliseconds >= StallMs)
+                || (other.Shows(Symptom.Overhead, longest.Node) && other.Key == longest.Command)
+                || (other.Shows(Symptom.HighLoad, longest.Node) && share >= LargeShare),
         };
     }
 
     private static double TotalOf(IEnumerable<SlowCommand> runs) => runs.Sum(run => run.Milliseconds);
-
-    private static Severity SeverityOf(FindingContext context, DateTimeOffset last) =>
-        context.Now - last <= s_ongoing ? Severity.Warning : Severity.Past;
 
     private static string? AdviceFor(string kind) => kind.Split('-')[0] switch
     {

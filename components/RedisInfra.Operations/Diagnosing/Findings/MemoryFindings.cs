@@ -1,3 +1,4 @@
+using System.Text;
 using static RedisInfra.Operations.Figures;
 
 namespace RedisInfra.Operations;
@@ -16,6 +17,7 @@ internal static class MemoryFindings
     private const double Quarter = 0.25;
     private const double Most = 0.5;
     private const double NearlyAll = 0.8;
+    private const long ManyScripts = 500;
     private const long MuchFragmentation = 32 << 20;
 
     public static IEnumerable<Finding> FindHugeKeys(FindingContext context) =>
@@ -31,23 +33,58 @@ internal static class MemoryFindings
             $"the key {key.Key} takes {Bytes(key.Bytes)}")
         {
             Evidence = [$"it is a {key.Type}{elements}, in database {key.Database} of {key.Node}"],
-            Advice = "Reading or deleting it blocks the node. Trim or split it, and delete it only with UNLINK",
+            Advice = key.Type is "list" or "stream"
+                ? "Reading it whole blocks the node. Read it in ranges, and trim only the entries that no consumer still needs"
+                : "Reading or deleting it whole blocks the node. Split it, read it in parts, and use UNLINK instead of DEL",
             Next = node is null
                 ? FindingContext.Explain("huge-key")
-                : context.Ask(key.Node, $"-n {key.Database} MEMORY USAGE {FindingContext.ArgumentOf(key.Key)}"),
+                : context.AskAbout(key.Node, $"-n {key.Database} MEMORY USAGE", key.Key, "huge-key"),
+            Harm = fillsNode ? Harm.Failures : Harm.Standing,
+            Key = key.Key,
+            Symptom = Symptom.LargeKey,
+            Explains = other => (other.Key == key.Key && other.Symptom is Symptom.Blocked or Symptom.HighLoad)
+                || (other.Symptom is Symptom.FullMemory or Symptom.UnevenData && key.Bytes >= Quarter * node?.Memory),
         };
 
     public static IEnumerable<Finding> FindUnnamedHugeKeys(FindingContext context) =>
         from key in context.Evidence.Keys?.Unnamed ?? []
         let isString = key.Type is "string"
         where key.MinLength >= (isString ? HugeBytes : HugeElements)
-        let size = isString ? Bytes(key.MinLength) : $"{Number(key.MinLength)} elements"
-        select new Finding(Severity.Warning, "huge-key", $"{key.Node} has a {key.Type} of at least {size}")
+        select new Finding(Severity.Warning, "huge-key", key.Sentence)
         {
             Evidence = [$"the histogram of database {key.Database} shows it, but its name was not found in time"],
             Advice = "A backup that is newer than the key has its name",
             Next = $"redisinfra diagnose {context.Evidence.Status.Name} --stack {context.Stack} --exact",
+            Harm = Harm.Standing,
         };
+
+    public static IEnumerable<Finding> FindScripts(FindingContext context) =>
+        from node in context.Evidence.Nodes
+        let evicted = context.Evidence.Counters
+            .Where(period => period.Node == node.Name && context.Now - period.To <= Recency.Recent)
+            .Sum(period => period.EvictedScripts)
+        let isLarge = node.ScriptBytes >= HugeBytes || node.ScriptBytes >= LargeShare * node.MaxMemory
+        where (isLarge && node.Scripts >= ManyScripts) || evicted >= ManyScripts
+        select new Finding(Severity.Warning, "script-cache", $"clients keep sending new Lua scripts to {node.Name}")
+        {
+            Evidence = [$"{Number(node.Scripts)} cached scripts take {Bytes(node.ScriptBytes)}, and {Number(evicted)} were evicted", DescribeRoom(node)],
+            Advice = "Pass values in KEYS and ARGV, and not in the script's text. SCRIPT FLUSH then frees the memory, "
+                + "after which clients must load their scripts again",
+            Next = context.Ask(node.Name, "MEMORY STATS"),
+            Harm = Harm.Risk,
+            Explains = other => other.Shows(Symptom.FullMemory, node.Name) && node.ScriptBytes >= Quarter * node.Memory,
+        };
+
+    /// <summary>Lists what takes a node's memory, which need not be keys.</summary>
+    public static IEnumerable<string> DescribeUse(FindingContext context, NodeActivity node)
+    {
+        if (node.ClientBytes >= LargeShare * node.Memory)
+            yield return $"the buffers of {Number(node.Connections)} clients take {Bytes(node.ClientBytes)}";
+        if (node.TrackedKeys > node.Keys)
+            yield return $"the node tracks {Number(node.TrackedKeys)} keys for client-side caching, up to redis.tracking-table-max-keys";
+        foreach (var prefix in (context.Evidence.Keys?.Prefixes ?? []).Take(3))
+            yield return $"the keys {prefix.Prefix} take {Bytes(prefix.Bytes)}";
+    }
 
     /// <summary>Finds keys without a TTL that fill a deployment, or else a node that has little room left.</summary>
     public static IEnumerable<Finding> FindFullNodes(FindingContext context)
@@ -58,10 +95,19 @@ internal static class MemoryFindings
         var cannotEvict = fullest.Policy is "noeviction" || (EvictsOnlyWithTtl(fullest) && MostHaveNoTtl(keys));
         var isRunningOut = cannotEvict && fullest.MemoryShare >= NearlyFull;
         var severity = isRunningOut && fullest.MemoryShare >= Full ? Severity.Critical : Severity.Warning;
-        if (keys is not null && FindPrefixWithoutTtl(keys, fullest, isRunningOut) is { } prefix)
-            yield return WithoutTtl(context, severity, keys, prefix, fullest);
-        else if (isRunningOut)
-            yield return RunningOut(severity, keys, fullest);
+        var prefix = keys is null ? null : FindPrefixWithoutTtl(keys, fullest, isRunningOut);
+        if (prefix is null && !isRunningOut)
+            yield break;
+        var finding = prefix is null ? RunningOut(context, severity, fullest) : WithoutTtl(context, severity, keys!, prefix, fullest);
+        var isInTheWay = isRunningOut || (EvictsOnlyWithTtl(fullest) && fullest.MemoryShare >= NearlyFull);
+        var harm = severity is Severity.Critical ? Harm.Failures : Harm.Risk;
+        yield return finding with
+        {
+            Harm = isInTheWay ? harm : Harm.None,
+            Node = fullest.Name,
+            Symptom = Symptom.FullMemory,
+            Explains = other => isInTheWay && other.Shows(Symptom.FullMemory, fullest.Name),
+        };
     }
 
     public static IEnumerable<Finding> FindFragmentation(FindingContext context) =>
@@ -75,12 +121,16 @@ internal static class MemoryFindings
             Evidence = [$"the node uses {Bytes(node.Memory)}, and the waste counts towards memory.limit too"],
             Advice = "Turn on redis.activedefrag, or restart the node",
             Next = FindingContext.Explain("redis.activedefrag"),
+            Harm = Harm.Standing,
         };
 
     // A store keeps its data without TTLs on purpose. So the prefix must differ from the other keys, or be in the way.
     private static PrefixUsage? FindPrefixWithoutTtl(KeyProfile keys, NodeActivity fullest, bool isRunningOut)
     {
         if (keys.Prefixes.MaxBy(prefix => prefix.BytesWithoutTtl) is not { BytesWithoutTtl: > 0 } largest)
+            return null;
+        var mayHoldWork = KeyPurpose.IsOfQueue(largest.Prefix) || keys.Queues.Sum(queue => queue.Bytes) >= Most * largest.BytesWithoutTtl;
+        if (mayHoldWork || keys.Bytes < Quarter * fullest.Memory)
             return null;
         var share = (double)largest.BytesWithoutTtl / keys.Bytes;
         var keysWithTtl = keys.Keys - keys.KeysWithoutTtl;
@@ -101,28 +151,31 @@ internal static class MemoryFindings
                 $"about {Number(prefix.KeysWithoutTtl)} of these keys have no TTL, and take {Bytes(prefix.BytesWithoutTtl)}",
                 DescribeRoom(fullest),
             ],
-            Advice = "If they are not meant to stay, give them a TTL. Otherwise make sure that memory.limit has room for them",
-            Next = context.Ask(fullest.Name, $"SCAN 0 MATCH {PatternOf(prefix)} COUNT 100"),
+            Advice = RemedyWithoutTtl(keys, prefix),
+            Next = context.AskAbout(fullest.Name, "SCAN 0 COUNT 100 MATCH", PatternOf(prefix), "keys-without-ttl"),
         };
     }
 
-    private static Finding RunningOut(Severity severity, KeyProfile? keys, NodeActivity fullest) =>
+    private static Finding RunningOut(FindingContext context, Severity severity, NodeActivity fullest) =>
         new(severity, "memory-running-out", $"{fullest.Name} is {Percent(fullest.MemoryShare)} full, and cannot evict")
         {
-            Evidence =
-            [
-                DescribeRoom(fullest),
-                .. (keys?.Prefixes ?? []).Take(3).Select(prefix => $"the keys {prefix.Prefix} take {Bytes(prefix.Bytes)}"),
-            ],
-            Advice = "A full node rejects writes. Delete keys, or raise memory.limit",
+            Evidence = [DescribeRoom(fullest), .. DescribeUse(context, fullest)],
+            Advice = "A full node rejects writes. Raise memory.limit, or reduce what takes the memory",
             Next = FindingContext.Explain("memory.limit"),
         };
 
-    private static string PatternOf(PrefixUsage prefix)
+    // An index that expires or is evicted before its entries leaves them stale.
+    private static string RemedyWithoutTtl(KeyProfile keys, PrefixUsage prefix)
     {
-        var isPlain = FindingContext.ArgumentOf(prefix.Prefix.Replace('*', '_')) is not "KEY";
-        return isPlain ? $"\"{prefix.Prefix}\"" : "PATTERN";
+        var mayBeIndexes = keys.Largest.Any(
+            key => key.Type is "set" or "zset" && KeyPrefix.Of(Encoding.UTF8.GetBytes(key.Key)).ToString() == prefix.Prefix);
+        var remedy = mayBeIndexes
+            ? "If these sets index other keys, as cache tags do, remove their dead members, because a TTL would break the index"
+            : "If the application can lose any of them at any time, give them a TTL";
+        return $"{remedy}. Otherwise make sure that memory.limit has room for them";
     }
+
+    private static string PatternOf(PrefixUsage prefix) => prefix.Prefix == KeyPrefix.Other.ToString() ? KeyPrefix.Wildcard : prefix.Prefix;
 
     private static bool EvictsOnlyWithTtl(NodeActivity node) => node.Policy.StartsWith("volatile", StringComparison.Ordinal);
 

@@ -15,6 +15,8 @@ internal sealed record HotKey(string Key, string Node, double? CpuShare, double?
     /// <summary>The key's traffic. On a nearly idle node, a key has a large share although this is low.</summary>
     public long BytesPerSecond { get; init; }
 
+    internal double Share => Math.Max(CpuShare ?? 0, NetworkShare ?? 0);
+
     /// <summary>The name for a command. It must not be printed.</summary>
     [JsonIgnore]
     public string RawName { get; init; } = "";

@@ -22,12 +22,12 @@ internal sealed record HugeKeyHint(int Database, string Type, long MinLength, lo
 
     public static bool AreReportedIn(InfoReply info) => info.Names.Any(name => name.Contains("_distrib_", StringComparison.Ordinal));
 
-    public static IEnumerable<HugeKeyHint> In(InfoReply info, int database)
+    public static IEnumerable<HugeKeyHint> In(InfoReply info, int database, long minElements = MinElements)
     {
         foreach (var (type, field) in s_histograms)
         {
             var histogram = InfoReply.ParseNested(info[string.Create(CultureInfo.InvariantCulture, $"db{database}_distrib_{field}")]);
-            if (histogram.Names.MaxBy(LengthOf) is not { } top || LengthOf(top) < (type is "string" ? MinStringBytes : MinElements))
+            if (histogram.Names.MaxBy(LengthOf) is not { } top || LengthOf(top) < (type is "string" ? MinStringBytes : minElements))
                 continue;
             var keysOfType = histogram.Names.Sum(bin => histogram.Number(bin) ?? 0);
             yield return new(database, type, LengthOf(top), histogram.Number(top) ?? 0, keysOfType);
@@ -37,12 +37,6 @@ internal sealed record HugeKeyHint(int Database, string Type, long MinLength, lo
     public bool IsNamedIn(IEnumerable<MeasuredKey> keys) => keys.Count(Matches) >= Math.Min(Count, EnoughNames);
 
     public bool Matches(MeasuredKey key) => key.Type == Type && (key.Elements ?? key.Bytes) >= MinLength;
-
-    public override string ToString()
-    {
-        var unit = Type is "string" ? "bytes" : "elements";
-        return string.Create(CultureInfo.InvariantCulture, $"a {Type} of at least {MinLength:N0} {unit} in database {Database}");
-    }
 
     // A bin is named by its lower bound, such as 512, 64K or 4M.
     private static long LengthOf(string bin)

@@ -3,9 +3,6 @@ namespace RedisInfra.Operations;
 /// <summary>Scans a database for the few huge keys that a random sample misses.</summary>
 internal sealed class HugeKeySearch(KeyQueries queries, SamplingPace pace, Func<bool> hasTime)
 {
-    // An element takes at least one byte, so every key of a hint has this size.
-    private const long MinBytes = HugeKeyHint.MinElements;
-
     // Bounds the memory of a search in a database that has many large keys.
     private const int MaxKeysPerStep = 5;
 
@@ -16,12 +13,14 @@ internal sealed class HugeKeySearch(KeyQueries queries, SamplingPace pace, Func<
     {
         await queries.SelectAsync(sample.Database);
         var count = pace.SearchCount(hint is null ? 1 : (double)hint.KeysOfType / sample.Keys);
+        // An element takes at least one byte, so every key of a hint has this size.
+        var minBytes = Math.Min(HugeKeyHint.MinElements, hint?.MinLength ?? long.MaxValue);
         var cursor = KeyQueries.EndCursor;
         var isNamed = hint?.IsNamedIn(sample.Measured) == true;
         while (!isNamed && hasTime())
         {
             (cursor, var names) = await queries.ScanAsync(cursor, count, hint?.Type);
-            if (await AddLargeKeysAsync(sample, names))
+            if (await AddLargeKeysAsync(sample, names, minBytes))
                 isNamed = hint?.IsNamedIn(sample.Measured) == true;
             if (cursor is KeyQueries.EndCursor)
                 return true;
@@ -31,10 +30,10 @@ internal sealed class HugeKeySearch(KeyQueries queries, SamplingPace pace, Func<
     }
 
     /// <returns>Whether one of the keys is large.</returns>
-    private async Task<bool> AddLargeKeysAsync(DatabaseSample sample, byte[][] names)
+    private async Task<bool> AddLargeKeysAsync(DatabaseSample sample, byte[][] names, long minBytes)
     {
         var sizes = await queries.ReadBytesAsync(names);
-        var large = sizes.Where(key => key.Bytes >= MinBytes).OrderByDescending(key => key.Bytes).Take(MaxKeysPerStep);
+        var large = sizes.Where(key => key.Bytes >= minBytes).OrderByDescending(key => key.Bytes).Take(MaxKeysPerStep);
         var keys = await queries.MeasureAsync([.. large.Select(key => key.Name)]);
         foreach (var key in keys.Concat(await queries.CountElementsAsync(keys)))
             sample.AddChosen(key);

@@ -27,6 +27,15 @@ internal sealed record KeyProfile
     /// <summary>The prefixes that take the most bytes, largest first.</summary>
     public ImmutableArray<PrefixUsage> Prefixes { get; init; } = [];
 
+    /// <summary>The longest queues, longest first. Empty for a backup.</summary>
+    public ImmutableArray<QueueState> Queues { get; init; } = [];
+
+    /// <summary>The hash tags that take the most bytes, largest first.</summary>
+    public ImmutableArray<TagUsage> Tags { get; init; } = [];
+
+    /// <summary>Some of the keys that are named like locks, and have no TTL.</summary>
+    public ImmutableArray<KeySize> LocksWithoutTtl { get; init; } = [];
+
     /// <summary>What could not be measured and why, one sentence each.</summary>
     public ImmutableArray<string> Limits { get; init; } = [];
 }

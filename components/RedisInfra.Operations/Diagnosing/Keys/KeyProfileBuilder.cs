@@ -1,3 +1,4 @@
+using System.Text;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
@@ -8,9 +9,14 @@ internal sealed class KeyProfileBuilder
     public const int LargestKeys = 10;
 
     private const int LargestPrefixes = 20;
+    private const int LargestTags = 3;
+    private const int MaxTags = 10_000;
+    private const int MaxLocks = 100;
 
     private readonly PriorityQueue<KeySize, long> _largest = new();
     private readonly PrefixTable _prefixes = new();
+    private readonly List<KeySize> _locks = [];
+    private Dictionary<(string Tag, int Slot), KeyUsage> _tags = [];
     private KeyUsage _total;
 
     /// <param name="weight">The number of keys that the key stands for; 0 if other keys already stand for it.</param>
@@ -22,6 +28,10 @@ internal sealed class KeyProfileBuilder
         _total = _total.Plus(usage);
         if (weight > 0)
             _prefixes.Add(KeyPrefix.Of(key.Name), usage);
+        AddToTag(key.Name, usage);
+        var mayBeLock = key is { HasTtl: false, Type: "string" or "hash" } && _locks.Count < MaxLocks;
+        if (mayBeLock && KeyPurpose.IsLock(Encoding.UTF8.GetString(key.Name)))
+            _locks.Add(new(PrintableText.Of(key.Name), node, database, key.Type, key.Bytes, key.Elements));
 
         var isFull = _largest.Count == LargestKeys;
         if (isFull && key.Bytes <= _largest.Peek().Bytes)
@@ -44,7 +54,22 @@ internal sealed class KeyProfileBuilder
             BytesWithoutTtl = total.BytesWithoutTtl,
             Largest = [.. largest.OrderByDescending(key => key.Bytes).ThenBy(key => key.Key, StringComparer.Ordinal)],
             Prefixes = _prefixes.Largest(LargestPrefixes),
+            Tags = [.. Largest(LargestTags).Select(tag => new TagUsage(tag.Key.Tag, tag.Key.Slot, (long)tag.Value.Keys, (long)tag.Value.Bytes))],
+            LocksWithoutTtl = [.. _locks],
             Limits = [.. limits.Distinct(StringComparer.Ordinal)],
         };
     }
+
+    private void AddToTag(byte[] name, KeyUsage usage)
+    {
+        if (HashSlot.TagOf(name) is not { } range)
+            return;
+        var tag = (PrintableText.Of(name.AsSpan()[range.Start..range.End]), HashSlot.Of(name));
+        _tags[tag] = _tags.GetValueOrDefault(tag).Plus(usage);
+        if (_tags.Count >= MaxTags)
+            _tags = Largest(MaxTags / 2).ToDictionary();
+    }
+
+    private IEnumerable<KeyValuePair<(string Tag, int Slot), KeyUsage>> Largest(int tags) =>
+        _tags.OrderByDescending(tag => tag.Value.Bytes).Take(tags);
 }

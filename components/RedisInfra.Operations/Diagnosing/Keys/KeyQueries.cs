@@ -10,6 +10,7 @@ internal sealed class KeyQueries(RespConnection connection, CancellationToken st
     /// <summary>The cursor with which a scan begins and ends.</summary>
     public const string EndCursor = "0";
 
+    private const int MaxGroups = 100;
     private const long NoTtl = -1;
     private const long NoKey = -2;
 
@@ -95,7 +96,33 @@ internal sealed class KeyQueries(RespConnection connection, CancellationToken st
         return [.. countable.Zip(counts, (key, count) => key with { Elements = NumberOf(count) })];
     }
 
+    /// <summary>Returns 0 if the key is gone. Unless <see cref="CanCountElements"/>, this is a use of the key.</summary>
+    public async Task<long> ReadLengthAsync(MeasuredKey key) =>
+        NumberOf((await connection.AskAllAsync([[LengthCommandOf(key)!, key.Name]], stop))[0]) ?? 0;
+
+    public async Task<IEnumerable<ConsumerGroup>> ReadGroupsAsync(byte[] stream)
+    {
+        var reply = (await connection.AskAllAsync([["XINFO", "GROUPS", stream]], stop))[0] as object[] ?? [];
+        var groups = reply.OfType<object?[]>().Take(MaxGroups).Select(FieldsOf).ToList();
+        var pending = await connection.AskAllAsync(
+            [.. groups.Select(fields => new[] { "XPENDING", stream, fields["name"]!, "-", "+", 1 })], stop);
+        return groups.Zip(pending, GroupOf);
+    }
+
     public static bool HasElements(MeasuredKey key) => LengthCommandOf(key) is not null;
+
+    private static Dictionary<string, object?> FieldsOf(object?[] reply) =>
+        reply.Chunk(2).ToDictionary(pair => RespReader.TextOf(pair[0]), pair => pair[^1], StringComparer.Ordinal);
+
+    private static ConsumerGroup GroupOf(Dictionary<string, object?> fields, object? pending) => new(
+        PrintableText.Of(RespReader.TextOf(fields["name"])),
+        NumberOf(fields["consumers"]) ?? 0,
+        NumberOf(fields.GetValueOrDefault("lag")),
+        NumberOf(fields["pending"]) ?? 0)
+    {
+        LastRead = RespReader.TextOf(fields["last-delivered-id"]),
+        OldestPending = pending is object[] and [object[] and [var id, ..]] ? RespReader.TextOf(id) : "",
+    };
 
     private static object[][] CommandsThatMeasure(byte[] name) => [["TYPE", name], ["PTTL", name], MemoryUsage(name)];
 

@@ -11,7 +11,7 @@ internal static class KeySampler
     private const double ManyExpiredPercent = 50;
 
     // Ends the wait for a node that has stopped answering. A node that answers is done earlier.
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5.5);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(7);
 
     /// <param name="readings">The nodes' replies to <c>INFO</c>.</param>
     /// <param name="suspects">The names of keys to measure besides the sample.</param>
@@ -40,7 +40,8 @@ internal static class KeySampler
         }
 
         var unnamed = results.SelectMany(result => result.Sampler?.Unnamed ?? []);
-        return profile.Build(results.SelectMany(result => result.Limits)) with { Unnamed = [.. unnamed] };
+        var queues = results.SelectMany(result => result.Sampler?.Queues ?? []).OrderByDescending(queue => queue.Length);
+        return profile.Build(results.SelectMany(result => result.Limits)) with { Unnamed = [.. unnamed], Queues = [.. queues] };
 
         NodeReading ReadingOf(RunningNode node) =>
             readings.FirstOrDefault(reading => reading.Node.Name == node.Name) ?? new(node, Info: null, Failure: null);

@@ -22,10 +22,12 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
 
     private static readonly TimeSpan s_longRoundTrip = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan s_sampleTime = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan s_queueSearchTime = TimeSpan.FromSeconds(0.7);
     private static readonly TimeSpan s_totalTime = TimeSpan.FromSeconds(4);
 
     private readonly InfoReply _info = reading.Info!;
     private readonly long _began = time.GetTimestamp();
+    private readonly List<string> _limits = [];
     private SamplingPace _pace = SamplingPace.Gentle;
 
     public string Node => reading.Node.Name;
@@ -33,7 +35,10 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
     /// <summary>One sample for each database that has keys, the smallest first. They keep what was measured before a failure.</summary>
     public IReadOnlyList<DatabaseSample> Samples { get; } = [.. DatabasesOf(reading.Info!).OrderBy(sample => sample.Keys)];
 
-    public List<string> Limits { get; } = [];
+    public IEnumerable<string> Limits => _limits.Concat(
+        Unnamed.Select(key => $"{key.Sentence} in database {key.Database}, whose name was not found in time; {UseBackup}."));
+
+    public List<QueueState> Queues { get; } = [];
 
     public List<UnnamedKey> Unnamed { get; } = [];
 
@@ -50,15 +55,50 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
         await SampleAsync(queries, await SelectOwnAsync(queries, suspects), stop);
         if (!queries.CanMeasureBytes)
         {
-            Limits.Add($"The sizes of keys are unknown, because the server refuses MEMORY USAGE; {UseBackup}.");
+            _limits.Add($"The sizes of keys are unknown, because the server refuses MEMORY USAGE; {UseBackup}.");
             return;
         }
 
         await CountElementsAsync(queries);
         var search = new HugeKeySearch(queries, _pace, hasTime: () => Elapsed < s_totalTime);
         var partial = Samples.Where(sample => !sample.IsComplete).ToList();
+        await SearchQueuesAsync(queries, partial);
         if (await SearchHintedAsync(search, partial))
             await SearchUnhintedAsync(search, partial);
+        var evictsByUse = _info["maxmemory_policy"].Contains("-l", StringComparison.Ordinal); // LRU or LFU
+        if (queries.CanCountElements || !evictsByUse)
+            Queues.AddRange(await new QueueReader(Node, queries, time).ReadAsync(Samples, stop));
+    }
+
+    // A queue is in trouble long before it is a huge key.
+    private async Task SearchQueuesAsync(KeyQueries queries, List<DatabaseSample> samples)
+    {
+        var deadline = Elapsed + s_queueSearchTime;
+        var search = new HugeKeySearch(queries, _pace, hasTime: () => Elapsed < deadline);
+        foreach (var sample in samples.TakeWhile(_ => Elapsed < deadline))
+        {
+            await queries.SelectAsync(sample.Database);
+            foreach (var key in await queries.MeasureAsync(await SelectOwnAsync(queries, [.. QueueReader.GuessNames(sample)])))
+                sample.AddChosen(key);
+            foreach (var hint in QueueHintsOf(sample))
+            {
+                if (!await search.RunAsync(sample, hint))
+                    _limits.Add($"A backlog may be missing, because the time ran out in the search for long {hint.Type}s.");
+            }
+        }
+    }
+
+    private IEnumerable<HugeKeyHint> QueueHintsOf(DatabaseSample sample)
+    {
+        // No histogram has streams, so only the commands show that there are any.
+        if (_info["cmdstat_xadd"] is not "")
+        {
+            var streams = sample.Keys * sample.Measured.Count(key => key.Type is "stream") / Math.Max(1, sample.Size);
+            yield return new(sample.Database, "stream", QueueReader.MinLength, Count: long.MaxValue, streams);
+        }
+
+        foreach (var lists in HugeKeyHint.In(_info, sample.Database, QueueReader.MinLength).Where(hint => hint.Type is "list"))
+            yield return lists;
     }
 
     private static IEnumerable<DatabaseSample> DatabasesOf(InfoReply info)
@@ -111,7 +151,7 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
         {
             if (index > 0 && Elapsed >= s_totalTime)
             {
-                Limits.Add($"The keys of {Samples.Count - index} databases on {Node} are left out, because the time ran out; {UseBackup}.");
+                _limits.Add($"The keys of {Samples.Count - index} databases on {Node} are left out, because the time ran out; {UseBackup}.");
                 return;
             }
 
@@ -133,7 +173,7 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
             .ToLookup(each => each.Sample, each => each.Key);
         if (largest.Count > 0 && !queries.CanCountElements)
         {
-            Limits.Add("Elements are not counted, because the server lacks CLIENT NO-TOUCH, and counting would change the order of eviction.");
+            _limits.Add("Elements are not counted, because the server lacks CLIENT NO-TOUCH, and counting would change the order of eviction.");
             return;
         }
 
@@ -156,7 +196,6 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
             var hasEnded = await search.RunAsync(sample, hint);
             if (hasEnded || sample.Measured.Any(hint.Matches))
                 continue;
-            Limits.Add($"{Node} has {hint}, whose name was not found in time; {UseBackup}.");
             Unnamed.Add(new(Node, hint.Database, hint.Type, hint.MinLength));
             hasFoundAll = false;
         }
@@ -177,7 +216,7 @@ internal sealed class NodeSampler(NodeReading reading, bool isExpiringMany, Time
             hasSeenAll = hasSeenAll && await search.RunAsync(sample, hint: null);
         if (hasSeenAll)
             return;
-        Limits.Add(HasUnexplainedMemory()
+        _limits.Add(HasUnexplainedMemory()
             ? $"{Node} may have a huge key, because the measured keys do not explain its memory; {UseBackup}."
             : $"A rare large key may be missing, because only a part of the keys was measured; {UseBackup}.");
     }

@@ -26,6 +26,8 @@ internal sealed record SlowLogEntry(long Seconds, long Microseconds, byte[][] Ar
 
     private bool IsScript => Name is "eval" or "eval_ro" or "evalsha" or "evalsha_ro" or "fcall" or "fcall_ro";
 
+    public static bool IsMaintenance(string command) => s_maintenanceCommands.Contains(command);
+
     /// <summary>Returns what may be shown of the entry, or null if it is the deployment's own.</summary>
     /// <param name="firstKey">The position of the command's first key, or 0.</param>
     /// <param name="isFast">Whether the server marks the command as fast.</param>
@@ -44,7 +46,7 @@ internal sealed record SlowLogEntry(long Seconds, long Microseconds, byte[][] Ar
 
     private bool IsOwn(string? key) =>
         ConnectedClient.IsOwnName(ClientName)
-        || (ClientName.Length == 0 && s_maintenanceCommands.Contains(Name))
+        || (ClientName.Length == 0 && IsMaintenance(Name))
         || (IsScript && TextAt(1)?.StartsWith(OwnScriptMark, StringComparison.Ordinal) == true)
         || key?.StartsWith("redisinfra:", StringComparison.Ordinal) == true;
 

@@ -1,0 +1,62 @@
+using static RedisInfra.Operations.Figures;
+
+namespace RedisInfra.Operations;
+
+/// <summary>Finds keys that went missing through evictions or a flush. A cache that evicts and still hits is healthy.</summary>
+internal static class KeyLossFindings
+{
+    private const int ManyEvictions = 100;
+    private const int ManyReads = 100;
+    private const double PoorHitRate = 0.5;
+
+    // A cache that is replaced more slowly than this misses for other reasons than its evictions.
+    private const double TurnoverSeconds = 1800;
+
+    public static IEnumerable<Finding> FindEvictions(FindingContext context) =>
+        from node in context.Evidence.Nodes
+        let queue = node.Policy.StartsWith("allkeys", StringComparison.Ordinal) ? QueueFindings.FindWork(context) : null
+        let harmful = context.Evidence.Counters.Where(
+            period => period.Node == node.Name && (queue is null ? IsStorm(period, node) : period.EvictedKeys > 0))
+        let periods = context.Latest(harmful, period => period.To)
+        where periods.Count > 0
+        select Describe(context, node, periods, queue);
+
+    public static IEnumerable<Finding> FindFlushes(FindingContext context)
+    {
+        if (context.Evidence.Counters.LastOrDefault(period => period.Flushes > 0) is not { } last)
+            yield break;
+
+        // The server does not record whether that was meant, so it is not critical.
+        yield return new(Severity.Warning, "keys-flushed", "FLUSHALL or FLUSHDB deleted all keys of a database")
+        {
+            Evidence = [$"{last.Node} ran it between {Time(last.From)} and {Time(last.To)}"],
+            Advice = "Unless that was a restore or intended, restore a backup, and take the command away from the client's user",
+            Next = context.Ask(last.Node, "INFO keyspace"),
+            LastSeen = last.To,
+        };
+    }
+
+    private static bool IsStorm(CounterPeriod period, NodeActivity node)
+    {
+        var reads = period.Hits + period.Misses;
+        var isFast = period.EvictedKeys >= ManyEvictions && period.EvictedKeys / period.Seconds * TurnoverSeconds >= node.Keys;
+        return isFast && reads >= ManyReads && period.Hits < PoorHitRate * reads;
+    }
+
+    private static Finding Describe(FindingContext context, NodeActivity node, List<CounterPeriod> periods, string? queue)
+    {
+        var hitRate = (double)periods.Sum(period => period.Hits) / Math.Max(1, periods.Sum(period => period.Hits + period.Misses));
+        var effect = queue is null ? $"its hit rate was only {Percent(hitRate)}" : $"{node.Policy} may evict the jobs in {queue} too";
+        return new(Severity.Warning, "evictions", $"{node.Name} evicted {Number(periods.Sum(period => period.EvictedKeys))} keys, and {effect}")
+        {
+            Evidence = [Span(periods[0].From, periods[^1]), $"it holds {Number(node.Keys)} keys", .. MemoryFindings.DescribeUse(context, node)],
+            Advice = queue is null
+                ? "Keys are evicted before they are read again. Stop caching what is read only once, or raise memory.limit"
+                : "Keep queues in a deployment of their own, with memory.policy noeviction",
+            Next = FindingContext.Explain("memory.policy"),
+            LastSeen = periods[^1].To,
+            Node = node.Name,
+            Symptom = queue is null ? Symptom.FullMemory : Symptom.None,
+        };
+    }
+}
