@@ -22,6 +22,8 @@ internal static class DiagnosisText
             plain.WriteLine();
         }
 
+        foreach (var note in report.Notes)
+            console.Write(new PageWidth(new Rows(new Text($"note: {note.Deployment}: {note.Summary} [{note.Code}]"), new Text(" "))));
         foreach (var deployment in report.Deployments)
             console.Write(new PageWidth(Of(deployment)));
         console.Write(new Rows(new Text(Summary(report), s_bold)));

@@ -6,11 +6,14 @@ namespace RedisInfra.Cli.Rendering;
 /// <summary>Chooses the tables and columns in which a deployment's evidence is shown.</summary>
 internal sealed class EvidenceTables(DeploymentEvidence evidence, int maxRows)
 {
+    // On a node with even traffic, some keys lead by chance.
+    private const double NotableShare = 0.1;
+
     /// <summary>Returns the tables that have rows.</summary>
     public IEnumerable<EvidenceTable> All()
     {
-        EvidenceTable[] ofKeys = evidence.Keys is { } keys ? [LargestKeys(keys), Prefixes(keys)] : [];
-        EvidenceTable[] tables = [Nodes(), Events(), SlowCommands(), Stalls(), Clients(), HotKeys(), .. ofKeys];
+        EvidenceTable[] ofKeys = evidence.Keys is { } keys ? [Queues(keys), LargestKeys(keys), Prefixes(keys)] : [];
+        EvidenceTable[] tables = [SilentNodes(), Nodes(), Events(), SlowCommands(), Stalls(), Clients(), HotKeys(), .. ofKeys];
         return tables.Where(table => !table.Rows.IsEmpty);
     }
 
@@ -24,6 +27,19 @@ internal sealed class EvidenceTables(DeploymentEvidence evidence, int maxRows)
     private static string? IfAny(double? value) => value >= 1 ? Number(value.Value) : null;
 
     private static string? BytesIfAny(long? bytes) => bytes >= 1 << 20 ? Bytes(bytes.Value) : null;
+
+    private EvidenceTable SilentNodes() => EvidenceTable.Of<Verification.NodeStatus>(
+        "Nodes that do not answer", [.. evidence.Status.Nodes.Where(node => node.Role is null)], int.MaxValue,
+        new("Node", node => node.Name),
+        new("Address", node => node.Address));
+
+    private EvidenceTable Queues(KeyProfile keys) => EvidenceTable.Of(
+        "Long lists, queues and streams", keys.Queues, maxRows,
+        new("Key", queue => queue.Key),
+        new("Type", queue => queue.Type),
+        new("Length", queue => Number(queue.Length), IsNumber: true),
+        new("Unread", queue => IfAny(queue.Groups.Max(group => group.Unread)), IsNumber: true),
+        new("Pending", queue => IfAny(queue.Groups.Sum(group => group.Pending)), IsNumber: true));
 
     private EvidenceTable Nodes() => EvidenceTable.Of(
         "Data nodes", evidence.Nodes, int.MaxValue,
@@ -69,8 +85,8 @@ internal sealed class EvidenceTables(DeploymentEvidence evidence, int maxRows)
         new("Idle", group => IfAny(group.Idle), IsNumber: true),
         new("Buffers", group => BytesIfAny(group.BufferBytes), IsNumber: true));
 
-    private EvidenceTable HotKeys() => EvidenceTable.Of(
-        "Hot keys", evidence.HotKeys, maxRows,
+    private EvidenceTable HotKeys() => EvidenceTable.Of<HotKey>(
+        "Hot keys", [.. evidence.HotKeys.Where(key => key.Share >= NotableShare)], maxRows,
         new("Key", key => key.Key),
         new("Node", key => key.Node),
         new("Of CPU time", key => Share(key.CpuShare), IsNumber: true),

@@ -13,14 +13,14 @@ internal static class EventTimeline
 
     private static readonly (string, string)[] s_legend =
     [
-        ("failed", "unplanned role change or restart"),
+        ("failed", "unplanned role change, restart or silent node"),
         ("planned", "planned"),
-        ("slow", "slow command or latency event"),
+        ("slow", "slow command, latency event or logged fault"),
     ];
 
     public static XElement? Of(DeploymentEvidence deployment, DateTimeOffset now)
     {
-        var spans = SpansOf(deployment).Where(span => now - span.End <= s_longestSpan).ToList();
+        var spans = SpansOf(deployment, now).Where(span => now - span.End <= s_longestSpan).ToList();
         if (spans.Count == 0)
             return null;
         var from = spans.Min(span => span.Start) - s_margin;
@@ -36,8 +36,14 @@ internal static class EventTimeline
             spans.Select(span => Draw(span, scale, nodes.IndexOf(span.Node))));
     }
 
-    private static IEnumerable<Span> SpansOf(DeploymentEvidence deployment) =>
+    private static IEnumerable<Span> SpansOf(DeploymentEvidence deployment, DateTimeOffset now) =>
     [
+        .. from node in deployment.Status.Nodes
+           where node.Role is null
+           let since = deployment.Events.LastOrDefault(each => each.Replaced == node.Name || each.Node == node.Name)
+           select new Span(node.Name, since?.Replaced == node.Name ? since.At : now, now, "failed", $"{node.Name} does not answer"),
+        .. from fault in deployment.Faults
+           select new Span(fault.Node, fault.At, fault.At, "slow", $"{fault.Node} {FaultMeaning.Of(fault).Happened}"),
         .. from command in deployment.SlowCommands
            select new Span(command.Node, command.At.AddMilliseconds(-command.Milliseconds), command.At, "slow", command.Sentence),
         .. from stall in deployment.LatencyEvents
