@@ -11,9 +11,7 @@ internal sealed partial record LogEntry(DateTimeOffset At, char? Role, string Me
 
     public bool IsStart => Says(" is starting oO0OoO0OoO0Oo");
 
-    // A replica that is pointed at another primary has none for a moment, and logs these lines with an M.
-    public bool IsOfPrimary =>
-        Role == 'M' && !Says("Connection with master lost", "Connection with primary lost", "Caching the disconnected ");
+    public bool IsOfPrimary => Role == 'M';
 
     public bool IsOfReplica => Role == 'S';
 

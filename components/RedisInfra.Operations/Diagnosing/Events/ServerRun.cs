@@ -6,6 +6,8 @@ namespace RedisInfra.Operations;
 /// <summary>The part of a node's log from one start of its server to the next.</summary>
 internal sealed class ServerRun
 {
+    private static readonly string[] s_lostLink = ["Connection with master lost", "Connection with primary lost", "Caching the disconnected "];
+
     private readonly List<LogEntry> _entries = [];
 
     private ServerRun(RunningNode node, LogEntry? start, ServerRun? previous) => (Node, Start, Previous) = (node, start, previous);
@@ -63,7 +65,16 @@ internal sealed class ServerRun
     /// <summary>Lists the first line that the server logged in each new role.</summary>
     public IEnumerable<LogEntry> RoleChanges()
     {
-        var lines = _entries.FindAll(entry => entry.IsOfPrimary || entry.IsOfReplica);
+        var lines = new List<LogEntry>();
+        foreach (var entry in _entries.Where(entry => entry.IsOfPrimary || entry.IsOfReplica))
+        {
+            // A replica that is pointed at another primary has none for a moment, and logs the lost link with an M.
+            var staysReplica = entry.IsOfReplica && !entry.Says("Before turning into a replica");
+            while (staysReplica && lines is [.., { IsOfPrimary: true } last] && last.Says(s_lostLink))
+                lines.RemoveAt(lines.Count - 1);
+            lines.Add(entry);
+        }
+
         return lines.Skip(1).Where((entry, index) => entry.Role != lines[index].Role);
     }
 
