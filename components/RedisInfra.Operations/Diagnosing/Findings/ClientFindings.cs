@@ -65,9 +65,7 @@ internal static class ClientFindings
         };
 
     public static IEnumerable<Finding> FindChurn(FindingContext context) =>
-        from period in context.Evidence.Counters
-        where IsChurn(period)
-        group period by period.Node into same
+        from same in context.Evidence.Counters.Where(IsChurn).GroupBy(period => period.Node, StringComparer.Ordinal)
         let periods = context.Latest(same, period => period.To)
         let peak = periods.MaxBy(period => period.Connections / period.Seconds)
         select new Finding(
@@ -84,9 +82,9 @@ internal static class ClientFindings
         };
 
     public static IEnumerable<Finding> FindRefusedConnections(FindingContext context) =>
-        from period in context.Evidence.Counters
-        where period.RejectedConnections > 0
-        group period by period.Node into same
+        from same in context.Evidence.Counters
+            .Where(period => period.RejectedConnections > 0)
+            .GroupBy(period => period.Node, StringComparer.Ordinal)
         let periods = context.Latest(same, period => period.To)
         let count = periods.Sum(period => period.RejectedConnections)
         select new Finding(Severity.Critical, "maxclients", $"{same.Key} refused {Number(count)} connections at maxclients")
