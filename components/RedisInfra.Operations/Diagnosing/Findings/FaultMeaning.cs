@@ -27,21 +27,25 @@ internal sealed record FaultMeaning(string Code, Harm Harm, string Happened, str
             "Send and read less at once. The limit is redis.maxmemory-clients"),
         LoggedFaultKind.ReplicaDropped => new(
             "replica-buffer-overflow", Harm.Delay, $"disconnected {fault.Detail}, because writes overflowed its output buffer",
-            "Raise memory.replicaBuffer, or spread the writes over more time") { Effects = [Symptom.Unlinked] },
+            "Raise memory.replicaBuffer, or spread the writes over more time")
+        { Effects = [Symptom.Unlinked] },
         LoggedFaultKind.SlowFsync => new(
             "slow-disk", Harm.Delay, "waited more than two seconds for its disk to fsync the AOF",
             "Writes may stall, and a crash of the host loses more of them. Use a faster volume, or move other work off the disk")
         { MinLines = 2, Effects = [Symptom.SlowDisk] },
         LoggedFaultKind.DiskError => new(
             "save-failed", Harm.Risk, "could not save to its disk",
-            "Free disk space, or fix the error that the log names") { Symptom = Symptom.FailedSave, Effects = [Symptom.FailedSave] },
+            "Free disk space, or fix the error that the log names")
+        { Symptom = Symptom.FailedSave, Effects = [Symptom.FailedSave] },
         LoggedFaultKind.ForkFailed => new(
             "fork-failed", Harm.Risk, "could not save, because its child process did not start or was killed",
-            "Raise memory.limit, and set vm.overcommit_memory=1 on the host") { Symptom = Symptom.FailedSave, Effects = [Symptom.FailedSave] },
+            "Raise memory.limit, and set vm.overcommit_memory=1 on the host")
+        { Symptom = Symptom.FailedSave, Effects = [Symptom.FailedSave] },
         // Each verification tries a few wrong handshakes.
         LoggedFaultKind.HandshakeFailed => new(
             "handshakes-failed", Harm.Failures, "refused clients whose TLS handshake failed",
-            "Turn on TLS in the client, and give it the current CA and certificate from the outputs") { MinLines = 20 },
+            "Turn on TLS in the client, and give it the current CA and certificate from the outputs")
+        { MinLines = 20 },
         LoggedFaultKind.HttpRequest => new(
             "http-request", Harm.Risk, "got an HTTP request on its Redis port", "Point that health check or scraper at the exporter"),
         LoggedFaultKind.FullSync => new(
@@ -50,13 +54,16 @@ internal sealed record FaultMeaning(string Code, Harm Harm, string Happened, str
         { MinLines = 2, Symptom = Symptom.Unlinked, Effects = [Symptom.Unlinked] },
         LoggedFaultKind.LinkLost => new(
             "replication-unstable", Harm.Risk, "keeps losing the link to its primary",
-            "Check the network between them, and the primary's log") { MinLines = 3, Symptom = Symptom.Unlinked },
+            "Check the network between them, and the primary's log")
+        { MinLines = 3, Symptom = Symptom.Unlinked },
         LoggedFaultKind.PrimarySuspected => new(
             "primary-suspected", Harm.Risk, "got no valid answer from the primary in time",
-            "Check the CPU and the network of both hosts") { Symptom = Symptom.Unlinked },
+            "Check the CPU and the network of both hosts")
+        { Symptom = Symptom.Unlinked },
         LoggedFaultKind.FailoverAborted => new(
             "primary-suspected", Harm.Delay, "gave up a failover, because no replica could be promoted",
-            "Check the replicas' links and their replica-priority") { Symptom = Symptom.Unlinked },
+            "Check the replicas' links and their replica-priority")
+        { Symptom = Symptom.Unlinked },
         _ => new(
             "sentinel-tilt", Harm.Risk, "entered TILT mode, in which it starts no failover for 30 s",
             "The sentinel got no CPU time for two seconds, or its clock jumped. Check its CPU limit and its host"),
