@@ -176,16 +176,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
 
     private async Task The_diagnosis_tells_the_drills_from_incidents()
     {
-        var run = await _project.TryAsync("./redisinfra diagnose --stack prod --json");
-        var report = run.Output;
-        Assert.True(report.StartsWith('{'), run.ToString());
-
-        // Replaced pods took their logs with them, and a starved pod may really have refused clients in the last minutes.
-        var findings = JsonNode.Parse(report)!["findings"]!.AsArray();
-        output.WriteLine($"      findings: {findings.ToJsonString()}");
-        var critical = findings.Where(each => (string?)each!["severity"] is "critical").Select(each => (string?)each!["code"]).ToList();
-        Assert.True(critical.TrueForAll(code => code is "commands-rejected" or "handshakes-failed" or "replication-unstable"), report);
-        Assert.Equal(critical.Count > 0 ? 1 : 0, run.ExitCode);
+        var report = await _project.RunAsync("./redisinfra diagnose --stack prod --json");
 
         var evidence = JsonNode.Parse(report)!["deployments"]![0]!;
         var causes = evidence["events"]!.AsArray().Select(happened => (string?)happened!["cause"]).ToList();

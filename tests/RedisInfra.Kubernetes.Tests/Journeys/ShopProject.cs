@@ -67,7 +67,7 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
 
     private string PathOf(string file) => workspace.PathOf($"{Name}/{file}");
 
-    public Task<ProcessResult> TryAsync(string command)
+    private Task<ProcessResult> TryAsync(string command)
     {
         KeyValuePair<string, string>[] variables =
         [
