@@ -89,7 +89,7 @@ run_at_low_priority() {
   run_job "$name" sh build/low-priority.sh "$@"
 }
 
-# The tests that need a quiet machine mostly wait. These jobs use that time, one after the other.
+# The tests that need a quiet machine leave some CPU time. These jobs use it, one after the other.
 fill_idle_time() {
   group=together
   for project in $COMPUTING_PROJECTS; do
