@@ -25,6 +25,9 @@ internal static class Figures
     public static string Time(DateTimeOffset at) =>
         at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
 
+    /// <summary>Writes a server's name for a command, such as <c>config|get</c>, as it is typed.</summary>
+    public static string CommandName(string name) => name.Replace('|', ' ').ToUpperInvariant();
+
     /// <summary>Says when something was counted, from its start to its last period.</summary>
     public static string Span(DateTimeOffset from, CounterPeriod last) =>
         last.IsObserved ? $"this was counted since {Time(from)}, and goes on" : $"this happened between {Time(from)} and {Time(last.To)}";

@@ -37,12 +37,12 @@ internal sealed class InfoInterval(InfoReply before, InfoReply after, TimeSpan e
             EvictionsPerSecond = Rate("evicted_keys"),
             BusyShare = BusyShare(),
             CommandShares = commandTimes.ToImmutableSortedDictionary(
-                each => CommandOf(each.Key),
+                each => Figures.CommandName(each.Key),
                 each => Math.Round(each.Value / commandTime, 3),
                 StringComparer.Ordinal),
             Errors = Errors(),
             CommandRates = GrowthOfEach(CommandPrefix, "calls")
-                .ToImmutableSortedDictionary(each => CommandOf(each.Key), each => each.Value / Seconds, StringComparer.Ordinal),
+                .ToImmutableSortedDictionary(each => Figures.CommandName(each.Key), each => each.Value / Seconds, StringComparer.Ordinal),
             Scripts = after.Number("number_of_cached_scripts") ?? 0,
             ScriptBytes = (after.Number("used_memory_scripts") ?? 0) + (after.Number("used_memory_vm_total") ?? 0),
             ClientBytes = after.Number("mem_clients_normal") ?? 0,
@@ -66,8 +66,6 @@ internal sealed class InfoInterval(InfoReply before, InfoReply after, TimeSpan e
         Errors = Errors(),
     };
 
-    private static string CommandOf(string field) => field.Replace('|', ' ').ToUpperInvariant();
-
     // A script can return any word as its error.
     private ImmutableSortedDictionary<string, long> Errors() => GrowthOfEach(ErrorPrefix, "count")
         .GroupBy(error => PrintableText.Of(error.Key), error => error.Value, StringComparer.Ordinal)
@@ -82,7 +80,7 @@ internal sealed class InfoInterval(InfoReply before, InfoReply after, TimeSpan e
             .ToList();
         var current = totals.FindAll(total => growing.GetValueOrDefault(total.Key) > 1); // `status` sends one probe
         return (current.Count > 0 ? current : totals)
-            .ToImmutableSortedDictionary(total => CommandOf(total.Key), total => total.Value, StringComparer.Ordinal);
+            .ToImmutableSortedDictionary(total => Figures.CommandName(total.Key), total => total.Value, StringComparer.Ordinal);
     }
 
     private double? BusyShare()

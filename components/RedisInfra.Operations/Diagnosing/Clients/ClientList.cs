@@ -67,7 +67,7 @@ internal static partial class ClientList
     private static ClientGroup Create(string node, string name, string user, string address, long connections) =>
         new(node, PrintableText.Of(name), PrintableText.Of(user), PrintableText.Of(address), connections);
 
-    private static string CommandOf(ConnectedClient client) => client.Command.Replace('|', ' ').ToUpperInvariant();
+    private static string CommandOf(ConnectedClient client) => Figures.CommandName(client.Command);
 
     [GeneratedRegex(@" (?<count>[0-9]{1,9}) addr=(?<host>\S*) name=(?<name>\S*) user=(?<user>\S*);", RegexOptions.NonBacktracking)]
     private static partial Regex LoggedGroup();

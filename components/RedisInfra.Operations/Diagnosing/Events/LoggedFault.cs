@@ -7,6 +7,8 @@ namespace RedisInfra.Operations;
 internal sealed record LoggedFault(DateTimeOffset At, string Node, LoggedFaultKind Kind, string Detail)
 {
     // Valkey writes "primary" where Redis writes "master".
+    public static string[] LostLinkPhrases { get; } = ["Connection with master lost", "Connection with primary lost"];
+
     private static readonly (LoggedFaultKind Kind, string[] Phrases)[] s_phrases =
     [
         (LoggedFaultKind.SenderDropped, ["reached max query buffer length"]),
@@ -18,7 +20,7 @@ internal sealed record LoggedFault(DateTimeOffset At, string Node, LoggedFaultKi
         (LoggedFaultKind.HandshakeFailed, ["wrong version number", " alert ", "certificate verify failed", "not return a certificate", "unsupported protocol"]),
         (LoggedFaultKind.HttpRequest, ["Possible SECURITY ATTACK"]),
         (LoggedFaultKind.FullSync, ["sync: Flushing old data", "sync: Discarding old DB"]),
-        (LoggedFaultKind.LinkLost, ["Connection with master lost", "Connection with primary lost"]),
+        (LoggedFaultKind.LinkLost, LostLinkPhrases),
         (LoggedFaultKind.PrimarySuspected, ["+sdown master"]),
         (LoggedFaultKind.FailoverAborted, ["-failover-abort-no-good"]),
         (LoggedFaultKind.Tilt, ["+tilt"]),

@@ -6,7 +6,7 @@ namespace RedisInfra.Operations;
 /// <summary>The part of a node's log from one start of its server to the next.</summary>
 internal sealed class ServerRun
 {
-    private static readonly string[] s_lostLink = ["Connection with master lost", "Connection with primary lost", "Caching the disconnected "];
+    private static readonly string[] s_lostLink = [.. LoggedFault.LostLinkPhrases, "Caching the disconnected "];
 
     private readonly List<LogEntry> _entries = [];
 

@@ -64,7 +64,7 @@ internal static class AccessFindings
     {
         { Channel: { } channel } => $"the channel {channel}",
         { Key: { } key } => $"the key {key}",
-        _ => $"the command {denial.Command?.Replace('|', ' ').ToUpperInvariant()}",
+        _ => $"the command {CommandName(denial.Command ?? "")}",
     };
 
     private static string ClientOf(Denial denial) => $"{(denial.Client is "" ? "a client" : denial.Client)} at {denial.Address}";

@@ -46,9 +46,10 @@ internal static class ErrorFindings
         var nodes = periods.Select(period => period.Node).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
         var commands = CommandsOf(context, last.Node, meaning).Take(MaxCommands).ToList();
         var count = periods.Sum(period => period.Errors[word]);
+        var isMostlyOneCommand = commands.Exists(command => command.Value >= Math.Max(RepeatedInPeriod, count / 2));
 
         // Libraries retry after the other routine errors, so the server cannot tell whether an application saw them.
-        var hasFailed = !meaning.IsRoutine || (word is "ERR" && commands.Exists(command => command.Value >= Math.Max(RepeatedInPeriod, count / 2)));
+        var hasFailed = !meaning.IsRoutine || (word is "ERR" && isMostlyOneCommand);
         var summary = $"{string.Join(", ", nodes)} answered {Number(count)} commands with {word}";
         return new(hasFailed ? Severity.Critical : Severity.Warning, "commands-rejected", summary)
         {

@@ -21,8 +21,9 @@ internal sealed record FindingContext(string Stack, DateTimeOffset Now, Deployme
     /// <summary>Returns the recent ones of some occurrences, or all of them if none is recent.</summary>
     public List<T> Latest<T>(IEnumerable<T> occurrences, Func<T, DateTimeOffset> time)
     {
-        var byAge = occurrences.OrderBy(time).ToLookup(each => Now - time(each) <= Recency.Recent);
-        return [.. byAge[byAge.Contains(true)]];
+        var all = occurrences.OrderBy(time).ToList();
+        var recent = all.FindAll(each => Now - time(each) <= Recency.Recent);
+        return recent.Count > 0 ? recent : all;
     }
 
     // Double quotes mean the same to sh, PowerShell and cmd, as long as they hold only these characters.
