@@ -25,7 +25,12 @@ internal static class SettingSchema
             SettingType.Flag => new() { ["type"] = new JsonArray("boolean", "string"), ["pattern"] = InAnyCase(["true", "false"]) },
             SettingType.Size => new() { ["$ref"] = "#/definitions/size" },
             SettingType.Duration => new() { ["$ref"] = "#/definitions/duration" },
-            _ when setting.TakesAnyScalar => new() { ["type"] = new JsonArray("string", "number", "boolean") },
+            _ when setting.TakesAnyScalar => new()
+            {
+                ["anyOf"] = new JsonArray(
+                    new JsonObject { ["type"] = new JsonArray("number", "boolean") },
+                    new JsonObject { ["$ref"] = "#/definitions/text" }),
+            },
             _ => new JsonObject { ["$ref"] = "#/definitions/text" },
         };
         AddIfSet(schema, "description", setting.Description.Length == 0 ? null : setting.Description);
