@@ -66,9 +66,10 @@ plugins:
       kind: PodSecurityConfiguration
       defaults: {enforce: restricted}
 YAML
-  # Turn the feature gate off, because it needs a newer etcd and floods the log with this one.
+  # Two features need a newer etcd. With this one, the first floods the log, and the second fails new watches for minutes.
+  gates=SizeBasedListCostEstimate=false,WatchList=false
   # PodTopologyLabelsAdmission, which gives pods their zone, is on by default from Kubernetes 1.35.
-  in_background api-server kube-apiserver --etcd-servers http://127.0.0.1:2379 --feature-gates SizeBasedListCostEstimate=false,PodTopologyLabelsAdmission=true \
+  in_background api-server kube-apiserver --etcd-servers http://127.0.0.1:2379 --feature-gates "$gates,PodTopologyLabelsAdmission=true" \
     --advertise-address "$control_address" --service-cluster-ip-range "$service_network" \
     --tls-cert-file "$state/server.crt" --tls-private-key-file "$state/server.key" --client-ca-file "$state/ca.crt" \
     --kubelet-client-certificate "$state/admin.crt" --kubelet-client-key "$state/admin.key" --kubelet-preferred-address-types InternalIP \
