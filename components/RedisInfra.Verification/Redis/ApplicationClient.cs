@@ -23,7 +23,21 @@ internal sealed class ApplicationClient : IApplicationClient
     /// <summary>Connects through RedisInfra.Client, as a user's application does.</summary>
     public static async Task<DeploymentConnection> OpenAsync(RunningDeployment deployment)
     {
+        try
+        {
+            return await OpenAsync(deployment, allowance: TimeSpan.Zero);
+        }
+        catch (RedisConnectionException) when (deployment.Gateway is not null)
+        {
+            // An application's timeout leaves no time to open a slow tunnel. It is tried first, because drills measure its effect.
+            return await OpenAsync(deployment, GatewayTunnel.ConnectAllowance);
+        }
+    }
+
+    private static async Task<DeploymentConnection> OpenAsync(RunningDeployment deployment, TimeSpan allowance)
+    {
         var options = ConfigurationOptions.Parse(deployment.ConnectionString).WithTlsAndGatewayOf(deployment);
+        options.ConnectTimeout += (int)allowance.TotalMilliseconds;
         options.CommandMap = CommandMap.Create([.. ClientOptions.DeniedProbes(deployment)], available: false);
         options.ClientName = ConnectedClient.OwnName;
         var connection = await DeploymentConnection.OpenAsync(options).WaitAsync(s_connectTimeout);

@@ -8,10 +8,14 @@ internal sealed class CountingGateway(string realHost) : INodeGateway
 {
     public ConcurrentBag<Stream> Streams { get; } = [];
 
+    /// <summary>How long it takes to open a stream.</summary>
+    public TimeSpan Latency { get; init; }
+
     public string Description => "a test gateway";
 
     public async Task<Stream> ConnectAsync(string host, int port, CancellationToken cancellation)
     {
+        await Task.Delay(Latency, TimeProvider.System, cancellation);
         var stream = await RawConnectionFactory.OpenAsync(realHost, port, encryption: null, gateway: null, cancellation);
         Streams.Add(stream);
         return stream;

@@ -55,6 +55,17 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
         }
     }
 
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public async Task A_client_connects_through_a_tunnel_that_is_slower_than_its_timeout()
+    {
+        var direct = await fixture.RunningAsync();
+        var distant = new CountingGateway(direct.Nodes[0].Host) { Latency = TimeSpan.FromSeconds(6) };
+
+        using var client = await ApplicationClient.OpenAsync(direct with { Gateway = distant });
+
+        Assert.True(client.Multiplexer.IsConnected);
+    }
+
     private static VerificationContext ContextOf(RunningDeployment deployment, IRedisNodes nodes) =>
         new(deployment, nodes) { ConnectAsync = async () => await ApplicationClient.ConnectAsync(deployment) };
 
