@@ -6,7 +6,7 @@
 # With the official packages, the CLI is the one on the PATH and the plugins are those installed in your Pulumi home.
 #
 #   REDISINFRA_PULUMI_HOME   holds the state and the plugins (default: artifacts/pulumi/home)
-#   REDISINFRA_BRIDGE        the bridge's assembly, if it is built already
+#   REDISINFRA_BRIDGE        the bridge's assembly or native program, if it is built already
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 package=pulumi-core=3.125.0
@@ -36,8 +36,11 @@ install_plugin() {
   launcher=$home/plugins/$1-$2-v$version/pulumi-$1-$2
   [ ! -x "$launcher" ] || return 0
   mkdir -p "${launcher%/*}"
-  # shellcheck disable=SC2016 # The launcher expands these.
-  printf '#!/bin/sh\nexec dotnet "$REDISINFRA_BRIDGE" %s %s "$@"\n' "$2" "$version" >"$launcher"
+  cat >"$launcher" <<LAUNCHER
+#!/bin/sh
+set -- "\$REDISINFRA_BRIDGE" $2 $version "\$@"
+case \$1 in *.dll) exec dotnet "\$@" ;; *) exec "\$@" ;; esac
+LAUNCHER
   chmod +x "$launcher"
 }
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using RedisInfra.PulumiBridge.Rpc;
@@ -66,6 +66,9 @@ internal sealed class LanguageHost(Plugin plugin, JsonRelay relay, string relayU
 
     private static string ProjectOf(ProgramInfo info) => Path.GetFullPath(info.EntryPoint, info.ProgramDirectory);
 
+    private static JsonObject ConfigOf(RunRequest request) =>
+        new(request.Config.Select(setting => KeyValuePair.Create<string, JsonNode?>(setting.Key, setting.Value)));
+
     private Dictionary<string, string> VariablesOf(RunRequest request) => new()
     {
         ["MONITOR"] = request.MonitorAddress,
@@ -78,8 +81,8 @@ internal sealed class LanguageHost(Plugin plugin, JsonRelay relay, string relayU
         ["DRY_RUN"] = request.DryRun ? "true" : "false",
         ["QUERY_MODE"] = "false",
         ["PARALLEL"] = request.Parallel.ToString(CultureInfo.InvariantCulture),
-        ["CONFIG"] = JsonSerializer.Serialize(request.Config),
-        ["CONFIG_SECRET_KEYS"] = JsonSerializer.Serialize(request.ConfigSecretKeys),
+        ["CONFIG"] = ConfigOf(request).ToJsonString(),
+        ["CONFIG_SECRET_KEYS"] = new JsonArray([.. request.ConfigSecretKeys]).ToJsonString(),
         ["BRIDGE_URL"] = relayUrl, // Only the stand-ins read it.
     };
 }

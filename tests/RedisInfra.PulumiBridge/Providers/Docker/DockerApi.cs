@@ -1,6 +1,6 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Net.Sockets;
+using System.Text;
 using System.Text.Json.Nodes;
 
 namespace RedisInfra.PulumiBridge.Providers;
@@ -17,8 +17,11 @@ internal sealed class DockerApi(string host) : IDisposable
     /// <returns>Null if the daemon does not know the object.</returns>
     public Task<JsonNode?> GetAsync(string path) => SendAsync(HttpMethod.Get, path, content: null, mayBeMissing: true);
 
-    public Task<JsonNode?> PostAsync(string path, object? body = null) =>
-        SendAsync(HttpMethod.Post, path, body is null ? null : JsonContent.Create(body), mayBeMissing: false);
+    public Task<JsonNode?> PostAsync(string path, JsonObject? body = null)
+    {
+        var content = body is null ? null : new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
+        return SendAsync(HttpMethod.Post, path, content, mayBeMissing: false);
+    }
 
     public Task PutAsync(string path, byte[] body) => SendAsync(HttpMethod.Put, path, new ByteArrayContent(body), mayBeMissing: false);
 

@@ -38,12 +38,12 @@ internal sealed class DockerContainer(DockerApi docker) : DockerResource
         try
         {
             if (inputs.Items("networksAdvanced").Any())
-                await docker.PostAsync("networks/bridge/disconnect", new { Container = id });
+                await docker.PostAsync("networks/bridge/disconnect", Fields(("Container", id)));
             foreach (var network in inputs.Items("networksAdvanced"))
             {
-                var addresses = new { IPv4Address = network["ipv4Address"], IPv6Address = network["ipv6Address"] };
-                var endpoint = new { Aliases = network["aliases"], IpamConfig = addresses };
-                await docker.PostAsync($"networks/{network["name"]}/connect", new { Container = id, EndpointConfig = endpoint });
+                var addresses = Fields(("IPv4Address", network["ipv4Address"]), ("IPv6Address", network["ipv6Address"]));
+                var endpoint = Fields(("Aliases", network["aliases"]), ("IPAMConfig", addresses));
+                await docker.PostAsync($"networks/{network["name"]}/connect", Fields(("Container", id), ("EndpointConfig", endpoint)));
             }
 
             if (inputs.Items("uploads").Any())
@@ -92,49 +92,48 @@ internal sealed class DockerContainer(DockerApi docker) : DockerResource
         await docker.DeleteAsync($"containers/{operation.Id}?force=true&v=true", busy: "is already in progress");
     }
 
-    private static Dictionary<string, object?> LimitsOf(JsonObject inputs) => new()
-    {
-        ["Memory"] = (long)((double?)inputs["memory"] ?? 0) * Mebibyte,
-        ["MemorySwap"] = (long)((double?)inputs["memorySwap"] ?? 0) * Mebibyte,
-        ["RestartPolicy"] = new { Name = inputs["restart"] },
-    };
+    private static JsonObject LimitsOf(JsonObject inputs) => Fields(
+        ("Memory", (long)((double?)inputs["memory"] ?? 0) * Mebibyte),
+        ("MemorySwap", (long)((double?)inputs["memorySwap"] ?? 0) * Mebibyte),
+        ("RestartPolicy", Fields(("Name", inputs["restart"]))));
 
-    private static object ConfigOf(JsonObject inputs) => new
-    {
-        Image = inputs["image"],
-        Hostname = inputs["hostname"],
-        User = inputs["user"],
-        Env = inputs["envs"],
-        Cmd = inputs["command"],
-        Entrypoint = inputs["entrypoints"],
-        StopTimeout = inputs["stopTimeout"],
-        Labels = LabelsOf(inputs),
-        ExposedPorts = inputs.Items("ports").ToDictionary(PortOf, _ => new { }),
-        Healthcheck = inputs["healthcheck"] is { } check ? HealthCheckOf(check) : null,
-        HostConfig = new Dictionary<string, object?>(LimitsOf(inputs))
-        {
-            ["ReadonlyRootfs"] = inputs["readOnly"],
-            ["NetworkMode"] = inputs["networkMode"],
-            ["CapAdd"] = inputs["capabilities"]?["adds"],
-            ["CapDrop"] = inputs["capabilities"]?["drops"],
-            ["SecurityOpt"] = inputs["securityOpts"],
-            ["Tmpfs"] = inputs["tmpfs"],
-            ["Ulimits"] = inputs["ulimits"],
-            ["LogConfig"] = new { Type = inputs["logDriver"], Config = inputs["logOpts"] },
-            ["Binds"] = inputs.Items("volumes").Select(BindOf),
-            ["PortBindings"] = inputs.Items("ports")
-                .ToDictionary(PortOf, port => new[] { new { HostIp = port["ip"], HostPort = $"{port["external"]}" } }),
-        },
-    };
+    private static JsonObject ConfigOf(JsonObject inputs) => Fields(
+        ("Image", inputs["image"]),
+        ("Hostname", inputs["hostname"]),
+        ("User", inputs["user"]),
+        ("Env", inputs["envs"]),
+        ("Cmd", inputs["command"]),
+        ("Entrypoint", inputs["entrypoints"]),
+        ("StopTimeout", inputs["stopTimeout"]),
+        ("Labels", LabelsOf(inputs)),
+        ("ExposedPorts", ForEachPort(inputs, _ => new JsonObject())),
+        ("Healthcheck", inputs["healthcheck"] is { } check ? HealthCheckOf(check) : null),
+        ("HostConfig", HostConfigOf(inputs).With(LimitsOf(inputs))));
 
-    private static object HealthCheckOf(JsonNode check) => new
-    {
-        Test = check["tests"],
-        Interval = Nanoseconds(check["interval"]),
-        Timeout = Nanoseconds(check["timeout"]),
-        StartPeriod = Nanoseconds(check["startPeriod"]),
-        Retries = check["retries"],
-    };
+    private static JsonObject HostConfigOf(JsonObject inputs) => Fields(
+        ("ReadonlyRootfs", inputs["readOnly"]),
+        ("NetworkMode", inputs["networkMode"]),
+        ("CapAdd", inputs["capabilities"]?["adds"]),
+        ("CapDrop", inputs["capabilities"]?["drops"]),
+        ("SecurityOpt", inputs["securityOpts"]),
+        ("Tmpfs", inputs["tmpfs"]),
+        ("Ulimits", inputs["ulimits"]),
+        ("LogConfig", Fields(("Type", inputs["logDriver"]), ("Config", inputs["logOpts"]))),
+        ("Binds", new JsonArray([.. inputs.Items("volumes").Select(BindOf)])),
+        ("PortBindings", ForEachPort(inputs, BindingsOf)));
+
+    private static JsonObject HealthCheckOf(JsonNode check) => Fields(
+        ("Test", check["tests"]),
+        ("Interval", Nanoseconds(check["interval"])),
+        ("Timeout", Nanoseconds(check["timeout"])),
+        ("StartPeriod", Nanoseconds(check["startPeriod"])),
+        ("Retries", check["retries"]));
+
+    private static JsonObject ForEachPort(JsonObject inputs, Func<JsonNode, JsonNode?> valueOf) =>
+        Fields(inputs.Items("ports").Select(port => (PortOf(port), valueOf(port))));
+
+    private static JsonArray BindingsOf(JsonNode port) =>
+        new(Fields(("HostIp", port["ip"]), ("HostPort", port.TextAt("external"))));
 
     private static string BindOf(JsonNode volume)
     {

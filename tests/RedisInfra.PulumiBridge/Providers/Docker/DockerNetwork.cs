@@ -10,15 +10,13 @@ internal sealed class DockerNetwork(DockerApi docker) : DockerResource
     public override async Task<(string Id, JsonObject State)> CreateAsync(Operation operation)
     {
         var inputs = operation.Inputs;
-        var created = await docker.PostAsync("networks/create", new
-        {
-            Name = inputs["name"],
-            CheckDuplicate = true,
-            Driver = inputs["driver"],
-            EnableIPv6 = inputs["ipv6"],
-            Ipam = new { Config = inputs["ipamConfigs"] },
-            Labels = LabelsOf(inputs),
-        });
+        var created = await docker.PostAsync("networks/create", Fields(
+            ("Name", inputs["name"]),
+            ("CheckDuplicate", true),
+            ("Driver", inputs["driver"]),
+            ("EnableIPv6", inputs["ipv6"]),
+            ("IPAM", Fields(("Config", inputs["ipamConfigs"]))),
+            ("Labels", LabelsOf(inputs))));
         return ((string)created!["Id"]!, inputs);
     }
 

@@ -25,8 +25,12 @@ internal abstract class DockerResource : ResourceDouble
     public override JsonObject PreviewUpdate(Operation operation) =>
         operation.Inputs.With(new(Computed.Select(name => KeyValuePair.Create(name, operation.State[name]?.DeepClone()))));
 
-    protected static Dictionary<string, string?> LabelsOf(JsonObject inputs) =>
-        inputs.Items("labels").ToDictionary(label => (string)label["label"]!, label => (string?)label["value"]);
+    /// <summary>Builds an object for a request. The values are copied, because a JSON node can have only one parent.</summary>
+    protected static JsonObject Fields(params IEnumerable<(string Name, JsonNode? Value)> fields) =>
+        new(fields.Select(field => KeyValuePair.Create(field.Name, field.Value?.DeepClone())));
+
+    protected static JsonObject LabelsOf(JsonObject inputs) =>
+        Fields(inputs.Items("labels").Select(label => (label.TextAt("label"), label["value"])));
 
     /// <summary>Returns a copy in which the items of each set are sorted.</summary>
     private static JsonObject Sorted(JsonObject properties)

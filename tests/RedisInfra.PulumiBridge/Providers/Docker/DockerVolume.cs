@@ -9,7 +9,8 @@ internal sealed class DockerVolume(DockerApi docker) : DockerResource
 
     public override async Task<(string Id, JsonObject State)> CreateAsync(Operation operation)
     {
-        var created = await docker.PostAsync("volumes/create", new { Name = operation.Inputs["name"], Labels = LabelsOf(operation.Inputs) });
+        var volume = Fields(("Name", operation.Inputs["name"]), ("Labels", LabelsOf(operation.Inputs)));
+        var created = await docker.PostAsync("volumes/create", volume);
         return ((string)created!["Name"]!, operation.Inputs);
     }
 
