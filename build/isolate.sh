@@ -4,6 +4,8 @@
 # network, and every process that it starts ends with it. `isolate.sh true` succeeds if this user may create such namespaces.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
+# No public CA is of use without a network, and .NET would parse them all before its first TLS handshake.
+export SSL_CERT_FILE=/dev/null SSL_CERT_DIR=/dev/null
 
 user=
 if [ "$(id -u)" -ne 0 ]; then

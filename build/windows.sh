@@ -15,8 +15,6 @@ cat >"$windows/host/redisinfra.csproj" <<PROJECT
   <PropertyGroup><OutputType>Exe</OutputType><GenerateDependencyFile>false</GenerateDependencyFile></PropertyGroup>
   <ItemGroup>
     <FrameworkReference Include="Microsoft.AspNetCore.App" />
-    <!-- Under Wine 8, the code that reflection generates can crash the runtime. -->
-    <RuntimeHostConfigurationOption Include="Switch.System.Reflection.ForceInterpretedInvoke" Value="true" />
   </ItemGroup>
 </Project>
 PROJECT

@@ -23,7 +23,13 @@ internal sealed class TestProject : IAsyncDisposable
         WriteStack(stack);
         Variables["GITHUB_ACTIONS"] = null; // the CLI formats its output differently there
         Variables["PULUMI_BACKEND_URL"] = $"file://{_directory.FullName}"; // an installed Pulumi CLI must not contact the developer's backend
+        foreach (var (variable, value) in WithoutPublicCas)
+            Variables[variable] = value;
     }
+
+    /// <summary>The tests' servers have private CAs, but .NET would parse all public ones before its first TLS handshake.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> WithoutPublicCas { get; } =
+        [new("SSL_CERT_FILE", "/dev/null"), new("SSL_CERT_DIR", "/dev/null")];
 
     /// <summary>The ReadyToRun build that CI names, which starts faster. Otherwise the build beside the tests, which is never stale.</summary>
     public static string DefaultCli { get; } =

@@ -44,7 +44,7 @@ internal sealed class PulumiStack : IAsyncDisposable
     [
         new("REDISINFRA_PULUMI_HOME", home),
         new("REDISINFRA_BRIDGE", Bridge()),
-        // Each command starts about five .NET processes that live for seconds. Recompiling their hot methods costs more than it saves.
+        // The program lives for seconds. Recompiling its hot methods costs more than it saves.
         new("DOTNET_TC_CallCounting", "0"),
         new("DOTNET_EnableDiagnostics", "0"),
         // Less garbage collection in the engine, in exchange for memory.
@@ -129,9 +129,9 @@ internal sealed class PulumiStack : IAsyncDisposable
         ? Path.Combine(Path.GetDirectoryName(cli)!, "RedisInfra.Stacks.dll")
         : Repository.BuildOf("stacks/RedisInfra.Stacks");
 
-    /// <summary>The ReadyToRun build that ./test makes from the tier <c>ci</c> on, or else the plain one.</summary>
+    /// <summary>The native program that ./test makes from the tier <c>ci</c> on, or else the plain one.</summary>
     private static string Bridge() => TestRun.HasArtifacts
-        ? Repository.Path("artifacts/bridge/RedisInfra.PulumiBridge.dll")
+        ? Repository.Path("artifacts/bridge/RedisInfra.PulumiBridge")
         : Repository.BuildOf("tests/RedisInfra.PulumiBridge");
 
     private ProcessStartInfo CommandFor(string[] arguments)
@@ -150,5 +150,10 @@ internal sealed class PulumiStack : IAsyncDisposable
     }
 
     private IEnumerable<KeyValuePair<string, string>> Variables() =>
-        [.. VariablesFor(Path.Combine(Project.Root, ".pulumi-home")), new("PULUMI_CONFIG_PASSPHRASE", "test"), .. Environment];
+    [
+        .. VariablesFor(Path.Combine(Project.Root, ".pulumi-home")),
+        .. TestProject.WithoutPublicCas,
+        new("PULUMI_CONFIG_PASSPHRASE", "test"),
+        .. Environment,
+    ];
 }

@@ -28,9 +28,12 @@ internal static class Eventually
         var began = time.GetTimestamp();
         while (!await condition())
         {
-            if (time.GetElapsedTime(began) > timeout)
+            var waited = time.GetElapsedTime(began);
+            if (waited > timeout)
                 Assert.Fail(await describeFailure());
-            await Task.Delay(interval, time);
+            // Polling takes CPU time from the servers, so a long wait polls less often.
+            var backOff = TimeSpan.FromMilliseconds(Math.Min(waited.TotalMilliseconds / 20, 100));
+            await Task.Delay(interval + backOff, time);
         }
     }
 }

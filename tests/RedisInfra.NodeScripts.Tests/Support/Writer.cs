@@ -61,6 +61,9 @@ internal sealed class Writer : IDisposable
                 {
                     // The node is down or stopping. The next node may be the primary.
                 }
+
+                // Without a pause, a shard without a primary would cost a whole core.
+                _stop.Token.WaitHandle.WaitOne(TimeSpan.FromMilliseconds(10));
             }
         }
     }
