@@ -40,25 +40,25 @@ other_servers() {
 
 # The libraries are compiled once. The CLI, the packages and the images take them from the solution's build.
 build() {
+  job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release --artifacts-path artifacts -v quiet --nologo
   if includes ci; then
     job images sh tests/images/build.sh redis:8 redis:7.0 exporter:latest haproxy:3.0
     job released sh build/released.sh
+    # With artifacts of its own, because the solution's build restores the same project.
+    job bridge dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts/native \
+      -o artifacts/bridge -v quiet --nologo --use-current-runtime -p:PublishAot=true
     [ "$(id -u)" -ne 0 ] || job kubernetes-programs sh tests/cluster/cluster.sh install
   fi
-  job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release --artifacts-path artifacts -v quiet --nologo
   all_jobs_passed || return
   ! includes ci || publish "$@"
 }
 
 # The everyday tests start the CLI too seldom to gain from precompiling it.
 publish() {
-  bridge=RedisInfra.PulumiBridge
   rm -rf artifacts/feed
   job feed sh build/pack.sh --no-build artifacts/feed
   job windows sh build/windows.sh
-  job pulumi env REDISINFRA_BRIDGE="$PWD/artifacts/bridge/$bridge.dll" sh build/pulumi.sh true
-  job bridge dotnet publish "tests/$bridge" -c Release --artifacts-path artifacts -o artifacts/bridge \
-    -v quiet --nologo --use-current-runtime --no-self-contained -p:PublishReadyToRun=true
+  job pulumi env REDISINFRA_BRIDGE="$PWD/artifacts/bridge/RedisInfra.PulumiBridge" sh build/pulumi.sh true
   # Publishing the CLI restores the projects again, which packing must not see half done.
   wait
   job cli sh build/cli.sh
@@ -89,7 +89,7 @@ run_at_low_priority() {
   run_job "$name" sh build/low-priority.sh "$@"
 }
 
-# The tests that need a quiet machine leave some CPU time. These jobs use it, one after the other.
+# The tests with containers, and those that need a quiet machine, leave some CPU time. These jobs use it in turn.
 fill_idle_time() {
   group=together
   for project in $COMPUTING_PROJECTS; do
@@ -102,8 +102,7 @@ has_run() { [ -e "$results/$1.job" ]; }
 
 test_together() {
   group=together
-  with_slots 2 test_containers "$@"
-  for project in $(projects); do
+  for project in $CONTAINER_PROJECTS $(projects); do
     # The passes on other servers use the same ports as NodeScripts.
     if [ "$project" = NodeScripts ]; then wrapper=$isolate; else wrapper=; fi
     has_run "$project" || tests "$project" "$project" "$wrapper" "$@"
@@ -116,11 +115,14 @@ test_together() {
   wait
 }
 
-# Idle containers cost CPU time for as long as they exist, and starved ones fail over. So these projects take turns,
-# and get the CPU before other jobs.
+# A local node has a session of its own, and so the same share of the CPU as all of Docker's containers. Beside many such
+# nodes, containers miss their timeouts. So these projects take turns, before the tests with local nodes.
 test_containers() {
+  group=together
   for project in $CONTAINER_PROJECTS; do
     run_tests "$project" "$project" "$PRIORITY" "$@"
+    # The test cluster would end by itself, but only after waiting for another test.
+    sh tests/cluster/cluster.sh down-if-unused
   done
 }
 

@@ -4,7 +4,7 @@
 
 # open_slots DIRECTORY COUNT SECONDS: DIRECTORY gets each job's log and result. A job fails after SECONDS.
 open_slots() {
-  results=$1 job_seconds=$3
+  results=$1 job_seconds=$3 opened=$(date +%s)
   mkfifo "$results/slots"
   exec 3<>"$results/slots"
   free_slots "$2"
@@ -42,7 +42,7 @@ run_job() {
   seconds=$(($(date +%s) - began))
   if [ "$status" -eq 0 ]; then
     result=passed
-    echo "test: $name passed in $seconds s"
+    echo "test: $name passed in $seconds s, at minute $(((began + seconds - opened) / 60))"
   else
     result=failed
     printf 'test: %s FAILED with exit code %s after %s s\n%s\n' "$name" "$status" "$seconds" "$(cat "$results/$name.log")"
