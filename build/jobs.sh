@@ -42,7 +42,7 @@ other_servers() {
 build() {
   job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release --artifacts-path artifacts -v quiet --nologo
   if includes ci; then
-    job images sh tests/images/build.sh redis:8 redis:7.0 exporter:latest haproxy:3.0
+    job images sh tests/images/build.sh redis:8 redis:7.0 exporter:latest haproxy:3.0 node:20
     job released sh build/released.sh
     # With artifacts of its own, because the solution's build restores the same project.
     job bridge dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts/native \

@@ -20,7 +20,7 @@ kind: Role
 metadata: { name: redisinfra-drift }
 rules:
   - { apiGroups: [""], resources: [serviceaccounts], verbs: [get] }
-  - { apiGroups: [apps], resources: [statefulsets, deployments], verbs: [get] }
+  - { apiGroups: [apps], resources: [statefulsets, deployments, daemonsets], verbs: [get] }
   - { apiGroups: [batch], resources: [jobs], verbs: [list] }
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get] }
   - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get] }

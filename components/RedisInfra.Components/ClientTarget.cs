@@ -45,4 +45,13 @@ internal sealed record ClientTarget
             .WithComparers(StringComparer.Ordinal).Add(purpose, [address]),
         Tls = tls,
     };
+
+    /// <summary>Returns the same target with its external addresses.</summary>
+    public ClientTarget Through(ExternalAccess access) => this with
+    {
+        Entry = access.Of(Entry),
+        Addresses = [.. Addresses.Select(access.Of)],
+        Endpoints = Endpoints.ToImmutableSortedDictionary(
+            purpose => purpose.Key, purpose => purpose.Value.Select(access.Of).ToImmutableArray(), StringComparer.Ordinal),
+    };
 }

@@ -16,6 +16,16 @@ internal sealed class ClientView(
     /// <summary>The client certificate and its key, if the nodes require one.</summary>
     public (Output<string> Certificate, Output<string> Key)? Identity { get; init; }
 
+    /// <summary>The target for applications outside Kubernetes. Null if the deployment is not exposed to them.</summary>
+    public Output<ClientTarget>? ExternalTarget { get; init; }
+
+    public ExternalConnection? External => ExternalTarget is null
+        ? null
+        : new(new(ExternalTarget, hasPassword, hasSentinels, user, password, authority) { ListsNodes = ListsNodes, Identity = Identity });
+
+    public Output<ImmutableDictionary<string, ImmutableArray<string>>> Endpoints => target.Apply(t => t.Endpoints.ToImmutableDictionary(
+        e => e.Key, e => e.Value.Select(a => a.ToString()).ToImmutableArray(), StringComparer.Ordinal));
+
     public Output<string> Uri => WithPassword((t, p) => (t.Tls ? "rediss" : "redis")
         + $"://{Login(p)}{t.Entry}");
 

@@ -15,7 +15,7 @@ internal static class ProductionRules
             from breach in BreachesOf(topology, platform, settings)
             where breach.Reason is null
             select Error(breach.Path, breach.Found, $"{breach.Message}, or give the reason in `waivers.{breach.Rule}`");
-        return errors.Concat(platform.ValidateProduction(consent));
+        return errors.Concat(platform.ValidateProduction(settings, consent));
     }
 
     /// <summary>Stands apart from the other rules, because a password can be an output. The error never contains it.</summary>

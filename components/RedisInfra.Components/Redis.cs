@@ -41,8 +41,6 @@ public sealed class Redis : ComponentResource
         }));
         Running = Unverified.Apply(r => setup.OnceVerifiedAsync(r));
         Nodes = bootstrapped.Apply(d => d.Nodes.Select(NodeView.Of).ToImmutableArray());
-        Endpoints = target.Apply(c => c.Endpoints.ToImmutableDictionary(
-            e => e.Key, e => e.Value.Select(a => a.ToString()).ToImmutableArray(), StringComparer.Ordinal));
         SentinelMaster = bootstrapped.Apply(d => d.Plan.SentinelMaster);
         Exporter = bootstrapped.Apply(d => d.Plan.Exporter?.ToString());
         Password = Output.CreateSecret(running.Apply(r => r.Password));
@@ -67,9 +65,12 @@ public sealed class Redis : ComponentResource
         {
             ListsNodes = args.Platform is NodePlatform && Plan is { SentinelMaster: null, Shape.ReplicasPerPrimary: > 0 },
             Identity = tls.ClientCertificates == ClientCertificates.Required && ClientKey is not null ? (ClientCertificate!, ClientKey) : null,
+            ExternalTarget = Plan.External is null ? null : deployed.Apply(d => d.Clients.Apply(c => c.Through(d.Plan.External!))),
         };
 
         var clients = ViewOf(user: null, Password);
+        Endpoints = clients.Endpoints;
+        External = clients.External;
         ConnectionString = clients.ConnectionString;
         Uri = clients.Uri;
         Variables = clients.Variables;
@@ -121,6 +122,9 @@ public sealed class Redis : ComponentResource
 
     /// <summary>The variables of <see cref="Environment"/> as separate outputs. Only those that can contain a password are secret.</summary>
     public ImmutableSortedDictionary<string, Output<string>> Variables { get; }
+
+    /// <summary>The connection details for applications outside Kubernetes. Null without <see cref="ServiceSettings.Domain"/>.</summary>
+    public ExternalConnection? External { get; }
 
     /// <summary>The connection details of each user in <see cref="AuthSettings.Users"/>, by user name.</summary>
     public ImmutableSortedDictionary<string, RedisUser> Users { get; }

@@ -14,6 +14,7 @@ public sealed class RedisUser
         ConnectionString = clients.ConnectionString;
         Uri = clients.Uri;
         Variables = clients.Variables;
+        External = clients.External;
     }
 
     /// <summary>The user's password. Null if it is stored in an existing secret of the platform. Secret.</summary>
@@ -27,4 +28,7 @@ public sealed class RedisUser
 
     /// <summary>Like <see cref="Redis.Variables"/>, plus REDIS_USERNAME, and with sentinels SENTINEL_USERNAME and SENTINEL_PASSWORD.</summary>
     public ImmutableSortedDictionary<string, Output<string>> Variables { get; }
+
+    /// <inheritdoc cref="Redis.External"/>
+    public ExternalConnection? External { get; }
 }

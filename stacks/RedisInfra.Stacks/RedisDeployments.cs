@@ -215,6 +215,7 @@ public sealed class RedisDeployments
             }
         }
 
+        AddExternal(outputs, redis.External);
         if (!redis.Users.IsEmpty)
         {
             outputs["users"] = redis.Users.ToDictionary(u => u.Key, u => (object?)OutputsOf(u.Value, redis.HasPassword), StringComparer.Ordinal);
@@ -236,7 +237,24 @@ public sealed class RedisDeployments
             outputs["password"] = user.Password;
         }
 
+        AddExternal(outputs, user.External);
         return outputs;
+    }
+
+    private static void AddExternal(Dictionary<string, object?> outputs, ExternalConnection? external)
+    {
+        if (external is null)
+            return;
+        var all = new Dictionary<string, object?>(StringComparer.Ordinal)
+        {
+            ["endpoints"] = external.Endpoints,
+            ["connectionString"] = external.ConnectionString,
+            ["uri"] = external.Uri,
+            ["environment"] = Values(external.Variables),
+        };
+
+        // A user has no endpoints of its own.
+        outputs["external"] = all.Where(output => outputs.ContainsKey(output.Key)).ToDictionary(StringComparer.Ordinal);
     }
 
     private static Dictionary<string, object?> Values(IReadOnlyDictionary<string, Output<string>> variables) =>

@@ -24,6 +24,9 @@ internal sealed class PulumiStack : IAsyncDisposable
     /// <summary>Where the following <c>pulumi</c> commands run, if not in the project's directory. The backend stays the same.</summary>
     public string? WorkingDirectory { get; set; }
 
+    /// <summary>A command that runs <c>pulumi</c>, such as in another network.</summary>
+    public string[] CommandPrefix { get; set; } = [];
+
     private string StackFile => Path.Combine(Project.Root, $"Pulumi.{_name}.yaml");
 
     /// <summary>Writes the stack file and runs <c>pulumi stack init</c>.</summary>
@@ -136,7 +139,8 @@ internal sealed class PulumiStack : IAsyncDisposable
 
     private ProcessStartInfo CommandFor(string[] arguments)
     {
-        var start = new ProcessStartInfo("sh", [Repository.Path("build/pulumi.sh"), "pulumi", "--non-interactive", "--color=never", .. arguments])
+        string[] command = [.. CommandPrefix, "sh", Repository.Path("build/pulumi.sh"), "pulumi", "--non-interactive", "--color=never"];
+        var start = new ProcessStartInfo(command[0], [.. command[1..], .. arguments])
         {
             WorkingDirectory = WorkingDirectory ?? Project.Root,
             UseShellExecute = false,

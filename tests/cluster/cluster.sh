@@ -18,6 +18,8 @@
 #   down-if-unused         stops a cluster that `use` started, if no test is using it
 #   signal SIGNAL UID...   sends a signal to all processes of these pods, process 1 included
 #   signal-dns SIGNAL      sends a signal to CoreDNS
+#   outside FIRST_HOST DOMAIN COMMAND...
+#                          runs a command on a machine beside an IPv4 cluster: see outside.sh
 #   address NAMESPACE POD ADDRESS|none|any
 #                          decides the address that this pod gets when it is next created. With none it waits.
 #
@@ -126,6 +128,7 @@ case $command in
   down-if-unused) down_if_unused ;;
   signal) [ $# -gt 1 ] || fail "signal needs a signal and a pod's uid"; require_up; signal_pods "$@" ;;
   signal-dns) [ $# -eq 1 ] || fail "signal-dns needs a signal"; require_up; in_control_plane kill -s "$1" "$(cat "$state/dns.pid")" ;;
+  outside) require_up; exec unshare --net --mount --pid --fork --kill-child sh "$here/outside.sh" "$@" ;;
   address) [ $# -eq 3 ] || fail "address needs a namespace, a pod and an address"; require_up; set_address "$@" ;;
   *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac

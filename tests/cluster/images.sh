@@ -33,7 +33,7 @@ default_image() {
 
 # The test images also get the names of the product's default images, so that stack files work unchanged.
 load_default_images() {
-  for image in redis:8 exporter:latest haproxy:3.0; do
+  for image in redis:8 exporter:latest haproxy:3.0 node:20; do
     docker image inspect "redisinfra-test/$image" >/dev/null 2>&1 || sh "$here/../images/build.sh" "$image"
   done
   if ! docker image inspect "$PAUSE_IMAGE" >/dev/null 2>&1; then
@@ -45,4 +45,5 @@ load_default_images() {
   load_image redisinfra-test/exporter:latest "$(default_image ExporterImage)"
   # The upgrade tests first deploy with a release up to 0.6.0, which has an earlier default.
   load_image redisinfra-test/haproxy:3.0 "$(default_image Image PrimaryService/PrimaryServiceSettings.cs)" docker.io/library/haproxy:3.0.25
+  load_image redisinfra-test/node:20 "$(default_image DefaultGatewayImage Settings/ServiceSettings.cs)"
 }

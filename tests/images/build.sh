@@ -9,6 +9,7 @@
 #   redis:8.8 valkey:9.1             conda-forge's servers (need micromamba)
 #   exporter:latest prometheus:2.42  Debian's redis_exporter and Prometheus
 #   haproxy:3.0                      Debian's HAProxy, for the primary Service on Kubernetes
+#   node:20                          Debian's Node.js, for the gateway on Kubernetes
 #   commander:0.9                    redis-commander (needs npm)
 #   verifier:1.0                     the verifier that the CLI carries for `redisinfra image`, on the installed .NET
 #
@@ -19,7 +20,7 @@ cd "$(dirname "$0")"
 root=$(cd ../.. && pwd)
 
 LABEL=redisinfra-test.recipe
-ALL='redis:8 redis:7.0 redis:8.0 redis:8.8 valkey:8.1 valkey:9.1 exporter:latest prometheus:2.42 haproxy:3.0 commander:0.9 verifier:1.0'
+ALL='redis:8 redis:7.0 redis:8.0 redis:8.8 valkey:8.1 valkey:9.1 exporter:latest prometheus:2.42 haproxy:3.0 node:20 commander:0.9 verifier:1.0'
 # What Debian's slim images have, and so the official images of Redis and Valkey.
 BASE_PACKAGES='?essential mawk usr-is-merged'
 if command -v micromamba >/dev/null; then DEFAULT_SERVER=redis:8.8; else DEFAULT_SERVER=redis:8.0; fi
@@ -194,6 +195,7 @@ build() (
     exporter:latest) exporter "$1" ;;
     prometheus:2.42) from_debian "$1" bookworm prometheus 'ENTRYPOINT ["/usr/bin/prometheus"]' 'CMD []' ;;
     haproxy:3.0) from_debian "$1" trixie haproxy 'USER 99:99' 'STOPSIGNAL SIGUSR1' ;;
+    node:20) from_debian "$1" trixie nodejs ;;
     commander:0.9) commander "$1" ;;
     verifier:1.0) verifier "$1" ;;
     *) echo "images: no such image: $1" >&2; exit 2 ;;

@@ -7,13 +7,14 @@ internal static class LibraryText
 {
     /// <param name="user">One of the deployment's users.</param>
     /// <exception cref="CommandException">There is no code with which the library can connect to this deployment.</exception>
-    public static string Code(ClientLibrary library, RunningDeployment deployment, string user)
+    public static string Code(ClientLibrary library, RunningDeployment deployment, string user, bool isExternal = false)
     {
         var traits = ConnectionTraits.Of(deployment);
         if (FindObstacle(library, deployment, traits) is { } obstacle)
             throw CommandException.Usage("library-not-supported", $"--library {library.Name}: {obstacle}");
 
-        var variables = $"redisinfra outputs --deployment {deployment.Name} --user {user} --format env --show-secrets";
+        var external = isExternal ? " --external" : "";
+        var variables = $"redisinfra outputs --deployment {deployment.Name} --user {user}{external} --format env --show-secrets";
         return library.Comment($"{library.FileName} for {library.Title}. `redisinfra explain {library.Name}` says how it was tested.")
             + library.Comment($"It reads the variables of `{variables}`.")
             + library.CodeFor(traits, user);

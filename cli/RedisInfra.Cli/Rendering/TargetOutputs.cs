@@ -33,6 +33,9 @@ internal static class TargetOutputs
                 users[name] = Map(("password", Secret(user.Password)));
         }
 
+        var external = deployment.External is { } access
+            ? Map(("connectionString", Secret(deployment.ConnectionStringAt(access.Of))))
+            : null;
         return Map(
             ("topology", deployment.Topology),
             ("platform", deployment.Platform),
@@ -42,6 +45,7 @@ internal static class TargetOutputs
             ("exporter", deployment.Exporter),
             ("password", Secret(deployment.Password)),
             ("certificateAuthority", deployment.Certificates?.Authority),
+            (ExternalOutputs.Key, external),
             ("users", users));
     }
 

@@ -21,12 +21,9 @@ internal static class UserOutputs
             if (user == AclUsers.Application)
                 continue;
 
-            foreach (var output in s_login)
-            {
-                deployment.Remove(output);
-                if (users[user]![output] is { } value)
-                    deployment[output] = value.DeepClone();
-            }
+            ReplaceLogin(deployment, users[user]);
+            if (deployment[ExternalOutputs.Key] is JsonObject external)
+                ReplaceLogin(external, users[user]![ExternalOutputs.Key]);
         }
 
         return copy;
@@ -40,6 +37,16 @@ internal static class UserOutputs
         {
             throw CommandException.Usage("unknown-user", $"--user {user}: {deployment} has only the application users {string.Join(", ", known)}. "
                 + "Choose one of them, or another deployment with --deployment");
+        }
+    }
+
+    private static void ReplaceLogin(JsonObject outputs, JsonNode? login)
+    {
+        foreach (var output in s_login)
+        {
+            outputs.Remove(output);
+            if (login?[output] is { } value)
+                outputs[output] = value.DeepClone();
         }
     }
 }

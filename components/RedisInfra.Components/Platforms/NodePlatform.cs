@@ -41,6 +41,9 @@ public abstract record NodePlatform : RedisPlatform
     /// <summary>Returns the addressing of a deployment's nodes on this platform.</summary>
     protected abstract Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings);
 
+    /// <inheritdoc cref="RedisPlan.External"/>
+    private protected virtual ExternalAccess? ExternalAccessOf(RedisPlan plan) => null;
+
     /// <summary>The modules that <see cref="RedisSettings.BundledModules"/> loads on this platform.</summary>
     private protected abstract ModuleBundle Bundle { get; }
 
@@ -89,8 +92,11 @@ public abstract record NodePlatform : RedisPlatform
         .Concat(plan.Exporter is { } exporter ? [new("monitoring.port", exporter.ToString(), $"{plan.Deployment}'s exporter")] : []);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public override RedisPlan Plan(string name, RedisArgs args) =>
-        args.Topology.Plan(name, WithBundledModules(args.Settings), AddressingFor(name, args.Topology, args.Settings));
+    public override RedisPlan Plan(string name, RedisArgs args)
+    {
+        var plan = args.Topology.Plan(name, WithBundledModules(args.Settings), AddressingFor(name, args.Topology, args.Settings));
+        return plan with { External = ExternalAccessOf(plan) };
+    }
 
     internal override PlatformDeployment Deploy(PlatformRequest request)
     {
@@ -168,6 +174,7 @@ public abstract record NodePlatform : RedisPlatform
         MemoryLimit = settings.Memory.Limit.Bytes,
         SentinelMaster = plan.SentinelMaster,
         PrimaryService = plan.PrimaryService,
+        External = plan.External,
         Password = secrets.Passwords.GetValueOrDefault(AclUsers.Application),
         AnonymousDiscovery = plan.SentinelMaster is not null && secrets.Auth is { Enabled: true, AnonymousDiscovery: true },
         OperatorPassword = secrets.Passwords.GetValueOrDefault(AclUsers.Operator),

@@ -178,7 +178,7 @@ public abstract record RedisPlatform
 
     /// <summary>Returns the errors in the settings that this platform forbids in production.</summary>
     /// <param name="consent">The deployment's confirmation, if it has one.</param>
-    internal virtual IEnumerable<SettingError> ValidateProduction(string? consent) => [];
+    internal virtual IEnumerable<SettingError> ValidateProduction(RedisSettings settings, string? consent) => [];
 
     /// <summary>Validates a component's resource options, for example that they include a provider that the platform needs.</summary>
     internal virtual IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options) => [];

@@ -46,10 +46,17 @@ internal static class InputReader
         if (value is IList)
             return new JsonArray(await Task.WhenAll(ItemsOf(value).Select(ToJsonAsync)));
         if (value is not (IDictionary or InputArgs))
-            return JsonSerializer.SerializeToNode(value is Union<int, string> either ? either.Value : value);
+            return JsonSerializer.SerializeToNode(WithoutUnion(value));
         var members = MembersOf(value).OrderBy(member => member.Key, StringComparer.Ordinal)
             .Select(async member => KeyValuePair.Create(member.Key, await ToJsonAsync(member.Value)));
         return new JsonObject((await Task.WhenAll(members)).Where(member => member.Value is not null));
+    }
+
+    private static object? WithoutUnion(object? value)
+    {
+        var type = value?.GetType();
+        var isUnion = type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(Union<,>);
+        return isUnion ? type!.GetProperty(nameof(Union<,>.Value))!.GetValue(value) : value;
     }
 
     // The SDK has no public way to list the inputs. It finds them by this attribute, which is on a private field for a list or a map.

@@ -7,6 +7,8 @@ namespace RedisInfra.Operations;
 /// <param name="texts">By path, such as <c>cache-node-0/conf/node.env</c> or <c>form/secrets/operator</c>.</param>
 internal sealed class DeployedFiles(IReadOnlyDictionary<string, string> texts)
 {
+    public const string External = $"form/conf/{ExternalAccess.FileName}";
+
     private const string NodeFacts = "conf/node.env";
     private const string DeploymentFacts = "conf/deployment.env";
 
@@ -84,6 +86,7 @@ internal sealed class DeployedFiles(IReadOnlyDictionary<string, string> texts)
                 HasPrimaryService = facts.ContainsKey("PRIMARY_SERVICE"),
             },
             Nodes = [.. nodes],
+            External = ExternalAccess.FromJson(texts.GetValueOrDefault(External)),
             Auth = facts.GetValueOrDefault("AUTH") == "yes",
             Tls = facts.GetValueOrDefault("TLS") == "yes",
             Persistent = facts.GetValueOrDefault("KEEPS") != WireName.Of(PersistenceMode.None),

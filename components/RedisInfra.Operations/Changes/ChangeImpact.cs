@@ -18,6 +18,8 @@ internal sealed record ChangeImpact(string Deployment)
 
     public bool RestartsProxies { get; init; }
 
+    public GatewayChange Gateway { get; init; }
+
     /// <summary>How often a replica takes over from a primary that is about to stop.</summary>
     public int Switchovers { get; init; }
 
@@ -39,7 +41,8 @@ internal sealed record ChangeImpact(string Deployment)
 
     public bool IsEmpty => !ChangesDeployment && Outline is null && Drills.Kinds.IsEmpty;
 
-    public bool ChangesDeployment => !Settings.IsEmpty || !Nodes.IsEmpty || RestartsProxies || Data != DataOutcome.Untouched;
+    public bool ChangesDeployment =>
+        !Settings.IsEmpty || !Nodes.IsEmpty || RestartsProxies || Gateway != GatewayChange.None || Data != DataOutcome.Untouched;
 
     public IEnumerable<string> NodesThat(NodeAction action) => Nodes.Where(node => node.Action == action).Select(node => node.Node);
 }

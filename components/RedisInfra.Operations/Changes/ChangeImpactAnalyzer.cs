@@ -35,6 +35,7 @@ internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentS
             RestartGroup = Rules.RestartGroup,
             DeferredRestarts = [.. deferred.Select(node => node.Node)],
             RestartsProxies = (previous?.ProxyRevision, next?.ProxyRevision) is ({ } before, { } after) && before != after,
+            Gateway = previous is null || next is null ? GatewayChange.None : GatewayChanges.Between(previous, next),
             Switchovers = shards.Sum(shard => shard.Switchovers),
             Interrupts = interrupts,
             BreaksArchive = BreaksArchive(interrupts),

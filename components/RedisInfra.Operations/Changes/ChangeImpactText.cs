@@ -19,6 +19,8 @@ internal static class ChangeImpactText
             yield return ("restart pending", $"{string.Join(", ", impact.DeferredRestarts)}, until you run `redisinfra restart`");
         if (impact.RestartsProxies)
             yield return ("proxies", "restart one at a time, so the primary Service's clients reconnect");
+        if (GatewayChanges.Describe(impact.Gateway) is { } gateway)
+            yield return ("gateway", gateway);
         if (impact.Nodes.Any(node => node.Action != NodeAction.Starts))
             yield return (ClientsFact, Clients(impact));
         if (impact.Data != DataOutcome.Untouched)
@@ -56,7 +58,7 @@ internal static class ChangeImpactText
     {
         { Data: DataOutcome.Kept or DataOutcome.Deleted } => impact.NodesThat(NodeAction.Starts).Any() ? "connect to new, empty nodes" : "can no longer connect",
         { Interrupts: true } => "wait while nodes restart, because no replica can take over",
-        { Switchovers: 0, RestartsProxies: true } => "see no switchover",
+        { Switchovers: 0, RestartsProxies: true } or { Switchovers: 0, Gateway: not GatewayChange.None } => "see no switchover",
         { Switchovers: 0, Drills.DisturbsClients: true } => "are affected only by the drills",
         { Switchovers: 0 } => "are not affected",
         _ => Switchovers(impact),

@@ -20,7 +20,7 @@ internal static class ChangeAdvice
                 "topology.shards",
                 "the remaining shards evict the keys that do not fit, as memory.policy allows [keys-may-be-evicted]",
                 IsWarning: true);
-        foreach (var advice in planned.Rules.Advise(previous, next))
+        foreach (var advice in planned.Rules.Advise(previous, next).Concat(GatewayChanges.Advise(previous, next)))
             yield return advice;
     }
 

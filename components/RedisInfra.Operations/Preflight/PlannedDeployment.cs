@@ -36,6 +36,9 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
     /// <inheritdoc cref="DeploymentSpec.ProxyRevision"/>
     public Func<string?> ProxyRevision { get; init; } = () => null;
 
+    /// <inheritdoc cref="DeploymentSpec.GatewayRevision"/>
+    public Func<string?> GatewayRevision { get; init; } = () => null;
+
     /// <inheritdoc cref="DeploymentSpec.Arguments"/>
     public ImmutableSortedDictionary<string, string>? Arguments { get; init; }
 
@@ -56,6 +59,8 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
             Shape = Plan.Shape,
             Nodes = [.. Plan.Nodes.Select(node => NodeSpec.Of(node) with { Revision = RevisionOf?.Invoke(node) })],
             ProxyRevision = ProxyRevision(),
+            GatewayRevision = GatewayRevision(),
+            External = Plan.External,
             SentinelMaster = Plan.SentinelMaster,
             Auth = Settings.Auth.Enabled,
             Tls = Settings.Tls.Enabled,

@@ -32,6 +32,12 @@ internal sealed record DeploymentSpec
     /// <summary>A hash that changes if the proxies in front of the nodes restart. Null without proxies.</summary>
     public string? ProxyRevision { get; init; }
 
+    /// <summary>A hash that changes if the gateway for external clients restarts. Null without a gateway.</summary>
+    public string? GatewayRevision { get; init; }
+
+    /// <inheritdoc cref="RedisPlan.External"/>
+    public ExternalAccess? External { get; init; }
+
     /// <summary>The name by which sentinels know the primary; null without sentinels.</summary>
     public string? SentinelMaster { get; init; }
 
@@ -78,6 +84,7 @@ internal sealed record DeploymentSpec
         Shape = running.Shape,
         Nodes = running.Service is null ? [.. running.Nodes.Select(NodeSpec.Of)] : [],
         SentinelMaster = running.SentinelMaster,
+        External = running.External,
         Auth = (running.OperatorPassword ?? running.Password) is not null,
         Tls = running.Tls,
         Persistent = IsPersistent(running, settings),

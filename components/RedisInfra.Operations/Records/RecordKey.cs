@@ -50,6 +50,7 @@ internal sealed class RecordKey(string password)
         KeyId = Id,
         Fingerprint = Hash(spec.Fingerprint),
         ProxyRevision = spec.ProxyRevision is null ? null : Hash(spec.ProxyRevision),
+        GatewayRevision = spec.GatewayRevision is null ? null : Hash(spec.GatewayRevision),
         Directives = spec.Directives.ToImmutableSortedDictionary(directive => directive.Key, directive => Hash(directive.Value), StringComparer.Ordinal),
         Nodes = [.. spec.Nodes.Select(node => node with { Revision = Apply(node.Revision) })],
     };
@@ -66,6 +67,7 @@ internal sealed class RecordKey(string password)
         {
             KeyId = None,
             ProxyRevision = null,
+            GatewayRevision = null,
             Fingerprint = Digest.Of(facts),
             Directives = spec.Directives.ToImmutableSortedDictionary(directive => directive.Key, _ => "", StringComparer.Ordinal),
             Nodes = nodes,

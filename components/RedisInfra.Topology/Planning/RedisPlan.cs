@@ -39,6 +39,9 @@ public sealed record RedisPlan
     /// <inheritdoc cref="RunningDeployment.PrimaryService"/>
     internal NodeAddress? PrimaryService => Shape.HasPrimaryService ? Endpoints[EndpointPurpose.Primary][0] : null;
 
+    /// <summary>The addresses for external clients. Null if all clients use the nodes' own.</summary>
+    internal ExternalAccess? External { get; init; }
+
     /// <summary>Changes whenever the plan of any node does.</summary>
     public string Fingerprint
     {

@@ -118,9 +118,11 @@ public sealed record RunningDeployment
 
     /// <summary>The application's connection string, as it appears in the outputs.</summary>
     [JsonIgnore]
-    public string ConnectionString => ClientConnection.StringOf(
-        (SentinelMaster is null ? DataNodes : Sentinels).Select(n => n.Address),
-        SentinelMaster, User, Password, Tls, failsOver: Service is null && Shape.ReplicasPerPrimary > 0);
+    public string ConnectionString => ConnectionStringAt(address => address);
+
+    /// <inheritdoc cref="RedisPlan.External"/>
+    [JsonInclude]
+    internal ExternalAccess? External { get; init; }
 
     /// <summary>The application's arguments to <c>AUTH</c>. Empty if auth is off.</summary>
     internal string[] AuthArguments => Password is null ? [] : [.. new[] { User, Password }.OfType<string>()];
@@ -140,6 +142,11 @@ public sealed record RunningDeployment
 
     public static RunningDeployment FromJson(string json) =>
         JsonSerializer.Deserialize<RunningDeployment>(json, s_json)!;
+
+    /// <param name="translate">Returns the address that the application uses for a node's own.</param>
+    internal string ConnectionStringAt(Func<NodeAddress, NodeAddress> translate) => ClientConnection.StringOf(
+        (SentinelMaster is null ? DataNodes : Sentinels).Select(n => translate(n.Address)),
+        SentinelMaster, User, Password, Tls, failsOver: Service is null && Shape.ReplicasPerPrimary > 0);
 
     /// <summary>Returns whether a planned data node has this <c>HOST:PORT</c>.</summary>
     internal bool HasDataNodeAt(string address) => DataNodes.Any(node => node.Address.ToString() == address);

@@ -30,6 +30,7 @@ internal static class ProviderDefaults
 
     private static string[] OlderApiVersionsOf(string type) => type switch
     {
+        "kubernetes:apps/v1:DaemonSet" => ["apps/v1beta2", "extensions/v1beta1"],
         "kubernetes:apps/v1:Deployment" => ["apps/v1beta1", "apps/v1beta2", "extensions/v1beta1"],
         "kubernetes:apps/v1:StatefulSet" => ["apps/v1beta1", "apps/v1beta2"],
         "kubernetes:batch/v1:CronJob" => ["batch/v1beta1", "batch/v2alpha1"],

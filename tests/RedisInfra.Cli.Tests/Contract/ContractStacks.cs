@@ -49,6 +49,14 @@ internal static class ContractStacks
             "platform": { "kind": "kubernetes", "scrape": "serviceMonitor", "service": { "type": "loadBalancer" } }, "networking": { "allow": ["10.0.0.0/8"] },
             "tls": { "enabled": true, "issuer": "certManager", "source": "issuer" }, "monitoring": { "enabled": true }
             """),
+        ["kubernetes-gateway"] = Of("""
+            "cluster": { "context": "test" }, "deployments": {
+              "sentinel": { "topology": { "kind": "sentinel" }, "platform": { "primaryService": { "enabled": true }, "service": { "type": "loadBalancer" } } },
+              "cluster": { "topology": { "kind": "cluster" } } }
+            """, $$"""
+            "platform": { "kind": "kubernetes", "service": { "type": "nodePort", "domain": "redis.example.com" } },
+            "networking": { "allow": ["10.0.0.0/8"] }, {{NodeFeatures}}
+            """),
         ["azure-aks"] = Of($$"""
             "deployments": { "standalone": { "topology": { "kind": "standalone" } } },
             "cluster": { "aks": { "name": "nodes", "location": "westeurope", "workspace": "{{Groups}}/logs/providers/Microsoft.OperationalInsights/workspaces/logs" } }

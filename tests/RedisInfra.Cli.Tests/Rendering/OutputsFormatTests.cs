@@ -66,6 +66,21 @@ public sealed class OutputsFormatTests
         "--user shpo: cache ... default, shop ... [unknown-user]",
         Assert.Throws<CommandException>(() => UserOutputs.Of(WithUsers("shop"), "shpo")).Message);
 
+    [Fact]
+    public void A_users_external_outputs_have_its_own_login()
+    {
+        var outputs = WithUsers("shop");
+        Assert.Equal("not-exposed", Assert.Throws<CommandException>(() => ExternalOutputs.Of(outputs)).Code);
+        var cache = outputs["deployments"]!["cache"]!;
+        cache["external"] = JsonNode.Parse("""{ "environment": { "REDIS_URL": "redis://default@outside" } }""");
+        cache["users"]!["shop"]!["external"] = JsonNode.Parse("""{ "environment": { "REDIS_URL": "redis://shop@outside" } }""");
+
+        var external = UserOutputs.Of(ExternalOutputs.Of(outputs), "shop");
+
+        Assert.Equal("REDIS_URL=redis://shop@outside\n", OutputsFormat.Write("dotenv", external));
+        Assert.DoesNotContain("default@", UserOutputs.Of(outputs, "shop").ToJsonString(), StringComparison.Ordinal);
+    }
+
     private static JsonObject WithUsers(params string[] names)
     {
         var (outputs, users) = (Outputs("cache"), new JsonObject());

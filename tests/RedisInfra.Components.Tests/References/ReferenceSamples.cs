@@ -56,7 +56,7 @@ internal static class ReferenceSamples
                 Annotations = s_team,
                 Storage = new() { Class = "fast" },
                 PrimaryService = new() { Enabled = true },
-                Service = new() { Annotations = s_team },
+                Service = new() { Annotations = s_team, GatewayImage = "registry.example.com/node:24" },
                 NetworkPolicy = new() { ClientNamespaces = ["web"] },
                 Sidecars = [new() { Name = "logs", Image = "docker.io/fluent/fluent-bit:4.0.1" }],
                 Volumes =

@@ -25,6 +25,34 @@ internal static class PodFaults
         await ns.Cluster.ScriptAsync(["signal", "KILL", .. uids]);
     }
 
+    /// <summary>Deletes a pod, and attaches its disk to another Kubernetes node, where the next pod of that name then starts.</summary>
+    public static async Task MoveAsync(this TestNamespace ns, string pod)
+    {
+        async Task<string?> NodeAsync() => (string?)(await ns.GetAsync("pods", pod))?["spec"]!["nodeName"];
+
+        var claim = $"data-{pod}";
+        var volume = (string)(await ns.GetAsync("persistentvolumeclaims", claim))!["spec"]!["volumeName"]!;
+        var target = TestCluster.Nodes.Except([await NodeAsync()]).Last();
+        var path = await ns.Cluster.KubectlAsync(
+            "patch", "pv", volume, "--patch", "spec: { persistentVolumeReclaimPolicy: Retain }", "--output", "jsonpath={.spec.local.path}");
+        await ns.ApplyAsync($$"""
+            apiVersion: v1
+            kind: PersistentVolume
+            metadata: { name: {{volume}}-moved }
+            spec:
+              claimRef: { namespace: {{ns.Name}}, name: {{claim}} }
+              capacity: { storage: 1Gi }
+              storageClassName: standard
+              accessModes: [ReadWriteOnce]
+              local: { path: {{path}} }
+              nodeAffinity:
+                required:
+                  nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [{{target}}] }] }]
+            """);
+        await ns.KubectlAsync("delete", $"persistentvolumeclaims/{claim}", $"pods/{pod}");
+        await ns.UntilAsync($"{pod} on {target}", async () => await NodeAsync() == target);
+    }
+
     /// <summary>Keeps the next pod of that name from starting. It has no address, so its name does not resolve.</summary>
     public static Task HoldBackAsync(this TestNamespace ns, string pod) => ns.SetNextAddressAsync(pod, "none");
 

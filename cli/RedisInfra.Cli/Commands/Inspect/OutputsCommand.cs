@@ -19,13 +19,14 @@ internal static class OutputsCommand
         var deployment = new Option<string?>("--deployment") { Description = "Show only this deployment", HelpName = "NAME" };
         var secrets = new Option<bool>("--show-secrets") { Description = "Print passwords instead of [secret]" };
         var user = new Option<string?>("--user") { Description = "Show the login of this user from auth.users, and no other", HelpName = "NAME" };
+        var external = new Option<bool>("--external") { Description = "Show the addresses for applications outside Kubernetes, and no others" };
         var library = new Option<string?>("--library")
         {
             Description = $"Print code that connects with a client library and survives failovers: {string.Join(", ", ClientLibrary.Names)}",
             HelpName = "NAME",
         };
         library.AcceptOnlyFromAmong([.. ClientLibrary.Names]);
-        var command = new Command("outputs", "Show each deployment's connection details") { json, format, deployment, user, library, secrets };
+        var command = new Command("outputs", "Show each deployment's connection details") { json, format, deployment, user, external, library, secrets };
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
@@ -35,15 +36,18 @@ internal static class OutputsCommand
                 throw CommandException.Usage("conflicting-options", $"--library prints code, and cannot print it as {chosenFormat}. Run the command once for each");
 
             var (session, stack) = await common.FindAsync(parsed, services, stop);
+            var selection = new Selection(parsed.GetValue(deployment), parsed.GetValue(user), parsed.GetValue(external));
             if (chosenLibrary is not null)
-                return PrintCode(session, stack.Choose(parsed.GetValue(deployment)), chosenLibrary, parsed.GetValue(user) ?? AclUsers.Application);
-            return await RunAsync(session, stack, chosenFormat, parsed.GetValue(deployment), parsed.GetValue(user), parsed.GetValue(secrets), stop);
+                return PrintCode(session, stack, chosenLibrary, selection);
+            return await RunAsync(session, stack, chosenFormat, selection, parsed.GetValue(secrets), stop);
         });
         return command;
     }
 
-    private static int PrintCode(Session session, IReadOnlyList<RunningDeployment> deployments, ClientLibrary library, string user)
+    private static int PrintCode(Session session, DeployedStack stack, ClientLibrary library, Selection selection)
     {
+        var deployments = stack.Choose(selection.Deployment);
+        var user = selection.User ?? AclUsers.Application;
         if (deployments is not [var deployment])
         {
             var names = string.Join(", ", deployments.Select(each => each.Name));
@@ -51,17 +55,18 @@ internal static class OutputsCommand
         }
 
         UserOutputs.RequireUser(deployment.Name, deployment.Users?.Keys ?? [], user);
-        session.Services.Terminal.Out.Write(LibraryText.Code(library, deployment, user));
+        if (selection.IsExternal)
+            ExternalOutputs.Require(deployment.Name, deployment.External is not null);
+        session.Services.Terminal.Out.Write(LibraryText.Code(library, deployment, user, selection.IsExternal));
         // With sentinels, the code does not use the fixed address.
         WarnOfFixedAddresses(session, deployments.Where(each => each.SentinelMaster is null));
         return ExitCodes.Done;
     }
 
     private static async Task<int> RunAsync(
-        Session session, DeployedStack stack, string? format, string? deployment, string? user, bool showSecrets, CancellationToken stop)
+        Session session, DeployedStack stack, string? format, Selection selection, bool showSecrets, CancellationToken stop)
     {
-        JsonObject Chosen(JsonObject all) => user is null ? Only(all, deployment) : UserOutputs.Of(Only(all, deployment), user);
-
+        var deployment = selection.Deployment;
         var needsEnvironment = format is not (null or OutputsFormat.Json);
         var hasOnlyTargets = stack.Source != StackSource.Cluster && stack.Outputs["deployments"] is not JsonObject;
         if (needsEnvironment && hasOnlyTargets)
@@ -70,7 +75,7 @@ internal static class OutputsCommand
         var outputs = stack.Source == StackSource.Cluster
             ? await FromClusterAsync(session, stack, deployment, needsEnvironment, stop)
             : await OutputsOfAsync(session, stack, stop);
-        var shown = Chosen(showSecrets ? outputs.Plain : outputs.Masked);
+        var shown = selection.Narrow(showSecrets ? outputs.Plain : outputs.Masked);
         var output = session.Services.Terminal.Out;
         if (format is null)
         {
@@ -84,7 +89,7 @@ internal static class OutputsCommand
         {
             // Programs read these formats, and would take a mask for the password.
             var text = OutputsFormat.Write(format, shown);
-            var hasMasks = !showSecrets && text != OutputsFormat.Write(format, Chosen(outputs.Plain));
+            var hasMasks = !showSecrets && text != OutputsFormat.Write(format, selection.Narrow(outputs.Plain));
             if (hasMasks)
                 throw CommandException.Usage("needs-show-secrets", $"--format {format}: the output contains passwords. Add --show-secrets, and check who can read the destination");
             output.Write(text);
@@ -142,5 +147,15 @@ internal static class OutputsCommand
         return all[deployment] is { } one
             ? new() { ["deployments"] = new JsonObject { [deployment] = one.DeepClone() } }
             : throw DeployedStack.UnknownDeployment(deployment, all.Select(d => d.Key));
+    }
+
+    private sealed record Selection(string? Deployment, string? User, bool IsExternal)
+    {
+        public JsonObject Narrow(JsonObject all)
+        {
+            var chosen = Only(all, Deployment);
+            chosen = IsExternal ? ExternalOutputs.Of(chosen) : chosen;
+            return User is null ? chosen : UserOutputs.Of(chosen, User);
+        }
     }
 }

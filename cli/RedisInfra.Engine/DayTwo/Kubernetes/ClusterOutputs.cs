@@ -36,7 +36,8 @@ internal static class ClusterOutputs
     {
         var addresses = string.Join(' ', deployment.Nodes.Select(node => node.Address.ToString()).Order(StringComparer.Ordinal));
         var users = string.Join(' ', deployment.Users?.Keys ?? []);
-        return $"{addresses} {deployment.SentinelMaster} {deployment.Tls} {deployment.OperatorPassword is null} {users}";
+        var external = deployment.External?.Addresses.Values.OrderBy(address => address.Port).ToList() ?? [];
+        return $"{addresses} {string.Join(' ', external)} {deployment.SentinelMaster} {deployment.Tls} {deployment.OperatorPassword is null} {users}";
     }
 
     /// <summary>Copies the outputs of the named deployments, without those that the cluster cannot supply.</summary>

@@ -9,10 +9,10 @@ internal static class ManifestOrder
         "Service", "StatefulSet", "Deployment", "PodMonitor", "ServiceMonitor", "PrometheusRule", "Job",
     ];
 
-    /// <summary>Returns the kind's position. Unknown kinds come before the workloads.</summary>
+    /// <summary>Returns the kind's position. Unknown kinds come before the workloads. The positions are in released file names.</summary>
     public static int Of(string kind)
     {
-        var position = Array.IndexOf(s_kinds, kind);
+        var position = Array.IndexOf(s_kinds, kind == "DaemonSet" ? "Deployment" : kind);
         return position >= 0 ? position : Array.IndexOf(s_kinds, "Service");
     }
 }

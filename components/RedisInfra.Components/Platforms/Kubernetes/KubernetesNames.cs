@@ -41,7 +41,7 @@ internal sealed record KubernetesNames(string Deployment, string Namespace, stri
 
     public string Verification => $"{Deployment}-verification";
 
-    /// <summary>Returns the name of the Service through which the primary Service's proxies reach one pod.</summary>
+    /// <summary>Returns the name of the Service through which the proxies and the gateway reach one pod.</summary>
     public static string DirectService(string pod) => $"{pod}-direct";
 
     public string HeadlessOf(NodeKind kind) => kind == NodeKind.Data ? Nodes : Sentinels;

@@ -323,7 +323,7 @@ public sealed record KubernetesPlatform : NodePlatform
     public override IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) =>
         [
             .. KubernetesDrills.Advise(this, settings.Verification),
-            .. new ExternalAccessRules(this, topology.Shape(settings), settings.Networking).Advice(),
+            .. new ExternalAccessRules(this, topology.Shape(settings), settings).Advice(),
             .. ServiceAccountRules.Advise(this, settings.Backup),
             .. PatchRules.Advise(this, topology.Shape(settings), settings),
             .. new BackupSecrets(this, settings.Tls).Advise(settings.Backup),
@@ -350,6 +350,7 @@ public sealed record KubernetesPlatform : NodePlatform
     [EditorBrowsable(EditorBrowsableState.Never)]
     public override IEnumerable<Claim> Claims(RedisPlan plan) => base.Claims(plan)
         .Concat(ServiceAliases.Of(this).Select(alias => new Claim(alias.Setting, $"Service {alias.Name} in namespace {Namespace}", plan.Deployment)))
+        .Concat(GatewayRules.Claims(this, plan))
         .Select(claim => claim with { OfProvider = true });
 
     internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan)
@@ -363,6 +364,7 @@ public sealed record KubernetesPlatform : NodePlatform
             PlatformSettings = $"{release} {JobRevision.TextOf(this, settings)} {string.Concat(Patches)}",
             RevisionOf = revisions.Of,
             ProxyRevision = revisions.OfProxies,
+            GatewayRevision = revisions.OfGateway,
             Rules = NeedsOf(settings, plan),
         };
     }
@@ -380,6 +382,7 @@ public sealed record KubernetesPlatform : NodePlatform
             RequiresZoneSpread = ZoneSpread == Spread.Required,
             HistoryLimitOf = kind => PatchRules.HistoryLimitOf(this, kind),
             CustomKinds = [.. RequiredKinds.Of(this, settings, plan)],
+            Gateway = GatewayRules.NeedsOf(this, plan),
         };
 
     internal override async Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options)
@@ -410,10 +413,13 @@ public sealed record KubernetesPlatform : NodePlatform
     internal override Task<AppliedDeployment> PrepareVerificationAsync(Redis redis, AppliedDeployment applied, DrillSchedule drills) =>
         KubernetesVerification.PrepareAsync(this, redis, applied, drills);
 
-    internal override IEnumerable<SettingError> ValidateProduction(string? consent) => KubernetesProductionRules.Validate(this, consent);
+    internal override IEnumerable<SettingError> ValidateProduction(RedisSettings settings, string? consent) =>
+        [.. KubernetesProductionRules.Validate(this, consent), .. GatewayRules.ProductionErrors(Service, settings)];
 
     protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
         new KubernetesAddressing(new KubernetesNames(deployment, Namespace, ClusterDomain), settings, PrimaryService.Enabled);
+
+    private protected override ExternalAccess? ExternalAccessOf(RedisPlan plan) => ExternalRoute.AccessOf(this, plan);
 
     private protected override ModuleBundle Bundle => ModuleBundle.OfImage(Image);
 
@@ -439,7 +445,8 @@ public sealed record KubernetesPlatform : NodePlatform
         var targets = running.Apply(deployment =>
         {
             var nodes = deployment.Nodes.Select(node => KubernetesDrills.WithFaultInjection(node, DrillPods));
-            return BackupSecrets.Redact(deployment with { Stack = Stack, Nodes = [.. nodes] }).ToJson();
+            // A pod cannot judge the path from outside.
+            return BackupSecrets.Redact(deployment with { Stack = Stack, Nodes = [.. nodes], External = null }).ToJson();
         });
         return jobs.Verify(image, targets).Id.Apply(_ => "");
     }

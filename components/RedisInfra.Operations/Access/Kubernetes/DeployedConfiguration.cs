@@ -30,6 +30,8 @@ internal sealed class DeployedConfiguration(IReadOnlyDictionary<string, string> 
         {
             ["form/conf/deployment.env"] = form.GetValueOrDefault("deployment.env", ""),
         };
+        if (form.TryGetValue(ExternalAccess.FileName, out var external))
+            files[DeployedFiles.External] = external;
         var addresses = $"{_facts.GetValueOrDefault("NODES")} {_facts.GetValueOrDefault("SENTINELS")}";
         var failover = _facts.GetValueOrDefault("FAILOVER");
         foreach (var address in addresses.Split(' ', StringSplitOptions.RemoveEmptyEntries))
@@ -60,6 +62,7 @@ internal sealed class DeployedConfiguration(IReadOnlyDictionary<string, string> 
             PrimaryService = _facts.GetValueOrDefault("PRIMARY_SERVICE")?.Split(':') is [var host, var port]
                 ? new(host, Number(port))
                 : null,
+            External = spec.External,
             Users = Users() is { IsEmpty: false } users ? users : null,
             Tls = spec.Tls,
             IsFastFailoverOff = _facts.GetValueOrDefault("FAST_FAILOVER") == "no",

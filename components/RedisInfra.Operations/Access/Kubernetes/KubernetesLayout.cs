@@ -9,6 +9,11 @@ internal static class KubernetesLayout
     /// <summary>The directory in which the verification pod gets the server image's <c>redis-cli</c>.</summary>
     public const string ClientPath = "/tmp/client";
 
+    /// <summary>The component through which external clients connect.</summary>
+    public const string Gateway = "gateway";
+
+    public static string GatewayService(string deployment) => $"{deployment}-{Gateway}";
+
     /// <summary>Returns the name of the headless Service that gives data pods their names.</summary>
     public static string NodesService(string deployment) => $"{deployment}-nodes";
 

@@ -21,6 +21,12 @@ internal static class RawConnectionFactory
     public static async Task<Stream> OpenAsync(string host, int port, SslClientAuthenticationOptions? encryption, INodeGateway? gateway, CancellationToken stop)
     {
         var plain = await (gateway?.ConnectAsync(host, port, stop) ?? ConnectAsync(host, port, stop));
+        return await EncryptAsync(plain, encryption, stop);
+    }
+
+    /// <param name="encryption">Null leaves the connection as it is.</param>
+    public static async Task<Stream> EncryptAsync(Stream plain, SslClientAuthenticationOptions? encryption, CancellationToken stop)
+    {
         if (encryption is null)
             return plain;
         var encrypted = new SslStream(new TlsRecordStream(plain));
@@ -51,7 +57,7 @@ internal static class RawConnectionFactory
         }
     }
 
-    private static async Task<Stream> ConnectAsync(string host, int port, CancellationToken stop)
+    public static async Task<Stream> ConnectAsync(string host, int port, CancellationToken stop)
     {
         if (new NodeAddress(host, port).IsUnixSocket)
             return await ConnectToUnixSocketAsync(host, stop);

@@ -11,6 +11,8 @@ internal static class Readiness
             $"{Status(live, "readyReplicas")} of {Replicas(live)} pods are ready, and {Status(live, "updatedReplicas")} are updated"),
         "Deployment" when !IsDeploymentReady(live) => ReadinessResult.NotReady(
             $"{Status(live, "availableReplicas")} of {Replicas(live)} pods are available"),
+        "DaemonSet" when !IsDaemonSetReady(live) => ReadinessResult.NotReady(
+            $"{Status(live, "numberAvailable")} of {Status(live, "desiredNumberScheduled")} pods are available"),
         "Job" => CheckJob(live),
         "Service" => await CheckServiceAsync(api, live),
         "PersistentVolumeClaim" when !await IsClaimReadyAsync(api, live) => ReadinessResult.NotReady("the claim is not bound"),
@@ -42,6 +44,12 @@ internal static class Readiness
 
     private static bool IsDeploymentReady(JsonObject live) =>
         IsObserved(live) && ((string[])["replicas", "updatedReplicas", "availableReplicas"]).All(count => Status(live, count) == Replicas(live));
+
+    private static bool IsDaemonSetReady(JsonObject live)
+    {
+        string[] counts = ["currentNumberScheduled", "updatedNumberScheduled", "numberAvailable", "numberReady"];
+        return IsObserved(live) && counts.All(count => Status(live, count) >= Status(live, "desiredNumberScheduled"));
+    }
 
     private static async Task<ReadinessResult> CheckServiceAsync(KubernetesApi api, JsonObject live)
     {

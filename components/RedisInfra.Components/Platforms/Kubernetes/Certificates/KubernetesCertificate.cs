@@ -34,6 +34,7 @@ internal static class KubernetesCertificate
            from name in new[] { names.ServiceHost(service), $"{service}.{names.Namespace}.svc", $"{service}.{names.Namespace}", service }
            select name,
         .. platform.Service.Host is { } host ? [host] : Array.Empty<string>(),
+        .. platform.Service.Domain is { } domain ? [$"*.{domain}"] : Array.Empty<string>(),
         "localhost",
         "127.0.0.1",
     ];

@@ -28,7 +28,7 @@ internal static class JobProgress
         await using var progress = new ProgressWatch(stop => log.ReadProgressAsync(selector, stop), Show, TimeProvider.System);
 
         // The form Job is created only when the nodes' pods are ready, so its watch covers their rollout too.
-        string[] components = purpose == "form" ? [purpose, "data", "sentinel", PrimaryProxy.Component] : [purpose];
+        string[] components = purpose == "form" ? [purpose, "data", "sentinel", PrimaryProxy.Component, ExternalGateway.Component] : [purpose];
         using var ended = new CancellationTokenSource();
         var pulls = new ImagePullWatch(access, components, message => Log.Warn(message), TimeProvider.System).RunAsync(ended.Token);
 

@@ -12,7 +12,8 @@ internal sealed class FirstChangePreview(KubernetesAccess access)
 {
     /// <summary>Returns null unless this is the preview of an existing deployment, and the kind has fields that exclude each other.</summary>
     public static FirstChangePreview? Of(RedisArgs deployment, PatchKind kind) =>
-        Deployment.Instance.IsDryRun && kind is PatchKind.StatefulSet or PatchKind.Deployment or PatchKind.CronJob or PatchKind.Service
+        Deployment.Instance.IsDryRun
+        && kind is PatchKind.StatefulSet or PatchKind.Deployment or PatchKind.DaemonSet or PatchKind.CronJob or PatchKind.Service
         && deployment.Checked?.Update is { Access: KubernetesAccess found, OfPlatform: { IsReadable: true, ExistingGroups.IsEmpty: false } }
             ? new(found)
             : null;

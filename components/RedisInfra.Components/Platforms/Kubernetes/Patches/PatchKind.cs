@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>The kind of the objects that a <see cref="KubernetesPatch"/> changes.</summary>
 public enum PatchKind
 {
-    /// <summary>The pod templates of the StatefulSets, the Deployment, the Jobs and the CronJob.</summary>
+    /// <summary>The pod templates of the StatefulSets, the Deployments, the DaemonSet, the Jobs and the CronJob.</summary>
     [JsonStringEnumMemberName("Pod")]
     Pod,
 
@@ -36,4 +36,8 @@ public enum PatchKind
     /// <summary>Accepts more <c>ingress</c> and <c>egress</c> rules. It has no role.</summary>
     [JsonStringEnumMemberName("NetworkPolicy")]
     NetworkPolicy,
+
+    /// <summary>The gateway of <c>service.type: nodePort</c>. Accepts <c>minReadySeconds</c> and <c>revisionHistoryLimit</c>.</summary>
+    [JsonStringEnumMemberName("DaemonSet")]
+    DaemonSet,
 }

@@ -9,7 +9,7 @@ public enum PatchRole
     /// <summary>The sentinels and their Services.</summary>
     Sentinel,
 
-    /// <summary>The proxies of <c>primaryService</c>.</summary>
+    /// <summary>The proxies of <c>primaryService</c>, and the gateway of <c>service.domain</c>.</summary>
     Proxy,
 
     /// <summary>The form, verification and backup Jobs.</summary>

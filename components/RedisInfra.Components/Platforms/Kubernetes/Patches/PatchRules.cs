@@ -19,13 +19,16 @@ internal static class PatchRules
     /// <summary>Warns of risky patches, and of those that select nothing. These are not errors, because deployments of several topologies may share them as defaults.</summary>
     public static IEnumerable<SettingAdvice> Advise(KubernetesPlatform platform, ExpectedShape shape, RedisSettings settings)
     {
+        var gateway = platform.Service.Domain is null ? (ServiceAccess?)null : platform.Service.Type;
+        var hasDeployment = platform.PrimaryService.Enabled || settings.Backup.Continuous || gateway == ServiceAccess.LoadBalancer;
         foreach (var (index, patch) in platform.Patches.Index())
         {
             var lacking = patch switch
             {
                 { Role: PatchRole.Sentinel } when shape.Sentinels == 0 => "sentinels",
-                { Role: PatchRole.Proxy } when !platform.PrimaryService.Enabled => "proxies",
-                { Kind: PatchKind.Deployment } when !platform.PrimaryService.Enabled && !settings.Backup.Continuous => "proxies",
+                { Role: PatchRole.Proxy } when !platform.PrimaryService.Enabled && gateway is null => "proxies",
+                { Kind: PatchKind.Deployment } when !hasDeployment => "proxies",
+                { Kind: PatchKind.DaemonSet } when gateway != ServiceAccess.NodePort => "DaemonSet",
                 { Role: PatchRole.Backup } or { Kind: PatchKind.CronJob } when settings.Backup.Schedule is null => "scheduled backups",
                 { Kind: PatchKind.NetworkPolicy } when !platform.NetworkPolicy.Enabled => "NetworkPolicy",
                 _ => null,
@@ -53,7 +56,7 @@ internal static class PatchRules
     private static (PatchRole[] Roles, string[] Fields) Allowed(PatchKind kind) => kind switch
     {
         PatchKind.StatefulSet => ([PatchRole.Data, PatchRole.Sentinel], ["minReadySeconds", "revisionHistoryLimit"]),
-        PatchKind.Deployment => ([PatchRole.Proxy], ["minReadySeconds", "revisionHistoryLimit"]),
+        PatchKind.Deployment or PatchKind.DaemonSet => ([PatchRole.Proxy], ["minReadySeconds", "revisionHistoryLimit"]),
         PatchKind.Job => ([PatchRole.Jobs], ["activeDeadlineSeconds", "backoffLimit"]),
         PatchKind.CronJob => (
             [PatchRole.Jobs, PatchRole.Backup],

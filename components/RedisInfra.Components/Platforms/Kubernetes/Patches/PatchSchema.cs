@@ -18,6 +18,7 @@ internal static class PatchSchema
         PatchKind.Pod => typeof(V1PodTemplateSpec),
         PatchKind.StatefulSet => typeof(V1StatefulSet),
         PatchKind.Deployment => typeof(V1Deployment),
+        PatchKind.DaemonSet => typeof(V1DaemonSet),
         PatchKind.Job => typeof(V1Job),
         PatchKind.CronJob => typeof(V1CronJob),
         PatchKind.Service => typeof(V1Service),

@@ -9,7 +9,7 @@ internal sealed record PatchTarget(PatchKind Kind, PatchRole? Role)
     /// <summary>The keys that lead from the object's <c>spec</c> to its pod template. Null if it has none.</summary>
     public string[]? TemplatePath => Kind switch
     {
-        PatchKind.StatefulSet or PatchKind.Deployment or PatchKind.Job => ["template"],
+        PatchKind.StatefulSet or PatchKind.Deployment or PatchKind.DaemonSet or PatchKind.Job => ["template"],
         PatchKind.CronJob => ["jobTemplate", "spec", "template"],
         _ => null,
     };
@@ -25,7 +25,7 @@ internal sealed record PatchTarget(PatchKind Kind, PatchRole? Role)
         {
             [_] or [_, KubernetesServices.Exporter, ..] => null,
             [_, "sentinel" or "sentinels", ..] => PatchRole.Sentinel,
-            [_, PrimaryProxy.Component, ..] => PatchRole.Proxy,
+            [_, PrimaryProxy.Component or ExternalGateway.Component, ..] => PatchRole.Proxy,
             [_, "form" or "verification", ..] => PatchRole.Jobs,
             [_, KubernetesBackup.Purpose, ..] => PatchRole.Backup,
             _ => PatchRole.Data,

@@ -12,7 +12,7 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
     private static readonly (PatchRole Role, string Name)[] s_containers =
     [
         (PatchRole.Data, "redis"), (PatchRole.Data, "exporter"), (PatchRole.Sentinel, "sentinel"), (PatchRole.Sentinel, "exporter"),
-        (PatchRole.Proxy, PrimaryProxy.Component), (PatchRole.Jobs, "form"), (PatchRole.Jobs, "verification"), (PatchRole.Backup, KubernetesBackup.Purpose),
+        (PatchRole.Proxy, ProxyPods.ContainerName), (PatchRole.Jobs, "form"), (PatchRole.Jobs, "verification"), (PatchRole.Backup, KubernetesBackup.Purpose),
         (PatchRole.Data, HostsInitContainer), (PatchRole.Sentinel, HostsInitContainer), (PatchRole.Jobs, KubernetesJobs.ClientInitContainer),
     ];
 
@@ -24,7 +24,7 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
 
     // The volumes and mounts beyond those that PodAdditionRules knows.
     private static readonly string[] s_volumes = ["tmp", "targets", "backups", "credentials", "run"];
-    private static readonly string[] s_paths = ["/etc/hosts", "/tmp", "/backups", ProxyConfiguration.RunPath];
+    private static readonly string[] s_paths = ["/etc/hosts", "/tmp", "/backups", ProxyPods.RunPath];
 
     private static readonly (string[] Paths, string Reason)[] s_podFields =
     [

@@ -19,7 +19,7 @@ public sealed record PrimaryServiceSettings
     /// </remarks>
     public bool Enabled { get; init; }
 
-    /// <summary>The number of proxy pods, 2 to 10. Default 2.</summary>
+    /// <summary>The number of proxy pods, 2 to 10. It also applies to the gateway behind a load balancer. Default 2.</summary>
     [Between(2, 10, Because = "with one proxy, every restart of it would be an outage")]
     public int Replicas { get; init; } = 2;
 

@@ -1,19 +1,13 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Topology;
+using static RedisInfra.Components.Kubernetes.ProxyPods;
 
 namespace RedisInfra.Components.Kubernetes;
 
 /// <summary>The files of the primary Service's proxy: <c>haproxy.cfg</c>, and the scripts that it loads.</summary>
 internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings, KubernetesNames names)
 {
-    public const string Path = "/etc/redis-proxy";
-    public const string RunPath = "/run/redis-proxy";
-    public const string ReadyPath = "/ready";
-
-    // The embedded scripts have this suffix, which keeps them apart from the node scripts.
-    private const string ResourceSuffix = ".proxy";
-
     private const string DefaultMaxClients = "10000";
 
     /// <summary>The port of the probes. It must differ from the clients' port.</summary>
@@ -25,11 +19,7 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
     public bool ShowsCertificate => settings.Tls.ClientCertificates == ClientCertificates.Required;
 
     /// <summary>The content of the proxy's ConfigMap.</summary>
-    public ImmutableSortedDictionary<string, string> Files => Scripts.Add("haproxy.cfg", string.Join('\n', Sections()));
-
-    private static ImmutableSortedDictionary<string, string> Scripts { get; } = typeof(ProxyConfiguration).Assembly.GetManifestResourceNames()
-        .Where(name => name.EndsWith(ResourceSuffix, StringComparison.Ordinal))
-        .ToImmutableSortedDictionary(name => name[..^ResourceSuffix.Length], ReadResource, StringComparer.Ordinal);
+    public ImmutableSortedDictionary<string, string> Files => ScriptsOf(PrimaryProxy.Component).Add("haproxy.cfg", string.Join('\n', Sections()));
 
     private IEnumerable<string> Sections() =>
     [
@@ -91,7 +81,7 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
             yield return $"setenv PASSWORD_FILE {Pods.PasswordsPath}/{AclUsers.Replication}";
         }
 
-        yield return $"lua-load {Path}/follow-primary.lua";
+        yield return $"lua-load {ConfigurationPath}/follow-primary.lua";
     }
 
     private long MaxClients
@@ -121,6 +111,4 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
     }
 
     private static string Section(string title, IEnumerable<string> lines) => $"{title}\n{string.Concat(lines.Select(line => $"  {line}\n"))}";
-
-    private static string ReadResource(string name) => EmbeddedText.Read(typeof(ProxyConfiguration).Assembly, name);
 }

@@ -68,6 +68,8 @@ internal sealed class KubernetesFiles(
         var files = Entry("deployment.env", plan.Facts).Add("redis.conf", ConfigurationOf(NodeKind.Data).Runtime);
         files = files.Add("sentinel.conf", plan.Sentinels.Any() ? ConfigurationOf(NodeKind.Sentinel).Runtime : "");
         files = files.Add(ScriptPacker.Reconciler, ScriptPacker.MountedReconciler);
+        if (plan.External is { } external)
+            files = files.Add(ExternalAccess.FileName, external.ToJson());
         if (!Settings.Auth.Users.IsEmpty)
         {
             foreach (var kind in Enum.GetValues<NodeKind>())

@@ -34,9 +34,14 @@ internal sealed class KubernetesPolicies(
             yield return Budget(PrimaryProxy.Component);
         }
 
+        if (platform.Service is { Domain: not null, Type: ServiceAccess.LoadBalancer })
+        {
+            yield return Budget(ExternalGateway.Component);
+        }
+
         if (platform.NetworkPolicy.Enabled)
         {
-            yield return Policy();
+            yield return Policy(groups);
         }
     }
 
@@ -78,7 +83,7 @@ internal sealed class KubernetesPolicies(
     private PodDisruptionBudgetSpecArgs BudgetOf(string component, int? shard)
     {
         var spec = new PodDisruptionBudgetSpecArgs { MaxUnavailable = 1, Selector = metadata.SelectorArgs(component, shard) };
-        if (plan.DataNodes.Count() == 1 || component == PrimaryProxy.Component)
+        if (plan.DataNodes.Count() == 1 || component is PrimaryProxy.Component or ExternalGateway.Component)
         {
             // Otherwise a single pod with damaged data, or proxies that find no primary, would block every drain of their Kubernetes nodes.
             spec.UnhealthyPodEvictionPolicy = "AlwaysAllow";
@@ -87,14 +92,14 @@ internal sealed class KubernetesPolicies(
         return spec;
     }
 
-    private NetworkPolicy Policy() => new(request.Name, new NetworkPolicyArgs
+    private NetworkPolicy Policy(IEnumerable<NodeGroup> groups) => new(request.Name, new NetworkPolicyArgs
     {
         Metadata = metadata.Of(names.Deployment, "policy"),
         Spec = new NetworkPolicySpecArgs
         {
             PodSelector = metadata.SelectorArgs(),
             PolicyTypes = { "Ingress", "Egress" },
-            Ingress = [.. Ingress()],
+            Ingress = [.. Ingress(groups)],
             Egress =
             {
                 new NetworkPolicyEgressRuleArgs { To = { Own() } },
@@ -104,7 +109,7 @@ internal sealed class KubernetesPolicies(
         },
     }, request.Child());
 
-    private IEnumerable<NetworkPolicyIngressRuleArgs> Ingress()
+    private IEnumerable<NetworkPolicyIngressRuleArgs> Ingress(IEnumerable<NodeGroup> groups)
     {
         yield return new NetworkPolicyIngressRuleArgs { From = { Own() } };
         yield return new NetworkPolicyIngressRuleArgs
@@ -120,7 +125,11 @@ internal sealed class KubernetesPolicies(
                     network => new NetworkPolicyPeerArgs { IpBlock = new IPBlockArgs { Cidr = network } }),
             ],
             // Clients get no access to the cluster bus. The ports are named, because some pods still have the previous number during a rollout.
-            Ports = [.. plan.Nodes.Select(n => n.Kind).Distinct().Select(kind => Port(NodePod.PortName(kind)))],
+            Ports =
+            [
+                .. plan.Nodes.Select(n => n.Kind).Distinct().Select(kind => Port(NodePod.PortName(kind))),
+                .. ExternalRoute.Of(platform, plan, groups).Select(route => Port(route.Outside.Port)),
+            ],
         };
         int?[] metricsPorts = [plan.Exporter?.Port, request.Args.Settings.Backup.MetricsPort];
         foreach (var port in metricsPorts.OfType<int>().Distinct())

@@ -55,7 +55,7 @@ internal sealed class KubernetesResources
             .. services.Register(Groups()),
         ];
         var proxies = _plan.Shape.HasPrimaryService
-            ? new PrimaryProxy(_request.Args.Settings, _plan, _platform, _names, _metadata).Register(_request, before, RolloutTimeout)
+            ? PrimaryProxy.PodsOf(_request.Args.Settings, _plan, _platform, _names, _metadata).RegisterDeployment(_request, before, RolloutTimeout)
             : null;
         // Neither the nodes nor the form Job wait for these Services, because the proxies become ready only once there is a primary.
         var primaryServices = services.RegisterPrimary(proxies).ToList();
@@ -72,7 +72,8 @@ internal sealed class KubernetesResources
         var draining = StatefulSets(draining: true, before);
         List<Resource> nodes = [.. draining, .. StatefulSets(draining: false, [.. before, .. draining])];
         var jobs = new KubernetesJobs(_request, _plan, _credentials, _platform, _names, _metadata);
-        var (form, revision, tracked) = jobs.Form(nodes);
+        // The gateway must know a new shard before the form Job gives it slots.
+        var (form, revision, tracked) = jobs.Form([.. nodes, .. RegisterGateway(before)]);
         if (_plan.Exporter is not null && _platform.Scrape != ScrapeBy.Annotations)
         {
             var watched = _platform.Watch(_platform.Stack!, _plan, _request.Args.Settings);
@@ -95,6 +96,15 @@ internal sealed class KubernetesResources
             LastResource = form,
             Outputs = new KubernetesChildren(services.ByPurpose, _metadata.Selector()),
         };
+    }
+
+    private IEnumerable<Resource> RegisterGateway(IEnumerable<Resource> after)
+    {
+        var routes = ExternalRoute.Of(_platform, _plan, Groups());
+        if (routes.IsEmpty)
+            return [];
+        var gateway = new ExternalGateway(_request.Args.Settings, _plan, _platform, _names, _metadata, routes);
+        return [gateway.Register(_request, after)];
     }
 
     private IEnumerable<NodeGroup> Groups()

@@ -37,7 +37,7 @@ internal sealed class KubernetesServices(
                 yield return SentinelAlias(alias, sentinelPort);
         }
 
-        foreach (var service in DataServices().Concat(OfEachPod(groups)).Concat(ForProxies()))
+        foreach (var service in DataServices().Concat(OfEachPod(groups)).Concat(ForProxies(groups)).Concat(OfGateway(groups)))
         {
             yield return service;
         }
@@ -64,7 +64,8 @@ internal sealed class KubernetesServices(
         var selectsOnePod = plan.DataNodes.Count() == 1;
         // Force the patch if there are no proxies. After a manual failover, kubectl owns the selector, and Pulumi would otherwise refuse to change it.
         var force = proxies is null ? [] : new[] { KeyValuePair.Create("pulumi.com/patchForce", "true") };
-        var service = platform.Service with { Annotations = platform.Service.Annotations.SetItems(force) };
+        var exposure = platform.Service.IsOnlyForGateway ? new() : platform.Service;
+        var service = exposure with { Annotations = exposure.Annotations.SetItems(force) };
         // The Service waits for the proxies, so that an existing Service keeps routing to its current pod until they are ready.
         yield return Client("primary", names.With("primary"), selector, "redis", _dataPort, service, selectsOnePod, after: proxies);
         if (platform.Alias is { } alias)
@@ -83,19 +84,50 @@ internal sealed class KubernetesServices(
 
     // Proxies reach each pod through its own Service, because cluster DNS may return a restarted pod's old address for 30 s. A Service's address never changes,
     // and kube-proxy routes to the new pod at once.
-    private IEnumerable<Service> ForProxies()
+    private IEnumerable<Service> ForProxies(IEnumerable<NodeGroup> groups)
     {
-        if (!plan.Shape.HasPrimaryService)
+        if (!plan.Shape.HasPrimaryService && plan.External is null)
         {
             yield break;
         }
 
-        foreach (var node in plan.Nodes)
+        foreach (var group in groups)
         {
-            var name = KubernetesNames.DirectService(node.Name);
-            var selector = metadata.Selector(WireName.Of(node.Kind)).Add(PodLabel, node.Name);
-            yield return Client(SuffixOf(name), name, selector, NodePod.PortName(node.Kind), node.Address.Port, selectsOnePod: true);
+            foreach (var pod in group.Pods)
+            {
+                var name = KubernetesNames.DirectService(pod);
+                var selector = metadata.Selector(group.Component).Add(PodLabel, pod);
+                yield return Client(SuffixOf(name), name, selector, NodePod.PortName(group.Kind), group.Port, selectsOnePod: true);
+            }
         }
+    }
+
+    private IEnumerable<Service> OfGateway(IEnumerable<NodeGroup> groups)
+    {
+        const string Purpose = ExternalGateway.Component;
+        var routes = ExternalRoute.Of(platform, plan, groups);
+        if (routes.IsEmpty)
+        {
+            yield break;
+        }
+
+        var spec = Spec(metadata.Selector(Purpose), []);
+        spec.Ports = [.. routes.Select(GatewayPort)];
+        Expose(spec, platform.Service.Type);
+        var hosts = string.Join(',', routes.Select(route => route.Outside.Host));
+        var annotations = platform.Service.Annotations.SetItem(KubernetesNames.HostAnnotation, hosts);
+        var name = KubernetesLayout.GatewayService(names.Deployment);
+        var args = new ServiceArgs { Metadata = metadata.OfService(name, Purpose, annotations), Spec = spec };
+        yield return Add(Purpose, new($"{request.Name}-{Purpose}-service", args, request.Child()));
+    }
+
+    private ServicePortArgs GatewayPort(ExternalRoute route)
+    {
+        var number = route.Outside.Port;
+        var port = new ServicePortArgs { Name = $"tcp-{SuffixOf(route.Name)}", Port = number, TargetPort = number, Protocol = "TCP" };
+        if (platform.Service.Type == ServiceAccess.NodePort)
+            port.NodePort = number;
+        return port;
     }
 
     private IEnumerable<Service> DataServices()
@@ -181,14 +213,7 @@ internal sealed class KubernetesServices(
 
         if (settings is { Type: not ServiceAccess.ClusterIp })
         {
-            spec.Type = settings.Type.ToString();
-            // This preserves the client's address. Otherwise traffic comes from the Kubernetes nodes' addresses, and the NetworkPolicy cannot filter it.
-            spec.ExternalTrafficPolicy = "Local";
-            if (settings.Type == ServiceAccess.LoadBalancer)
-            {
-                // The load balancer filters too, because not every cluster enforces NetworkPolicies.
-                spec.LoadBalancerSourceRanges = [.. request.Args.Settings.Networking.Allow];
-            }
+            Expose(spec, settings.Type);
         }
 
         return Add(suffix, new($"{request.Name}-{suffix}-service", new ServiceArgs
@@ -196,6 +221,18 @@ internal sealed class KubernetesServices(
             Metadata = metadata.OfService(name, suffix, settings?.Annotations),
             Spec = spec,
         }, request.Child(after is null ? [] : [after])));
+    }
+
+    private void Expose(ServiceSpecArgs spec, ServiceAccess type)
+    {
+        spec.Type = type.ToString();
+        // This preserves the client's address. Otherwise traffic comes from the Kubernetes nodes' addresses, and the NetworkPolicy cannot filter it.
+        spec.ExternalTrafficPolicy = "Local";
+        if (type == ServiceAccess.LoadBalancer)
+        {
+            // The load balancer filters too, because not every cluster enforces NetworkPolicies.
+            spec.LoadBalancerSourceRanges = [.. request.Args.Settings.Networking.Allow];
+        }
     }
 
     private ServiceSpecArgs Spec(ImmutableSortedDictionary<string, string> selector, ImmutableArray<(string Name, int Port)> ports)

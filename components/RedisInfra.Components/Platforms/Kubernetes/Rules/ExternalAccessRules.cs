@@ -3,9 +3,11 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Kubernetes;
 
 /// <summary>Validates the settings for access from outside the cluster (docs/internals/decisions.md).</summary>
-internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedShape shape, NetworkingSettings networking)
+internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedShape shape, RedisSettings settings)
 {
     private ServiceSettings Service => platform.Service;
+
+    private NetworkingSettings Networking => settings.Networking;
 
     /// <summary>Whether nodes redirect clients to other nodes, so that clients must be able to reach every node.</summary>
     public static bool NodesRedirectClients(ExpectedShape shape) => shape.Failover is FailoverMode.Sentinel or FailoverMode.Cluster;
@@ -16,16 +18,26 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
 
     /// <summary>Whether each pod has its own load balancer.</summary>
     public static bool ExposesEachPod(KubernetesPlatform platform, ExpectedShape shape) =>
-        NodesRedirectClients(shape) && platform.Service is { Type: ServiceAccess.LoadBalancer, PerPod: true };
+        NodesRedirectClients(shape) && platform.Service is { Type: ServiceAccess.LoadBalancer, PerPod: true, Domain: null };
 
-    public IEnumerable<SettingError> Errors() => [.. Allowed(), .. HasPrimaryService(platform, shape) ? [] : OfEachPod()];
+    public IEnumerable<SettingError> Errors() =>
+        [.. Allowed(), .. GatewayRules.Errors(Service, settings), .. HasPrimaryService(platform, shape) ? [] : OfEachPod()];
 
-    public IEnumerable<SettingAdvice> Advice() => [.. AdviceOnLoadBalancers(), .. AdviceOnAllowedPods()];
+    public IEnumerable<SettingAdvice> Advice() =>
+        [.. AdviceOnLoadBalancers(), .. AdviceOnAllowedPods(), .. AdviceOnPassword(), .. GatewayRules.Advise(Service, settings)];
+
+    // With a domain this is an error. Without one, released stacks must keep deploying.
+    private IEnumerable<SettingAdvice> AdviceOnPassword()
+    {
+        const string Message = "exposes the data without a password; set `auth.enabled: true` [exposed-without-password]";
+        if (Service is { Type: not ServiceAccess.ClusterIp, Domain: null } && !settings.Auth.Enabled)
+            yield return new("platform.service.type", Message, IsWarning: true);
+    }
 
     // Without an exposed Service, the networks may be meant for pods. It is only a note, because they may also be machines beside the cluster.
     private IEnumerable<SettingAdvice> AdviceOnAllowedPods()
     {
-        var allowsOnlyNetworks = platform.NetworkPolicy is { Enabled: true, ClientNamespaces.IsEmpty: true } && !networking.Allow.IsEmpty;
+        var allowsOnlyNetworks = platform.NetworkPolicy is { Enabled: true, ClientNamespaces.IsEmpty: true } && !Networking.Allow.IsEmpty;
         if (allowsOnlyNetworks && Service.Type == ServiceAccess.ClusterIp)
         {
             yield return new("networking.allow",
@@ -41,14 +53,14 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
             yield break;
         yield return new("platform.service.type",
             $"creates a load balancer for each pod. External clients must resolve the pods' names to them in the DNS zone {platform.Namespace}.svc.{platform.ClusterDomain} "
-            + "(maintained by external-dns or by you); see docs/how-to/kubernetes.md#from-outside-the-cluster"
+            + "(maintained by external-dns or by you). `platform.service.domain` needs neither; see docs/how-to/external-clients.md"
             + (platform.PrimaryService.Enabled ? ". To expose only the primary Service, set `platform.service.perPod: false`" : ""),
             IsWarning: false);
     }
 
     private IEnumerable<SettingError> Allowed()
     {
-        if (Service.Type != ServiceAccess.ClusterIp && platform.NetworkPolicy.Enabled && networking.Allow.IsEmpty)
+        if (Service is { Type: not ServiceAccess.ClusterIp, Domain: null } && platform.NetworkPolicy.Enabled && Networking.Allow.IsEmpty)
         {
             yield return new("networking.allow", Found: null,
                 "is required with this `platform.service.type`, because the network policy blocks external clients; list their networks, such as [10.0.0.0/8]")
@@ -58,12 +70,16 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
 
     private IEnumerable<SettingError> OfEachPod()
     {
-        const string Named = "is not supported with sentinel or cluster, where nodes announce their own names under `platform.clusterDomain`; remove this setting";
+        const string Named = "is not supported with sentinel or cluster, where each node needs its own name; remove this setting, and set `platform.service.domain`";
+        if (Service.Host is { } host)
+            yield return new("platform.service.host", host, Named);
+        if (Service.Domain is not null)
+            yield break;
         if (Service.Type == ServiceAccess.NodePort)
             yield return new(
                 "platform.service.type",
                 WireName.Of(Service.Type),
-                "is not supported with sentinel or cluster, where nodes announce their own ports; use loadBalancer, which keeps the ports");
+                "needs a name and a port for each node of sentinel or cluster; set `platform.service.domain`");
         if (Service is { Type: ServiceAccess.ClusterIp, Annotations.IsEmpty: false })
             yield return new(
                 "platform.service.annotations",
@@ -75,8 +91,6 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
                 "false",
                 "would expose nothing, because the deployment has no primary Service; remove this setting, or set `platform.primaryService.enabled: true` with `sentinel`")
             { Code = "needs-other-setting" };
-        if (Service.Host is { } host)
-            yield return new("platform.service.host", host, Named);
         if (Service.Annotations.TryGetValue(KubernetesNames.HostAnnotation, out var name))
             yield return new($"platform.service.annotations.{KubernetesNames.HostAnnotation}", name, Named);
     }

@@ -11,16 +11,18 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
     [
         .. Names(), .. Images(), .. Storage(), .. Families(), .. Labels(), .. Tolerations(), .. Draining(), .. Allowed(),
         .. Ephemeral(), .. EphemeralSentinels(), .. ScrapeInterval(),
-        .. new ExternalAccessRules(platform, topology.Shape(settings), settings.Networking).Errors(),
+        .. new ExternalAccessRules(platform, topology.Shape(settings), settings).Errors(),
         .. PrimaryServiceRules.Errors(platform, topology.Shape(settings)), .. PodIdentity.Errors(platform.SecurityContext),
         .. ServiceAliases.Errors(platform, topology.Shape(settings)),
         .. PodAdditionRules.Errors(platform, topology.Shape(settings)), .. ResourceRules.Errors(platform),
         .. ModuleBundle.ValidateImage(platform.Image, settings), .. PatchRules.Errors(platform),
     ];
 
+    public static bool IsLabel(string text) => LabelPattern().IsMatch(text);
+
     private IEnumerable<SettingError> Allowed()
     {
-        var isEnforced = platform.NetworkPolicy.Enabled || platform.Service.Type == ServiceAccess.LoadBalancer;
+        var isEnforced = platform.NetworkPolicy.Enabled || platform.Service is { Type: ServiceAccess.LoadBalancer } or { Domain: not null };
         if (!settings.Networking.Allow.IsEmpty && !isEnforced)
         {
             yield return new SettingError("networking.allow", string.Join(", ", settings.Networking.Allow),
@@ -61,6 +63,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
         [
             ("platform.image", platform.Image), ("platform.exporterImage", platform.ExporterImage),
             ("platform.verificationImage", platform.VerificationImage), ("platform.primaryService.image", platform.PrimaryService.Image),
+            ("platform.service.gatewayImage", platform.Service.GatewayImage),
             .. platform.Sidecars.Select((s, i) => ($"platform.sidecars[{i}].image", (string?)s.Image)),
         ]);
 

@@ -13,7 +13,7 @@ internal static partial class ResourceRules
         [
             ("sentinel", platform.Resources.Sentinel, MemorySize.Mebibytes(32)),
             ("exporter", platform.Resources.Exporter, MemorySize.Mebibytes(32)),
-            ("proxy", platform.Resources.Proxy, MemorySize.Mebibytes(64)),
+            ("proxy", platform.Resources.Proxy, MemorySize.Mebibytes(platform.Service.Domain is null ? 64 : 160)),
             ("jobs", platform.Resources.Jobs, MemorySize.Mebibytes(128)),
             ("form", platform.Resources.Form ?? new(), MemorySize.Mebibytes(64)),
         ];

@@ -48,6 +48,7 @@ internal static class ServiceAliases
             (names.With("seed"), plan.Endpoints.ContainsKey(EndpointPurpose.Seed)),
             (names.With("replicas"), plan.Shape.Failover is FailoverMode.Manual or FailoverMode.Sentinel),
             (names.Exporter, plan.Exporter is not null),
+            (KubernetesLayout.GatewayService(plan.Deployment), plan.External is not null),
         ];
         return
             from alias in Of(platform)

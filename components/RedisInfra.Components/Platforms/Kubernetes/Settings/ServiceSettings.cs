@@ -5,14 +5,46 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
-/// <summary>
-/// How clients outside the cluster connect: through the Service <c>NAME-primary</c>, or, with the sentinel and cluster topologies, through one load
-/// balancer per pod.
-/// </summary>
+/// <summary>How clients outside the cluster connect. Set <c>type</c> and <c>domain</c>.</summary>
 public sealed record ServiceSettings
 {
     /// <summary>The Service type. Default: reachable only inside the cluster. The other types need <c>networking.allow</c>, which lists the allowed networks.</summary>
     public ServiceAccess Type { get; init; } = ServiceAccess.ClusterIp;
+
+    /// <summary>
+    /// Your DNS domain for external clients. Each pod gets the name <c>POD.DOMAIN</c> and a port of one gateway, and the
+    /// certificate covers <c>*.DOMAIN</c>. The outputs list the addresses under <c>external</c>. Default: none.
+    /// </summary>
+    /// <remarks><para>It needs authentication and <c>networking.allow</c>, and in production TLS.</para></remarks>
+    /// <example>redis.example.com</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Domain { get; init; }
+
+    /// <summary>The first of the ports that <c>domain</c> uses. With <c>nodePort</c>, each deployment needs its own range. Default 30000.</summary>
+    /// <remarks>
+    /// <para>
+    /// The primary Service has this port, and the sentinels have those after it. The data nodes start 10 ports above it,
+    /// with 6 ports for each shard, so a new shard or replica changes no address.
+    /// </para>
+    /// </remarks>
+    /// <example>30100</example>
+    [Between(1025, 64000, Because = "the gateway has no right to lower ports, and needs room for added shards")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int? FirstPort { get; init; }
+
+    /// <summary>Whether verification fails if it cannot reach the names of <c>domain</c>. Default: it warns, because DNS may come later.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MustBeReachable { get; init; }
+
+    /// <summary>The image of Node.js 20 or later, which runs the gateway of <c>domain</c>. Default <c>docker.io/library/node:24.19.0-slim</c>.</summary>
+    /// <example>registry.example.com/node:24-slim</example>
+    [Reference]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? GatewayImage { get; init; }
+
+    /// <summary><see cref="GatewayImage"/> from another resource's output. It replaces that value.</summary>
+    [JsonIgnore]
+    public Input<string>? GatewayImageFrom { get; init; }
 
     /// <summary>
     /// The host name at which external clients reach the Service <c>NAME-primary</c>. It is added to the certificate. Default: none.
@@ -21,8 +53,8 @@ public sealed record ServiceSettings
     public string? Host { get; init; }
 
     /// <summary>
-    /// Whether <c>type: loadBalancer</c> gives each pod of <c>sentinel</c> or <c>cluster</c> its own load balancer, which external Sentinel and Redis
-    /// Cluster clients need. Turn it off to expose only the Service of <c>primaryService</c>. Default: yes.
+    /// Whether <c>type: loadBalancer</c> without <c>domain</c> gives each pod of <c>sentinel</c> or <c>cluster</c> its own load
+    /// balancer. Turn it off to expose only the Service of <c>primaryService</c>. Default: yes.
     /// </summary>
     public bool PerPod { get; init; } = true;
 
@@ -34,4 +66,10 @@ public sealed record ServiceSettings
     /// <summary>More <see cref="Annotations"/>, from other resources' outputs.</summary>
     [JsonIgnore]
     public InputMap<string> AnnotationsFrom { get => field ??= []; init; }
+
+    // Not the setting's own default, which would run the Jobs of deployments without a gateway again.
+    internal string DefaultGatewayImage { get; init; } = "docker.io/library/node:24.19.0-slim";
+
+    /// <summary>Whether the Service <c>NAME-primary</c> stays inside the cluster, because the gateway serves its external clients.</summary>
+    internal bool IsOnlyForGateway => Domain is not null && Host is null;
 }

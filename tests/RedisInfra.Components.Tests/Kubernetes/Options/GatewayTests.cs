@@ -1,0 +1,115 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Operations;
+using RedisInfra.Topology;
+using static RedisInfra.Components.Tests.KubernetesGraph;
+
+namespace RedisInfra.Components.Tests;
+
+/// <summary>The resources, outputs and rules of <c>platform.service.domain</c>.</summary>
+public sealed class GatewayTests
+{
+    private static readonly ServiceSettings s_service = new() { Type = ServiceAccess.NodePort, Domain = "redis.example.com" };
+    private static readonly KubernetesPlatform s_on = new() { Service = s_service };
+    private static readonly RedisSettings s_settings = Monitored with
+    {
+        Tls = new() { Enabled = true },
+        Networking = new() { Allow = ["10.20.0.0/16"] },
+    };
+
+    [Theory]
+    [InlineData("standalone", "orders-node-0")]
+    [InlineData("replication 1", "orders-node-0")]
+    [InlineData("sentinel 2 3", "orders-node-0")]
+    [InlineData("cluster 3 1", "orders-shard-0-0")]
+    public async Task It_adds_outputs_and_changes_neither_the_pods_nor_the_outputs_inside(string size, string firstPod)
+    {
+        var (closed, open) = (await Of(size, s_settings), await Of(size, s_settings, s_on));
+
+        Assert.Equal(string.Concat(Manifests(closed, "StatefulSet")), string.Concat(Manifests(open, "StatefulSet")));
+        Assert.Equal(await Deployed.Value(closed.Redis.ConnectionString), await Deployed.Value(open.Redis.ConnectionString));
+        Assert.Null(closed.Redis.External);
+        Assert.EndsWith($"@{firstPod}.redis.example.com:30010", await Deployed.Value(open.Redis.External!.Uri));
+        Assert.Equal(open.Redis.Variables.Keys, open.Redis.External.Variables.Keys);
+        Assert.Equal("orders-gateway", (string?)Exposed(open)["metadata"]!["name"]);
+    }
+
+    [Fact]
+    public async Task A_pod_keeps_its_port_when_the_cluster_grows_and_while_its_shard_drains()
+    {
+        async Task<HashSet<string>> PortsAsync(string size, int draining = 0)
+        {
+            var service = Exposed(await Of(size, s_settings, s_on with { DrainingShards = draining }));
+            return [.. service["spec"]!["ports"]!.AsArray().Select(port => $"{port!["name"]} {port["nodePort"]}")];
+        }
+
+        var large = await PortsAsync("cluster 4 2");
+        Assert.Contains("tcp-shard-3-2 30030", large);
+        Assert.ProperSubset(large, await PortsAsync("cluster 3 1"));
+        Assert.Equal(large, await PortsAsync("cluster 3 2", draining: 1));
+    }
+
+    [Fact]
+    public async Task One_load_balancer_serves_all_names_and_cert_manager_covers_them()
+    {
+        var settings = s_settings with { Tls = new() { Enabled = true, Issuer = TlsIssuer.CertManager, Source = "team" } };
+        var platform = s_on with { Service = s_service with { Type = ServiceAccess.LoadBalancer }, PrimaryService = new() { Enabled = true } };
+
+        var deployed = await Of("sentinel 2 3", settings, platform);
+
+        var names = (string)Exposed(deployed)["metadata"]!["annotations"]!["external-dns.alpha.kubernetes.io/hostname"]!;
+        Assert.Equal(7, names.Split(',').Length);
+        Assert.Equal("10.20.0.0/16", (string?)Exposed(deployed)["spec"]!["loadBalancerSourceRanges"]![0]);
+        Assert.Contains("*.redis.example.com", $"{Manifests(deployed, "Certificate").Single()}");
+        Assert.Contains("30012", $"{Manifests(deployed, "NetworkPolicy").Single()}");
+        Assert.EndsWith("@orders-primary.redis.example.com:30000", await Deployed.Value(deployed.Redis.External!.Uri));
+        Assert.Empty(Manifests(deployed, "DaemonSet"));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("internal")]
+    [InlineData("*.example.com")]
+    [InlineData("redis..example.com")]
+    [InlineData("example.com\n  bind :1")]
+    [InlineData("10.0.0.1")]
+    public void A_domain_must_be_one_that_a_certificate_can_cover(string domain) =>
+        Assert.Equal("invalid-value", CodeOf(s_service with { Domain = domain }, s_settings));
+
+    [Fact]
+    public void It_needs_a_password_and_networks_and_in_production_TLS_despite_a_waiver()
+    {
+        Assert.Equal("exposed-without-password", CodeOf(s_service, s_settings with { Auth = new() { Enabled = false } }));
+        Assert.Equal("needs-other-setting", CodeOf(s_service, s_settings with { Networking = new() }));
+        Assert.Equal("needs-other-setting", CodeOf(s_service with { Type = ServiceAccess.ClusterIp }, s_settings));
+        Assert.Equal("needs-other-setting", CodeOf(new() { FirstPort = 30100 }, s_settings));
+
+        var waived = s_settings with { Tls = new(), Waivers = new() { Tls = "the mesh encrypts" } };
+        var errors = ProductionRules.Validate(new SentinelTopology(), s_on, waived, consent: null);
+        Assert.Equal("platform.service.domain", Assert.Single(errors).Path);
+    }
+
+    [Fact]
+    public void The_preview_knows_what_happens_to_external_clients()
+    {
+        static DeploymentSpec SpecOf(ServiceSettings service, int shards = 3)
+        {
+            var platform = new KubernetesPlatform { Service = service };
+            var topology = new ClusterTopology { Shards = shards };
+            var plan = platform.Plan("orders", new() { Topology = topology, Platform = platform, Settings = s_settings });
+            return platform.Describe(topology, s_settings, plan).ToSpec();
+        }
+
+        var (closed, open) = (SpecOf(new()), SpecOf(s_service));
+        Assert.Equal(GatewayChange.Added, GatewayChanges.Between(closed, open));
+        Assert.Equal(GatewayChange.None, GatewayChanges.Between(open, SpecOf(s_service with { MustBeReachable = true })));
+        Assert.Equal(GatewayChange.Restarted, GatewayChanges.Between(open, SpecOf(s_service, shards: 4)));
+        Assert.Equal(GatewayChange.Moved, GatewayChanges.Between(open, SpecOf(s_service with { FirstPort = 30100 })));
+        Assert.Equal(GatewayChange.Removed, GatewayChanges.Between(open, closed));
+    }
+
+    private static string? CodeOf(ServiceSettings service, RedisSettings settings) =>
+        Assert.Single(new KubernetesPlatform { Service = service }.Validate(new SentinelTopology(), settings)).Code;
+
+    private static JsonNode Exposed(Deployed deployed) =>
+        Manifests(deployed, "Service").Single(service => service["spec"]!["type"] is not null);
+}

@@ -1,0 +1,83 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+
+namespace RedisInfra.Kubernetes.Tests;
+
+/// <summary>A machine beside the test cluster (tests/cluster/outside.sh), with ioredis and one user's outputs.</summary>
+internal sealed class OutsideMachine(PulumiDeployment deployment) : IDisposable
+{
+    public const string Domain = "a-name-that-is-longer-than-those-inside.redis.example.test";
+
+    private const string AllowedHost = "128";
+    private const string StrangersHost = "192";
+
+    private readonly Dictionary<string, string> _environment = [];
+    private Process? _writer;
+    private string? _lastError;
+
+    /// <summary>The prefix for a command on such a machine whose DNS does not know the domain yet.</summary>
+    public static string[] WithoutRecord => Prefix(AllowedHost, "other.test");
+
+    public async Task<string> NetworkAsync()
+    {
+        var address = await deployment.Namespace.Cluster.KubectlAsync(
+            "get", "node", "node-1", "--output", "jsonpath={.status.addresses[0].address}");
+        return $"{address[..address.LastIndexOf('.')]}.{AllowedHost}/26";
+    }
+
+    /// <summary>Runs the CLI's checks there, and returns the one named <c>external</c>.</summary>
+    public async Task<JsonNode> CheckAsync(bool isStranger = false)
+    {
+        var project = deployment.Pulumi.WithPulumiOnPath();
+        project.CommandPrefix = [.. Prefix(isStranger ? StrangersHost : AllowedHost), .. project.CommandPrefix];
+        var file = Path.Combine(project.Root, "report.json");
+        ChildProcess.AssertSucceeded(await project.Run("verify", "--json", file), ["verify"]);
+        var report = await File.ReadAllTextAsync(file);
+        var checks = JsonNode.Parse(report)!["deployments"]!["data"]!["checks"]!.AsArray();
+        return checks.Single(check => (string?)check!["name"] == "external")!;
+    }
+
+    public async Task StartWriterAsync()
+    {
+        var root = deployment.Pulumi.Project.Root;
+        await File.WriteAllTextAsync(Path.Combine(root, "redis-connection.cjs"), await OutputsAsync("--library", "ioredis"));
+        var outputs = JsonNode.Parse(await OutputsAsync("--json", "--show-secrets"))!["deployments"]!["data"]!;
+        Assert.DoesNotContain("cluster.local", outputs.ToJsonString());
+        foreach (var (name, value) in outputs["environment"]!.AsObject())
+            _environment[name] = (string)value!;
+        _environment["NODE_PATH"] = $"{root}:{await Npm.GetAsync("ioredis@6.2.0")}";
+
+        _writer = ChildProcess.Start(NodeCommand("writer.cjs"), _environment);
+        _writer.ErrorDataReceived += (_, line) => _lastError = line.Data ?? _lastError;
+        _writer.BeginErrorReadLine();
+        await ReportAsync();
+    }
+
+    /// <summary>Waits for further acknowledged writes, and returns what the writer saw since the last call.</summary>
+    public async Task<WriteReport> ReportAsync()
+    {
+        await _writer!.StandardInput.WriteLineAsync();
+        var line = _writer.StandardOutput.ReadLineAsync();
+        await Eventually.Equal(true, () => line.IsCompleted, seconds: 180, () => _lastError ?? "");
+        var report = JsonNode.Parse(await line ?? throw new InvalidOperationException(_lastError))!;
+        return new((int)report["acknowledged"]!, (int)report["lost"]!, TimeSpan.FromMilliseconds((int)report["gap"]!));
+    }
+
+    public async Task RunScriptAsync(string script, string argument) =>
+        ChildProcess.AssertSucceeded(await ChildProcess.RunAsync([.. NodeCommand(script), argument], _environment), [script]);
+
+    public void Dispose()
+    {
+        _writer?.Kill();
+        _writer?.Dispose();
+    }
+
+    private static string[] Prefix(string host, string domain = Domain) =>
+        ["sh", Repository.Path("tests/cluster/cluster.sh"), "outside", host, domain];
+
+    private static string[] NodeCommand(string script) =>
+        [.. Prefix(AllowedHost), "node", Repository.Path($"tests/RedisInfra.Kubernetes.Tests/External/{script}")];
+
+    private async Task<string> OutputsAsync(params string[] options) =>
+        ChildProcess.AssertSucceeded(await deployment.RunAsync(["outputs", "--external", "--user", "shop", .. options]), options);
+}
