@@ -211,6 +211,14 @@ public sealed class DecisionTests
 
     [Theory, Runs(Needs.Redis, "busybox")]
     [MemberData(nameof(Shells))]
+    public async Task A_migration_has_ended_although_its_source_was_replaced_just_after_it(string shell) => Assert.Equal(
+        "running\nmoved\nmoved",
+        await Functions.Run(shell, """
+            for slots in 30 20 0; do migration_state "slots:$slots${NL}running:0${NL}trimming:0" slots:10 20 10; done
+            """));
+
+    [Theory, Runs(Needs.Redis, "busybox")]
+    [MemberData(nameof(Shells))]
     public async Task A_failure_of_the_cluster_manager_is_logged_with_its_error(string shell) => Assert.Equal(
         $"log a:1 {Codes.ClusterManagerFailed}",
         await Functions.Run(shell, """

@@ -154,7 +154,7 @@ migration_state() {
   if [ -z "$1" ] || [ -z "$2" ]; then
     echo unknown
   elif has_field "$2" "slots:$4"; then
-    if has_field "$1" "slots:$3" running:0 trimming:0; then echo moved; else echo running; fi
+    if has_released_slots "$1" "$3"; then echo moved; else echo running; fi
   elif has_field "$1" running:0 && has_field "$2" running:0; then
     echo failed
   elif [ "$(field "$2" retries)" -ge "$MAX_MIGRATION_RETRIES" ]; then
@@ -162,6 +162,12 @@ migration_state() {
   else
     echo running
   fi
+}
+
+# has_released_slots SOURCE_STATUS SOURCE_SLOTS: whether the source has finished its part. After a failover it owns no slots.
+has_released_slots() {
+  has_field "$1" running:0 trimming:0 || return 1
+  has_field "$1" "slots:$2" || has_field "$1" slots:0
 }
 
 # await_target_replicas EARLIER_INFO: waits until the replicas of TARGET have all that came before the last batch. Waiting for that
