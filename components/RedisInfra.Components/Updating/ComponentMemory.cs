@@ -31,9 +31,12 @@ internal sealed class ComponentMemory(Redis redis)
         var settings = name is not null && await _target.Last is [_, { } stored]
             ? JsonSerializer.Deserialize<ImmutableDictionary<string, string>>(stored)
             : null;
+
+        // A removal that the protection refused has deleted these two children, but not the record.
+        var wasBegun = name is not null || await redis.Record!.ReadDrillsAsync() is not null;
         return new(isInPlace ? [running!] : [], settings is null ? [] : [new(redis.GetResourceName(), settings)])
         {
-            Begun = name is null ? [] : [redis.GetResourceName()],
+            Begun = wasBegun ? [redis.GetResourceName()] : [],
             Origins = name is null ? [] : [new(redis.GetResourceName(), new(name, stack, platform ?? "", dataName) { Directory = directory, Folder = folder })],
         };
     }
