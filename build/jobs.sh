@@ -38,12 +38,16 @@ other_servers() {
   ! includes thorough || echo redis-7.2
 }
 
+BUILD_SOLUTION='dotnet build RedisInfra.sln -c Release -v quiet --nologo'
+
 # The libraries are compiled once. The CLI, the packages and the images take them from the solution's build.
 build() {
-  job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release --artifacts-path artifacts -v quiet --nologo
+  # In CI the analyzers run later, in idle time, so that no test waits for them.
+  if includes ci; then analyzes=false; else analyzes=true; fi
+  # shellcheck disable=SC2086 # a list of words
+  job build env RunAnalyzers=$analyzes $BUILD_SOLUTION --artifacts-path artifacts
   if includes ci; then
     job images sh tests/images/build.sh redis:8 redis:7.0 exporter:latest haproxy:3.0 node:20
-    job released sh build/released.sh
     # With artifacts of its own, because the solution's build restores the same project.
     job bridge dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts/native \
       -o artifacts/bridge -v quiet --nologo --use-current-runtime -p:PublishAot=true
@@ -90,12 +94,18 @@ run_at_low_priority() {
 }
 
 # The tests with containers, and those that need a quiet machine, leave some CPU time. These jobs use it in turn.
+# Their builds get a compiler server of their own, because the running one has the normal priority.
 fill_idle_time() {
   group=together
+  # A test that needs the release sooner waits for this build.
+  run_at_low_priority released env SharedCompilationId=idle sh build/released.sh
   for project in $COMPUTING_PROJECTS; do
     run_tests "$project" "$project" 'sh build/low-priority.sh' "$@"
   done
-  [ $# -gt 0 ] || lint run_at_low_priority
+  [ $# -eq 0 ] || return 0
+  lint run_at_low_priority
+  # shellcheck disable=SC2086 # a list of words
+  run_at_low_priority analyzers env SharedCompilationId=idle RunAnalyzers=true $BUILD_SOLUTION --artifacts-path artifacts/analyzed
 }
 
 has_run() { [ -e "$results/$1.job" ]; }
