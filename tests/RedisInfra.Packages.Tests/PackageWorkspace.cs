@@ -3,6 +3,7 @@ using System.Xml.Linq;
 namespace RedisInfra.Packages.Tests;
 
 /// <summary>A directory outside the repository, with a feed of the packages from build/pack.sh.</summary>
+/// <remarks>Its users take turns. Each reaches the machine's package cache by another path, so NuGet's locks miss each other.</remarks>
 public sealed class PackageWorkspace : IAsyncLifetime
 {
     private readonly string _root = Directory.CreateTempSubdirectory("redisinfra-packages-").FullName;

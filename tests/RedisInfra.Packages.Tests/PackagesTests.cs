@@ -6,6 +6,7 @@ using System.Xml.Linq;
 namespace RedisInfra.Packages.Tests;
 
 /// <summary>Uses the NuGet packages as a user without this repository would.</summary>
+[Collection(nameof(PackageWorkspace))]
 public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<PackageWorkspace>
 {
     // build/pack.sh has written this file by the time a test runs.

@@ -6,6 +6,7 @@ namespace RedisInfra.Packages.Tests;
 
 /// <summary>Runs the steps of the release workflow against a local folder and a stub of <c>gh</c>.</summary>
 [Runs(Tier.Ci, Needs.Linux)]
+[Collection(nameof(PackageWorkspace))]
 public sealed class ReleaseTests(PackageWorkspace workspace) : IClassFixture<PackageWorkspace>
 {
     private static readonly string s_tag = $"v{XElement.Load(Repository.Path("Directory.Build.props")).Descendants("Version").Single().Value}";
