@@ -59,7 +59,8 @@ public sealed class StackSettingsTests
         Assert.Equal(
             [
                 "platform.sku", "platform.alias", "platform.existingNetwork", "platform.hostAddress", "platform.scrapeInterval",
-                "platform.sentinelAlias", "platform.storage.existingClaim", "auth.passwordKey", "auth.users.NAME.passwordKey",
+                "platform.sentinelAlias", "platform.service.domain", "platform.service.firstPort",
+                "platform.storage.existingClaim", "auth.passwordKey", "auth.users.NAME.passwordKey",
                 "backup.archiveDays", "backup.metricsPort",
                 "backup.to.credentials", "backup.to.endpoint", "backup.to.region", "tls.caSecret", "tls.files", "tls.secretKeys", "tls.source",
             ],

@@ -10,7 +10,7 @@ internal static partial class Manual
 
     /// <summary>The source files whose text can reach a user.</summary>
     public static IEnumerable<string> ProductFiles =>
-        FilesIn("*", "cli", "components", "stacks").Where(file => Path.GetExtension(file) is ".cs" or ".sh" or ".lua");
+        FilesIn("*", "cli", "components", "stacks").Where(file => Path.GetExtension(file) is ".cs" or ".sh" or ".lua" or ".cjs");
 
     /// <summary>Returns the matching files below the folders, without build output.</summary>
     public static IEnumerable<string> FilesIn(string pattern, params string[] folders) =>

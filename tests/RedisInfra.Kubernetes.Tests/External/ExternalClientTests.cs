@@ -42,7 +42,7 @@ public sealed class ExternalClientTests(ITestOutputHelper output)
             The_client_follows_a_crash,
         ];
         if (TestRun.Includes(Tier.Thorough))
-            story.AddRange(A_failover_needs_no_gateway, Added_nodes_need_no_new_outputs, Turning_it_off_is_previewed);
+            story.AddRange(A_failover_needs_no_gateway, The_commands_work, Added_nodes_need_no_new_outputs, Turning_it_off_is_previewed);
         var clock = Stopwatch.StartNew();
         foreach (var step in story)
         {
@@ -109,9 +109,16 @@ public sealed class ExternalClientTests(ITestOutputHelper output)
         await ReportAsync();
     }
 
-    private async Task Added_nodes_need_no_new_outputs()
+    private async Task The_commands_work()
     {
         await Namespace.UntilRolledOutAsync();
+        foreach (var command in new[] { "verify --drill graceful", "status", "drift", "backup --to backups" })
+            await _outside.RunCliAsync(command.Split(' '));
+        Assert.Equal(0, (await ReportAsync()).Lost);
+    }
+
+    private async Task Added_nodes_need_no_new_outputs()
+    {
         _topology = _topology.Replace("shards: 3", "shards: 4").Replace("replicas: 2", "replicas: 3");
         Assert.DoesNotContain("[external-clients-cut-off]", await UpdateUnderWritesAsync(await OpenStackAsync()));
         Assert.Equal(0, (await ReportAsync()).Lost);
@@ -173,5 +180,6 @@ public sealed class ExternalClientTests(ITestOutputHelper output)
     private async Task<string> OpenStackAsync() => Stacks.Of(
         _topology,
         $"{Settings}, networking: {{ allow: [{await _outside.NetworkAsync()}] }}",
-        $"service: {{ type: nodePort, domain: {OutsideMachine.Domain}, firstPort: {_firstPort} }}");
+        $"service: {{ type: nodePort, domain: {OutsideMachine.Domain}, firstPort: {_firstPort} }}",
+        Stacks.Untimed);
 }

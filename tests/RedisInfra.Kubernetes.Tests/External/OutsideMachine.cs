@@ -28,13 +28,18 @@ internal sealed class OutsideMachine(PulumiDeployment deployment) : IDisposable
     /// <summary>Runs the CLI's checks there, and returns the one named <c>external</c>.</summary>
     public async Task<JsonNode> CheckAsync(bool isStranger = false)
     {
-        var project = deployment.Pulumi.WithPulumiOnPath();
-        project.CommandPrefix = [.. Prefix(isStranger ? StrangersHost : AllowedHost), .. project.CommandPrefix];
-        var file = Path.Combine(project.Root, "report.json");
-        ChildProcess.AssertSucceeded(await project.Run("verify", "--json", file), ["verify"]);
+        var file = Path.Combine(deployment.Pulumi.Project.Root, "report.json");
+        await RunCliAsync(["verify", "--json", file], isStranger);
         var report = await File.ReadAllTextAsync(file);
         var checks = JsonNode.Parse(report)!["deployments"]!["data"]!["checks"]!.AsArray();
         return checks.Single(check => (string?)check!["name"] == "external")!;
+    }
+
+    public async Task RunCliAsync(string[] arguments, bool isStranger = false)
+    {
+        var project = deployment.Pulumi.WithPulumiOnPath();
+        project.CommandPrefix = [.. Prefix(isStranger ? StrangersHost : AllowedHost), .. project.CommandPrefix];
+        ChildProcess.AssertSucceeded(await project.Run(arguments), arguments);
     }
 
     public async Task StartWriterAsync()
