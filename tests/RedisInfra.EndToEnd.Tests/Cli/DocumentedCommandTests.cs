@@ -46,6 +46,7 @@ public sealed partial class DocumentedCommandTests
         ["connect --stack staging -- DBSIZE"] = NeedsKubernetes,
         ["import --deployment sessions --from rediss://old-redis.example:6379 --password-file old-password"] = "needs an external server",
         ["outputs --stack prod --format k8s-secret --show-secrets"] = "needs a deployment on Azure",
+        ["outputs --external --user shop --format dotenv --show-secrets"] = "needs Kubernetes: ExternalClientTests runs it",
         ["promote --from staging --to prod --proof proof.json"] = "needs a proof from another stack: PipelineTests runs it",
         ["import --deployment cache --from dump.rdb"] = "needs Docker, and the snapshot of a Compose service",
         ["init"] = "needs an empty directory: FirstStepsTests runs it",
