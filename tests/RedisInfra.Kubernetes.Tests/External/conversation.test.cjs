@@ -41,6 +41,7 @@ checkAfter("inline and empty requests", "PING\r\n\r\n*0\r\nget copy\n", "+PONG\r
 checkAfter("pushes", list("SUBSCRIBE", "c") + GET, `>1\r\n${INSIDE}`.repeat(2) + INSIDE);
 checkAfter("a subscription in RESP2", list("SUBSCRIBE", "c") + list("UNSUBSCRIBE"), list("subscribe", "\xff", "").repeat(2));
 checkAfter("skipped replies", list("CLIENT", "REPLY", "SKIP") + GET, "");
+check("a skipped question", false, list("CLIENT", "REPLY", "SKIP") + ASK + GET, bulk("a-0.svc:6379"), bulk("a-0.svc:6379"));
 check("a redirection", false, GET, MOVED, "-MOVED 7 a-1.example.test:30011\r\n");
 check("a migrating slot", false, GET, "-ASK 7 a-0.svc:6379\r\n", "-ASK 7 a-0.example.test:30010\r\n");
 check("a snapshot", false, list("SYNC"), "$EOF:x\r\n" + MOVED, "$EOF:x\r\n" + MOVED);

@@ -86,6 +86,25 @@ for (const isPlain of [false, true]) {
       await untilInfo("connected_clients:1");
     }
   });
+
+  test(`a client that has given up on a frozen node makes room for another (plain: ${isPlain})`, async () => {
+    const connect = await startGateway({ isPlain, maxConnections: 1 });
+    const [server] = children;
+    const impatient = connect().on("error", () => impatient.destroy());
+    impatient.write("PING\r\n");
+    await once(impatient, "data");
+    server.kill("SIGSTOP");
+    impatient.end("PING\r\n");
+
+    let newcomer;
+    await until(() => {
+      if (impatient.destroyed) return true;
+      if (!newcomer || newcomer.destroyed) newcomer = connect().on("error", () => {});
+      return false;
+    });
+    server.kill("SIGCONT");
+    assert.equal(await isServed(newcomer), true);
+  });
 }
 
 test("a request that is followed by the end of its stream is answered", async () => {

@@ -111,11 +111,11 @@ class Conversation {
   /** @param {string} reply */
   #review(reply) {
     const isRedirection = reply.startsWith("-MOVED ") || reply.startsWith("-ASK ");
-    if (this.#isSentinel || isRedirection) return this.#translator.translate(reply);
+    if (this.#isSentinel || isRedirection) return this.#translator.translateMessage(reply);
     if (!this.#mayBeAnswer) return reply;
 
     // After a subscription in RESP2, or CLIENT REPLY, the count is only a lower bound, and the answer may come later.
-    const translated = this.#translator.translate(reply);
+    const translated = this.#translator.translateTopology(reply);
     if (translated !== reply || ANSWER_WITHOUT_ADDRESS.test(reply)) {
       this.#replies = this.#questions[0];
       this.#questions.shift();

@@ -28,6 +28,8 @@ const allowed = new net.BlockList();
 const resolved = new Map();
 /** @type {Set<string>} */
 const recentCodes = new Set();
+/** @type {Set<net.Socket>} The clients that have closed their side while their node has not, oldest first. */
+const leaving = new Set();
 let connections = 0;
 
 /**
@@ -118,10 +120,19 @@ async function serve(route, client) {
     return;
   }
 
+  client.once("end", () => leaving.add(client));
+  client.once("close", () => leaving.delete(client));
   const namesNodes = route.isSentinel || settings.isCluster;
   const conversation = namesNodes ? new Conversation(translator, route.isSentinel) : null;
   relay(client, node, chunk => conversation?.passRequests(chunk) ?? chunk);
   relay(node, client, chunk => conversation?.passReplies(chunk) ?? chunk);
+}
+
+/** Returns whether there was one. Clients that retry a frozen node must not lock out those of the others. */
+function dropOldestLeaving() {
+  const [oldest] = leaving;
+  oldest?.destroy(new Error("the gateway is full"));
+  return leaving.delete(oldest);
 }
 
 /**
@@ -135,7 +146,7 @@ function admit(client) {
     log(`refused ${address}, which is not in networking.allow`, "external-refused");
     return false;
   }
-  if (connections >= settings.maxConnections) {
+  if (connections >= settings.maxConnections && !dropOldestLeaving()) {
     log(`refused a client beyond ${connections} connections. Raise platform.resources.proxy.memory`, "gateway-full");
     return false;
   }

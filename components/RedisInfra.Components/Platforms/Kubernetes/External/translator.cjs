@@ -28,29 +28,51 @@ class Translator {
     this.#addresses = addresses;
   }
 
-  /** @param {string} reply */
-  translate(reply) {
-    const value = decode(reply);
-    this.#translateValue(value);
-    return encode(value);
+  /**
+   * Takes a reply of CLUSTER SLOTS, SHARDS, NODES or REPLICAS.
+   * @param {string} reply
+   */
+  translateTopology(reply) {
+    return this.#translate(reply, text => this.#translateNodeTable(text));
   }
 
-  /** @param {Value} value */
-  #translateValue(value) {
-    value.text = this.#translateText(value.text);
-    if (value.elements.length > 1) this.#translateList(value.elements);
-    for (const element of value.elements) this.#translateValue(element);
+  /**
+   * Takes a redirection, or anything that a sentinel sends.
+   * @param {string} reply
+   */
+  translateMessage(reply) {
+    return this.#translate(reply, text => this.#translateAddresses(text));
+  }
+
+  /**
+   * @param {string} reply
+   * @param {(text: string) => string} translateText
+   */
+  #translate(reply, translateText) {
+    /** @param {Value} value */
+    const visit = value => {
+      value.text = translateText(value.text);
+      if (value.elements.length > 1) this.#translateList(value.elements);
+      value.elements.forEach(visit);
+    };
+    const root = decode(reply);
+    visit(root);
+    return encode(root);
   }
 
   /** @param {string} text */
-  #translateText(text) {
+  #translateNodeTable(text) {
     // CLUSTER NODES has IP:PORT@BUS,HOST. Some clients read only the IP address, so the name replaces that too.
-    const named = text.replace(/ [\da-f.:]+@(\d+),([\w.-]+)/g, (whole, bus, host) => {
+    return text.replace(/ [\da-f.:]+@(\d+),([\w.-]+)/g, (whole, bus, host) => {
       const node = this.#addresses.get(host);
       return node ? ` ${node.host}:${node.port}@${bus},${node.host}` : whole;
     });
+  }
+
+  /** @param {string} text */
+  #translateAddresses(text) {
     // Redirections and INFO have HOST:PORT, and a sentinel's events have HOST PORT.
-    return named.replace(/(?<![\w.-])([\w.-]+)([: ])\d+/g, (whole, host, separator) => {
+    return text.replace(/(?<![\w.-])([\w.-]+)([: ])\d+/g, (whole, host, separator) => {
       const node = this.#addresses.get(host);
       return node ? `${node.host}${separator}${node.port}` : whole;
     });
