@@ -138,6 +138,9 @@ public sealed record RunningDeployment
     /// <summary>The nodes that run with earlier settings until the user restarts them. Null if the platform has not said.</summary>
     internal ImmutableArray<string>? OutdatedNodes { get; init; }
 
+    /// <summary>The IP addresses that the nodes see in place of the external clients'. Empty if the platform has not said.</summary>
+    internal ImmutableArray<string> RelayHosts { get; init; } = [];
+
     public string ToJson() => JsonSerializer.Serialize(this, s_json);
 
     public static RunningDeployment FromJson(string json) =>

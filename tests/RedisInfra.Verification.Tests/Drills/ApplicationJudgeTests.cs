@@ -15,6 +15,7 @@ public sealed class ApplicationJudgeTests
     private static readonly ImmutableArray<Shard> s_shards = [new(s_nodes[0], [s_nodes[1]]), new(s_nodes[2], [s_nodes[3]])];
 
     private ApplicationTracker _tracker = null!;
+    private RunningDeployment _deployment = Deployments.Cluster;
     private int _lastId;
 
     [Theory]
@@ -115,6 +116,16 @@ public sealed class ApplicationJudgeTests
     }
 
     [Fact]
+    public void An_external_client_may_come_back_through_another_gateway_pod()
+    {
+        _deployment = _deployment with { RelayHosts = ["10.0.0.1", "10.0.0.2"] };
+        Before((0, $"{Writer} addr=10.0.0.1:2"));
+        At(8, node: 1, $"{Writer} addr=10.0.0.2:2");
+
+        Assert.Equal(ApplicationState.Back, Judge().State);
+    }
+
+    [Fact]
     public void A_subscriber_may_come_back_on_another_shard_but_not_with_a_subscription_that_it_had_there()
     {
         Before((0, Subscriber), (2, $"id=900 {Subscriber}"));
@@ -192,7 +203,7 @@ public sealed class ApplicationJudgeTests
     {
         List<ClientListing> listings =
             [.. clients.GroupBy(client => client.Node, client => client.Fields).Select(node => Listing(0, node.Key, node.Key % 2 == 0, node))];
-        _tracker = new(new(Deployments.Cluster, s_shards, listings, listings), s_shards, [s_nodes[0]]);
+        _tracker = new(new(_deployment, s_shards, listings, listings), s_shards, [s_nodes[0]]);
     }
 
     // The old primary still calls itself the primary when it resumes.

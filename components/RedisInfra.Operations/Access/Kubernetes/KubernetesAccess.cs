@@ -115,7 +115,7 @@ internal sealed class KubernetesAccess : PlatformAccess
 
         if (running.SentinelMaster is not null && (await Objects.ReadConfigMapAsync($"{Name}-sentinel"))?.GetValueOrDefault("users") is { } users)
             running = running with { AnonymousDiscovery = users.StartsWith($"{AclUsers.Application} nopass ", StringComparison.Ordinal) };
-        running = running with { MemoryLimit = await FindMemoryLimitAsync() };
+        running = running with { MemoryLimit = await FindMemoryLimitAsync(), RelayHosts = await FindRelayHostsAsync(running) };
         if (await OutdatedPods.FindAsync(this) is { } outdated)
             running = running with { OutdatedNodes = outdated, DeferredDirectives = [.. configuration.StartDirectives] };
         return Routed(await MountedSecrets.CompleteAsync(this, running, configuration.UsesAuth));
@@ -127,6 +127,7 @@ internal sealed class KubernetesAccess : PlatformAccess
     {
         if (running.DeferredDirectives is not null)
             running = running with { OutdatedNodes = await OutdatedPods.FindAsync(this) };
+        running = running with { RelayHosts = await FindRelayHostsAsync(running) };
         return Routed(await MountedSecrets.CompleteAsync(this, running, usesAuth: running.OperatorPassword is not null));
     }
 
@@ -144,6 +145,15 @@ internal sealed class KubernetesAccess : PlatformAccess
         {
             // The failure concerns only this pod.
         }
+    }
+
+    private async Task<ImmutableArray<string>> FindRelayHostsAsync(RunningDeployment running)
+    {
+        if (running.External is null)
+            return [];
+        var selector = $"{Selector},{KubernetesLabels.Component}={KubernetesLayout.Gateway}";
+        var pods = await Cluster.ListPodsAsync(Namespace, selector, CancellationToken.None);
+        return [.. pods.SelectMany(pod => pod.Status?.PodIPs ?? []).Select(address => address.Ip)];
     }
 
     /// <summary>Returns the lowest memory limit of the data nodes, which differ during an update.</summary>

@@ -20,6 +20,7 @@ internal sealed class ApplicationBaseline
         // A proxy of the primary Service polls the nodes from the address that its clients also have.
         var all = first.Concat(second).SelectMany(listing => listing.Clients);
         _proxies = [.. all.Where(listed => !listed.IsApplicationOf(deployment)).Select(listed => listed.Client.Host)];
+        _proxies.UnionWith(deployment.RelayHosts);
         _connections = ApplicationsIn(second).ToDictionary(each => (each.Node.Name, each.Listed.Client.Id), each => each.Listed);
         Connections = _connections.Values.ToLookup(listed => listed.Application, listed => listed.Client);
 
