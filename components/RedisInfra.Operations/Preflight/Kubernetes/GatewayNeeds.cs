@@ -11,16 +11,29 @@ namespace RedisInfra.Operations;
 /// <param name="ReplacedServices">Services that expose a deployment only while it has no gateway.</param>
 internal sealed record GatewayNeeds(ImmutableArray<int> NodePorts, ImmutableArray<string> ReplacedServices)
 {
-    public async Task<PreflightResult> CheckAsync(KubernetesAccess access)
+    /// <param name="access">Null if the cluster is not known.</param>
+    public async Task<PreflightResult> CheckAsync(KubernetesAccess? access) =>
+        access is null ? new() { Advice = [.. AdviseOnRange(NodePorts)] } : await CheckClusterAsync(access);
+
+    // A cluster can have another range, but neither its API nor a dry run reveals that.
+    private static IEnumerable<SettingAdvice> AdviseOnRange(IEnumerable<int> ports) =>
+        from port in ports.Where(port => port is < 30000 or > 32767).Take(1)
+        select new SettingAdvice(
+            ExternalAccess.PortSetting,
+            Invariant($"node port {port} is outside 30000 to 32767, so the update fails unless the cluster has another range [node-port-range]"),
+            IsWarning: true);
+
+    private async Task<PreflightResult> CheckClusterAsync(KubernetesAccess access)
     {
         try
         {
             var gateway = await FindServiceAsync(access, KubernetesLayout.GatewayService(access.Name));
             var owned = gateway?.Spec.Ports.Select(port => port.NodePort ?? 0) ?? [];
+            int[] added = [.. NodePorts.Except(owned)];
             return new()
             {
-                Advice = [.. await AdviseOnReplacedAsync(access), .. AdviseOnType(gateway)],
-                Errors = await TryNodePortsAsync(access, [.. NodePorts.Except(owned)]),
+                Advice = [.. await AdviseOnReplacedAsync(access), .. AdviseOnType(gateway), .. AdviseOnRange(added)],
+                Errors = await TryNodePortsAsync(access, added),
             };
         }
         catch (CommandException e)
@@ -34,7 +47,7 @@ internal sealed record GatewayNeeds(ImmutableArray<int> NodePorts, ImmutableArra
         new("get", "services", access.Namespace),
         (api, stop) => api.CoreV1.ReadNamespacedServiceAsync(name, access.Namespace, cancellationToken: stop));
 
-    // A dry run needs no right to list other teams' Services, and it also knows the cluster's range of node ports.
+    // A dry run needs no right to list other teams' Services.
     private static async Task<ImmutableArray<SettingError>> TryNodePortsAsync(KubernetesAccess access, int[] ports)
     {
         if (ports.Length == 0)

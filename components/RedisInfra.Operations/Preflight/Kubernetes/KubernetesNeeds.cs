@@ -58,7 +58,7 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
         var result = Earlier is null
             ? await new KubernetesPreflight(request, update, this).RunAsync(access, counted)
             : await new RenderedPreflight(request, update, this, Earlier).RunAsync(access, counted);
-        if (Gateway is not null && access is not null)
+        if (Gateway is not null)
             result = PreflightResult.Combine([result, await Gateway.CheckAsync(access)]);
         var lacksCounts = counted is null && update is { StartsEmpty: false, Previous: { IsMissing: false, IsReadOnly: false, Access: KubernetesAccess } };
         return lacksCounts ? result with { Advice = [s_notCounted, .. result.Advice] } : result;

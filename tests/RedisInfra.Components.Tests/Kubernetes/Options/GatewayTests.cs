@@ -31,6 +31,7 @@ public sealed class GatewayTests
         Assert.EndsWith($"@{firstPod}.redis.example.com:30010", await Deployed.Value(open.Redis.External!.Uri));
         Assert.Equal(open.Redis.Variables.Keys, open.Redis.External.Variables.Keys);
         Assert.Equal("orders-gateway", (string?)Exposed(open)["metadata"]!["name"]);
+        Assert.Equal(size is "standalone" or "replication 1", $"{Exposed(open)}".Contains("tcp-primary", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -105,6 +106,16 @@ public sealed class GatewayTests
         Assert.Equal(GatewayChange.Restarted, GatewayChanges.Between(open, SpecOf(s_service, shards: 4)));
         Assert.Equal(GatewayChange.Moved, GatewayChanges.Between(open, SpecOf(s_service with { FirstPort = 30100 })));
         Assert.Equal(GatewayChange.Removed, GatewayChanges.Between(open, closed));
+    }
+
+    [Theory]
+    [InlineData(6379, true)]
+    [InlineData(30000, false)]
+    [InlineData(32768, true)]
+    public async Task A_node_port_outside_the_usual_range_gets_a_warning(int port, bool warns)
+    {
+        var result = await new GatewayNeeds([port], []).CheckAsync(access: null);
+        Assert.Equal(warns, result.Advice.Any(advice => advice.IsWarning));
     }
 
     private static string? CodeOf(ServiceSettings service, RedisSettings settings) =>

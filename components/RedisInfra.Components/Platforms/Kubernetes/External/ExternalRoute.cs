@@ -27,7 +27,8 @@ internal sealed record ExternalRoute(string Name, NodeKind Kind, NodeAddress Ins
 
         var routes = new List<ExternalRoute>();
         var primary = names.With("primary");
-        if (plan.PrimaryService is { } service)
+        var service = plan.DataNodes.First().Address with { Host = names.ServiceHost(primary) };
+        if (plan.Endpoints.ContainsKey(EndpointPurpose.Primary))
             routes.Add(new(primary, NodeKind.Data, service, primary, Outside(primary, 0)));
         foreach (var group in groups ?? NodeGroup.Of(plan.Nodes))
         {

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// <summary>Memory and CPU for a container other than a data node's server, which uses <c>memory.limit</c> and <c>cpu</c>.</summary>
 public sealed record ContainerResources
 {
-    /// <summary>The memory request and limit: at least 32Mi, 64Mi for proxies and the form Job, and 128Mi for other Jobs. Default: depends on the container's role.</summary>
+    /// <summary>The memory request and limit: at least 32Mi, 64Mi for proxies and the form Job, 128Mi for other Jobs, and 160Mi for the gateway. Default: depends on the container's role.</summary>
     /// <example>128Mi</example>
     public MemorySize? Memory { get; init; }
 
