@@ -17,6 +17,9 @@ internal sealed class RunsAttribute(Tier tier, params string[] needs) : Attribut
 
     public IReadOnlyList<string> Needs => needs;
 
-    /// <summary>Whether the cases share no port, name or fixture, so that even those of one class may overlap.</summary>
+    /// <summary>
+    /// Whether the cases share no port or name, so that even those of one class may overlap. The cases of a class with a
+    /// fixture still take turns.
+    /// </summary>
     public bool InParallel { get; set; }
 }

@@ -4,7 +4,7 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>A node with a missing or unusable nodes.conf rejoins without losing keys, whatever its role and whether or not it has data.</summary>
-public sealed partial class ClusterIdentityTests
+public sealed partial class ClusterIdentityTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
     private const int Keys = 600;
 
@@ -13,30 +13,30 @@ public sealed partial class ClusterIdentityTests
     [InlineData(Flaw.Cut)]
     [InlineData(Flaw.Foreign)]
     [InlineData(Flaw.Missing)]
-    public async Task A_node_with_an_unusable_nodes_conf_rejoins_without_losing_keys(Flaw flaw)
-    {
-        using var lab = await Lab.Cluster().Up();
-        lab.Write(Keys);
-        foreach (var cell in Cells)
+    public Task A_node_with_an_unusable_nodes_conf_rejoins_without_losing_keys(Flaw flaw) =>
+        shared.OnAsync(Lab.Cluster(), async lab =>
         {
-            await DamageAndRecover(lab, flaw, cell);
-            Assert.Equal((cell, Keys), (cell, lab.Count()));
-        }
-    }
+            lab.Write(Keys);
+            foreach (var cell in Cells)
+            {
+                await DamageAndRecover(lab, flaw, cell);
+                Assert.Equal((cell, Keys), (cell, lab.Count()));
+            }
+        });
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_primary_that_lost_its_disk_becomes_a_replica_without_a_reconcile()
-    {
-        using var lab = await Lab.Cluster().Up();
-        lab.Write(Keys);
-        var primary = lab.Primary();
-        primary.Kill();
-        primary.LoseDataset();
-        DamageNodesConf(Path.Combine(primary.DataDirectory, "nodes.conf"), Flaw.Missing);
-        primary.Start();
-        await Eventually.Equal("slave", () => primary.Role);
-        Assert.Equal(Keys, lab.Count());
-    }
+    public Task A_primary_that_lost_its_disk_becomes_a_replica_without_a_reconcile() =>
+        shared.OnAsync(Lab.Cluster(), async lab =>
+        {
+            lab.Write(Keys);
+            var primary = lab.Primary();
+            primary.Kill();
+            primary.LoseDataset();
+            DamageNodesConf(Path.Combine(primary.DataDirectory, "nodes.conf"), Flaw.Missing);
+            primary.Start();
+            await Eventually.Equal("slave", () => primary.Role);
+            Assert.Equal(Keys, lab.Count());
+        });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_shard_that_lost_every_disk_records_that_it_is_not_new()
@@ -55,41 +55,41 @@ public sealed partial class ClusterIdentityTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_primary_that_lost_its_data_before_learning_of_its_replica_loses_no_keys()
-    {
-        using var lab = await Lab.Cluster().Up();
-        lab.Write(Keys);
-        var primary = lab.Primary();
-        primary.Kill();
-        primary.LoseDataset();
-        var file = Path.Combine(primary.DataDirectory, "nodes.conf");
-        File.WriteAllText(file, Following().Replace(File.ReadAllText(file), "master -"));
-        primary.Start();
-        await lab.Form();
-        Assert.Equal(Keys, lab.Count());
-    }
+    public Task A_primary_that_lost_its_data_before_learning_of_its_replica_loses_no_keys() =>
+        shared.OnAsync(Lab.Cluster(), async lab =>
+        {
+            lab.Write(Keys);
+            var primary = lab.Primary();
+            primary.Kill();
+            primary.LoseDataset();
+            var file = Path.Combine(primary.DataDirectory, "nodes.conf");
+            File.WriteAllText(file, Following().Replace(File.ReadAllText(file), "master -"));
+            primary.Start();
+            await lab.Form();
+            Assert.Equal(Keys, lab.Count());
+        });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task An_empty_primary_waits_for_a_node_that_is_down_and_may_be_its_replica()
-    {
-        using var lab = await Lab.Cluster().Up();
-        lab.Write(Keys);
-        var primary = lab.Primary();
-        var replica = lab.FirstShard.Single(node => node != primary);
-        await Eventually.Equal(
-            (primary.Ask("DBSIZE"), "0", "0", "0"),
-            () => (replica.Ask("DBSIZE"), replica.Info("aof_rewrite_scheduled"), replica.Info("aof_rewrite_in_progress"), replica.Info("aof_buffer_length")));
-        replica.Kill();
-        primary.Kill();
-        primary.LoseDataset();
-        var file = Path.Combine(primary.DataDirectory, "nodes.conf");
-        File.WriteAllText(file, Following().Replace(File.ReadAllText(file), "master -"));
-        primary.Start();
-        await Eventually.Equal(expected: true, () => primary.Role is not null || primary.HasLogged("[awaiting-replica]"));
-        replica.Start();
-        await lab.Form();
-        Assert.Equal(Keys, lab.Count());
-    }
+    public Task An_empty_primary_waits_for_a_node_that_is_down_and_may_be_its_replica() =>
+        shared.OnAsync(Lab.Cluster(), async lab =>
+        {
+            lab.Write(Keys);
+            var primary = lab.Primary();
+            var replica = lab.FirstShard.Single(node => node != primary);
+            await Eventually.Equal(
+                (primary.Ask("DBSIZE"), "0", "0", "0"),
+                () => (replica.Ask("DBSIZE"), replica.Info("aof_rewrite_scheduled"), replica.Info("aof_rewrite_in_progress"), replica.Info("aof_buffer_length")));
+            replica.Kill();
+            primary.Kill();
+            primary.LoseDataset();
+            var file = Path.Combine(primary.DataDirectory, "nodes.conf");
+            File.WriteAllText(file, Following().Replace(File.ReadAllText(file), "master -"));
+            primary.Start();
+            await Eventually.Equal(expected: true, () => primary.Role is not null || primary.HasLogged("[awaiting-replica]"));
+            replica.Start();
+            await lab.Form();
+            Assert.Equal(Keys, lab.Count());
+        });
 
     /// <summary>The combinations of role, data and failover that are tried in turn on one deployment.</summary>
     private static IEnumerable<Cell> Cells =>

@@ -3,12 +3,11 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Manual changes to running nodes are reported and reverted.</summary>
-public sealed class DriftTests
+public sealed class DriftTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task Manually_changed_settings_are_reverted()
+    public Task Manually_changed_settings_are_reverted() => shared.OnAsync(Lab.Sentinel(), async lab =>
     {
-        using var lab = await Lab.Sentinel().Up();
         string[] planned =
             ["maxmemory-policy noeviction", "maxmemory 104857600", "save \"\"", "client-output-buffer-limit normal 0 0 0 slave 67108864 33554432 60 pubsub 33554432 8388608 60"];
         string[][] changes =
@@ -20,12 +19,11 @@ public sealed class DriftTests
             .. planned.Select(directive => $"{lab.Nodes[1].Address} ... {directive} ... [setting-differs]"),
             $"{lab.Sentinels[1].Address} ... down-after-milliseconds 2000 ... [setting-differs]",
         ]);
-    }
+    });
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task Manually_changed_users_are_reverted()
+    public Task Manually_changed_users_are_reverted() => shared.OnAsync(Lab.Sentinel(), async lab =>
     {
-        using var lab = await Lab.Sentinel().Up();
         (Node Node, string User, string[] Change)[] changes =
         [
             (lab.Nodes[0], "default", ["SETUSER", "default", "+flushall"]),
@@ -38,7 +36,7 @@ public sealed class DriftTests
         foreach (var change in changes)
             Assert.Contains(change.Node.Ask(["ACL", .. change.Change]), (string?[])["OK", "1"]);
         await AssertReportedAndReverted(lab, changes.Select(change => $"{change.Node.Address} ... {change.User} ... [user-differs]"));
-    }
+    });
 
     // A running server changes the order in which it lists ACL rules.
     [Fact, Runs(Needs.Redis)]

@@ -4,37 +4,35 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>A demoted primary closes its clients' connections, because many clients look the primary up again only then.</summary>
-public sealed class DemotionTests
+public sealed class DemotionTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("manual")]
     [InlineData("sentinel")]
-    public async Task A_switchover_without_a_stop_closes_the_connections(string failover)
-    {
-        using var lab = await Lab.Of(failover).Up();
-        var old = lab.Primary();
-        using var clients = new HeldClients(old);
-        var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["handover", old.Address]);
-        Assert.True(exitCode == 0, output);
-        Assert.Equal("slave", old.Role);
-        clients.AssertClosed();
-    }
+    public Task A_switchover_without_a_stop_closes_the_connections(string failover) =>
+        shared.OnAsync(Lab.Of(failover), async lab =>
+        {
+            var old = lab.Primary();
+            using var clients = new HeldClients(old);
+            var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["handover", old.Address]);
+            Assert.True(exitCode == 0, output);
+            Assert.Equal("slave", old.Role);
+            clients.AssertClosed();
+        });
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_failover_that_an_operator_requests_closes_the_connections()
+    public Task A_failover_that_an_operator_requests_closes_the_connections() => shared.OnAsync(Lab.Sentinel(), async lab =>
     {
-        using var lab = await Lab.Sentinel().Up();
         var old = lab.Primary();
         using var clients = new HeldClients(old);
         await Eventually.Equal("OK", () => lab.Sentinels[0].Ask("SENTINEL", "FAILOVER", "mymaster"));
         await Eventually.Equal("slave", () => old.Role);
         clients.AssertClosed();
-    }
+    });
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task The_loser_of_a_split_brain_closes_the_connections()
+    public Task The_loser_of_a_split_brain_closes_the_connections() => shared.OnAsync(Lab.Manual(nodes: 2), async lab =>
     {
-        using var lab = await Lab.Manual(nodes: 2).Up();
         lab.Write(10);
         var loser = lab.Nodes[1];
         Assert.Equal("OK", loser.Ask("REPLICAOF", "NO", "ONE"));
@@ -43,12 +41,11 @@ public sealed class DemotionTests
         await lab.Form();
         Assert.Equal("slave", loser.Role);
         clients.AssertClosed();
-    }
+    });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_failback_in_a_pod_closes_the_connections()
+    public Task A_failback_in_a_pod_closes_the_connections() => shared.OnAsync(Lab.Manual(nodes: 2), async lab =>
     {
-        using var lab = await Lab.Manual(nodes: 2).Up();
         var interim = lab.Nodes[1];
         await NodeScript.Run(lab.DeploymentHome, ["handover", lab.First.Address]);
         using var clients = new HeldClients(interim);
@@ -58,7 +55,7 @@ public sealed class DemotionTests
         clients.AssertClosed();
         lab.First.Kill();
         await loop;
-    }
+    });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_that_only_gets_another_primary_keeps_its_readers()

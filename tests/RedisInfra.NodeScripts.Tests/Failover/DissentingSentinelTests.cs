@@ -5,19 +5,49 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Repairing sentinels whose clock jumped back, or that name different primaries in one epoch and so never agree by themselves.</summary>
-public sealed class DissentingSentinelTests
+public sealed class DissentingSentinelTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_sentinel_that_names_another_primary_in_the_same_epoch_is_corrected()
+    public Task A_sentinel_that_names_another_primary_in_the_same_epoch_is_corrected() =>
+        shared.OnAsync(Lab.Sentinel(), async lab =>
+        {
+            await PointAtOtherNode(lab.Sentinels[0], lab.First, lab.Nodes[1]);
+
+            await lab.Form();
+
+            Assert.Equal((0, ""), await lab.Formed());
+            Assert.Equal("master", lab.First.Role);
+        });
+
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public Task A_majority_of_sentinels_that_monitor_a_replica_is_corrected(int astray) =>
+        shared.OnAsync(Lab.Sentinel(), async lab =>
+        {
+            lab.Write(10);
+            foreach (var sentinel in lab.Sentinels.Take(astray))
+                await PointAtOtherNode(sentinel, lab.First, lab.Nodes[1]);
+
+            await lab.Form();
+
+            Assert.Equal((0, ""), await lab.Formed());
+            Assert.Equal("master", lab.First.Role);
+            Assert.Equal(10, lab.Count());
+        });
+
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public Task A_dissenting_sentinel_learns_of_a_switchover() => shared.OnAsync(Lab.Sentinel(), async lab =>
     {
-        using var lab = await Lab.Sentinel().Up();
         await PointAtOtherNode(lab.Sentinels[0], lab.First, lab.Nodes[1]);
 
-        await lab.Form();
+        var (exitCode, output) = await lab.First.Run("stop");
 
+        Assert.True(exitCode == 0, output);
+        lab.First.Start();
+        await lab.Form();
         Assert.Equal((0, ""), await lab.Formed());
-        Assert.Equal("master", lab.First.Role);
-    }
+    });
 
     /// <summary>A sentinel demotes a node that it has taken for a second primary for eight seconds, even if another sentinel has just promoted it.</summary>
     [Fact, Runs(Tier.Ci, Needs.Redis)]
@@ -41,37 +71,6 @@ public sealed class DissentingSentinelTests
         node.Ask(["REPLICAOF", .. lab.First.Address.Split(':')]);
         await Eventually.Equal("slave", SeenRole);
         Assert.InRange(takenForPrimary, 0, 8000);
-    }
-
-    [Theory, Runs(Tier.Thorough, Needs.Redis)]
-    [InlineData(2)]
-    [InlineData(3)]
-    public async Task A_majority_of_sentinels_that_monitor_a_replica_is_corrected(int astray)
-    {
-        using var lab = await Lab.Sentinel().Up();
-        lab.Write(10);
-        foreach (var sentinel in lab.Sentinels.Take(astray))
-            await PointAtOtherNode(sentinel, lab.First, lab.Nodes[1]);
-
-        await lab.Form();
-
-        Assert.Equal((0, ""), await lab.Formed());
-        Assert.Equal("master", lab.First.Role);
-        Assert.Equal(10, lab.Count());
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_dissenting_sentinel_learns_of_a_switchover()
-    {
-        using var lab = await Lab.Sentinel().Up();
-        await PointAtOtherNode(lab.Sentinels[0], lab.First, lab.Nodes[1]);
-
-        var (exitCode, output) = await lab.First.Run("stop");
-
-        Assert.True(exitCode == 0, output);
-        lab.First.Start();
-        await lab.Form();
-        Assert.Equal((0, ""), await lab.Formed());
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis, "cc")]

@@ -3,7 +3,7 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>A primary whose process has died is replaced without the detection time. These tests set that time so high that it cannot be the cause.</summary>
-public sealed class FastFailoverTests
+public sealed class FastFailoverTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
     private const string Code = "[fast-failover]";
 
@@ -12,57 +12,73 @@ public sealed class FastFailoverTests
     [InlineData("cluster", "sh")]
     [ThoroughData("sentinel", "busybox ash")]
     [ThoroughData("sentinel", "bash --posix")]
-    public async Task A_killed_primary_is_replaced_at_once_and_so_is_the_next(string failover, string shell)
-    {
-        using var lab = await Watched(failover is "cluster" ? Lab.Cluster(shell: shell) : Lab.Sentinel(shell: shell));
-        lab.Write(100);
-        for (var round = 0; round < 3; round++)
+    public Task A_killed_primary_is_replaced_at_once_and_so_is_the_next(string failover, string shell) =>
+        shared.OnAsync(Lab.Of(failover, shell).WithFastFailover(), async lab =>
         {
-            var primary = lab.Primary();
-            primary.Kill();
-            await Eventually.Equal(1, () => lab.FirstShard.Count(node => node.Role is "master"), story: lab.Logs);
-            primary.Start();
-            await lab.Form();
             await UntilWatched(lab);
-            Assert.NotSame(primary, lab.Primary());
-        }
-        Assert.Equal(100, lab.Count());
-    }
+            lab.Write(100);
+            for (var round = 0; round < 3; round++)
+            {
+                var primary = lab.Primary();
+                primary.Kill();
+                await Eventually.Equal(1, () => lab.FirstShard.Count(node => node.Role is "master"), story: lab.Logs);
+                primary.Start();
+                await lab.Form();
+                await UntilWatched(lab);
+                Assert.NotSame(primary, lab.Primary());
+            }
+            Assert.Equal(100, lab.Count());
+        });
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task The_replica_with_the_most_data_takes_over_although_a_sentinel_died_too()
-    {
-        using var lab = await Watched(Lab.Sentinel());
-        var (behind, ahead) = (lab.Nodes[1], lab.Nodes[2]);
-        behind.Ask("CONFIG", "SET", "masterauth", "wrong");
-        behind.Ask("CLIENT", "KILL", "TYPE", "master");
-        lab.Write(100);
-        lab.Sentinels[0].Kill();
-        lab.First.Kill();
-
-        await Eventually.Equal(("master", ahead.Address), () => (ahead.Role, behind.PrimaryAddress), story: lab.Logs);
-        Assert.Equal(100, lab.Count());
-        Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(ahead.Address, sentinel.NamedPrimary));
-    }
+    public Task A_primary_that_returns_empty_at_once_starts_no_second_failover() =>
+        shared.OnAsync(Lab.Sentinel().WithFastFailover(), async lab =>
+        {
+            await UntilWatched(lab);
+            lab.Write(100);
+            for (var round = 0; round < 4; round++)
+            {
+                var primary = lab.Primary();
+                primary.Kill();
+                primary.LoseEverything();
+                primary.Start();
+                await lab.WaitForReplication();
+                await lab.Form();
+                await UntilWatched(lab);
+            }
+            Assert.Equal(100, lab.Count());
+            Assert.DoesNotContain(lab.Sentinels, sentinel => sentinel.HasLogged("+try-failover"));
+        });
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_primary_that_returns_empty_at_once_starts_no_second_failover()
-    {
-        using var lab = await Watched(Lab.Sentinel());
-        lab.Write(100);
-        for (var round = 0; round < 4; round++)
+    public Task A_closed_connection_is_no_proof_while_the_primary_answers() =>
+        shared.OnAsync(Lab.Sentinel().WithFastFailover(), async lab =>
         {
-            var primary = lab.Primary();
-            primary.Kill();
-            primary.LoseEverything();
-            primary.Start();
-            await lab.WaitForReplication();
-            await lab.Form();
             await UntilWatched(lab);
-        }
-        Assert.Equal(100, lab.Count());
-        Assert.DoesNotContain(lab.Sentinels, sentinel => sentinel.HasLogged("+try-failover"));
-    }
+            foreach (var type in (string[])["replica", "normal", "pubsub"])
+                lab.First.Ask("CLIENT", "KILL", "TYPE", type);
+
+            await UntilWatched(lab);
+            Assert.Same(lab.First, lab.Primary());
+            Assert.DoesNotContain(Code, lab.Logs(), StringComparison.Ordinal);
+        });
+
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public Task The_replica_with_the_most_data_takes_over_although_a_sentinel_died_too() =>
+        shared.OnAsync(Lab.Sentinel().WithFastFailover(), keep: false, test: async lab =>
+        {
+            await UntilWatched(lab);
+            var (behind, ahead) = (lab.Nodes[1], lab.Nodes[2]);
+            behind.Ask("CONFIG", "SET", "masterauth", "wrong");
+            behind.Ask("CLIENT", "KILL", "TYPE", "master");
+            lab.Write(100);
+            lab.Sentinels[0].Kill();
+            lab.First.Kill();
+
+            await Eventually.Equal(("master", ahead.Address), () => (ahead.Role, behind.PrimaryAddress), story: lab.Logs);
+            Assert.Equal(100, lab.Count());
+            Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(ahead.Address, sentinel.NamedPrimary));
+        });
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
     [InlineData(true)]
@@ -85,25 +101,14 @@ public sealed class FastFailoverTests
         Assert.Equal(expected, (replica.Role, lab.Sentinels[0].NamedPrimary));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_closed_connection_is_no_proof_while_the_primary_answers()
-    {
-        using var lab = await Watched(Lab.Sentinel());
-        foreach (var type in (string[])["replica", "normal", "pubsub"])
-            lab.First.Ask("CLIENT", "KILL", "TYPE", type);
-
-        await UntilWatched(lab);
-        Assert.Same(lab.First, lab.Primary());
-        Assert.DoesNotContain(Code, lab.Logs(), StringComparison.Ordinal);
-    }
-
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("turned off")]
     [ThoroughData("paused")]
     [ThoroughData("announced")]
     public async Task In_other_cases_the_sentinels_replace_the_primary_after_the_detection_time(string how)
     {
-        using var lab = await Watched(Lab.Sentinel(nodes: 2));
+        using var lab = await Lab.Sentinel(nodes: 2).WithFastFailover().Up();
+        await UntilWatched(lab);
         var replica = lab.Nodes[1];
         if (how is "turned off")
             lab.WithoutFastFailover();
@@ -117,13 +122,6 @@ public sealed class FastFailoverTests
 
         await Eventually.Equal(("master", true), () => (replica.Role, lab.Sentinels.Exists(sentinel => sentinel.HasLogged("+elected-leader"))), story: lab.Logs);
         Assert.False(replica.HasLogged(Code));
-    }
-
-    private static async Task<Lab> Watched(Lab lab)
-    {
-        await lab.WithFastFailover().Up();
-        await UntilWatched(lab);
-        return lab;
     }
 
     /// <summary>Raises the detection time, which <c>form</c> resets, and waits until every replica of the first shard watches its primary.</summary>

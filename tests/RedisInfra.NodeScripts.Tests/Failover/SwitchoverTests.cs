@@ -4,54 +4,112 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>A stopping primary switches over to a replica without losing writes.</summary>
-public sealed class SwitchoverTests
+public sealed class SwitchoverTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public Task A_switchover_loses_no_acknowledged_write_in_replication() => AssertSwitchoversLoseNoWrite("manual");
 
-    [Fact, Runs(Needs.Redis)]
-    public Task A_switchover_loses_no_acknowledged_write_with_sentinels() => AssertSwitchoversLoseNoWrite("sentinel");
-
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public Task A_switchover_loses_no_acknowledged_write_in_a_cluster() => AssertSwitchoversLoseNoWrite("cluster");
-
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task A_switchover_prefers_the_planned_first_node()
+    public Task A_switchover_prefers_the_planned_first_node() => shared.OnAsync(Lab.Manual(), async lab =>
     {
-        using var lab = await Lab.Manual().Up();
         await lab.First.Run("stop");
         lab.First.Start();
         await lab.WaitForReplication();
         await lab.Primary().Run("stop");
         Assert.Equal("master", lab.First.Role);
-    }
+    });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_switchover_succeeds_even_if_the_reply_to_FAILOVER_times_out()
+    public Task A_switchover_succeeds_even_if_the_reply_to_FAILOVER_times_out() => shared.OnAsync(Lab.Manual(), async lab =>
     {
-        using var lab = await Lab.Manual().Up();
         var path = FaultyClient.Path(lab, """
             case $* in *' -e') input=$(cat) && echo "$input" | redis-cli "$@"; case $input in *FAILOVER*) exit 124 ;; esac; exit ;; esac
             """);
         var (exitCode, output) = await lab.First.Run(["stop"], new() { ["PATH"] = path });
         Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
         Assert.Single(lab.FirstShard, node => node.Role is "master");
-    }
+    });
+
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public Task The_loop_closes_only_the_dead_connection_of_a_replica_that_has_returned() =>
+        shared.OnAsync(Lab.Manual(), keep: false, test: async lab =>
+        {
+            var (primary, replica) = (lab.First, lab.Nodes[1]);
+            using var dead = primary.Connect();
+            dead.Send("REPLCONF", "listening-port", replica.Address.Split(':')[1]);
+            dead.Send("PSYNC", primary.Info("master_replid")!, primary.Info("repl_backlog_first_byte_offset")!);
+            primary.Ask("CONFIG", "SET", "repl-timeout", "3600");
+            primary.Ask("CONFIG", "RESETSTAT");
+            replica.Ask("CLIENT", "KILL", "TYPE", "master");
+
+            await Eventually.Equal(("1", "2"), () => (primary.Info("sync_partial_ok"), primary.Info("connected_slaves")), story: lab.Logs);
+            await lab.WaitForReplication();
+        });
+
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public Task A_switchover_loses_no_acknowledged_write_in_a_cluster() => AssertSwitchoversLoseNoWrite("cluster");
 
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData("manual")]
     [InlineData("sentinel")]
     [ThoroughData("cluster")]
-    public async Task A_stopping_primary_waits_for_reconnecting_replicas_and_switches_over(string failover)
+    public Task A_stopping_primary_waits_for_reconnecting_replicas_and_switches_over(string failover) =>
+        shared.OnAsync(Lab.Of(failover), async lab =>
+        {
+            var old = lab.Primary();
+            await Disconnect(lab, old);
+            var (exitCode, output) = await old.Run("stop");
+            Assert.True(exitCode == 0, output);
+            Assert.Contains(Codes.Switchover, output, StringComparison.Ordinal);
+            Assert.Contains(lab.FirstShard, node => node.Role is "master");
+        });
+
+    [Fact, Runs(Needs.Redis)]
+    public Task A_switchover_loses_no_acknowledged_write_with_sentinels() => AssertSwitchoversLoseNoWrite("sentinel");
+
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public Task The_other_sentinels_learn_the_new_primary_if_one_dies_meanwhile() =>
+        shared.OnAsync(Lab.Sentinel(), async lab =>
+        {
+            // The sentinel is killed after it was observed, and before the new primary is announced.
+            var path = FaultyClient.Path(lab, $"case $* in *GETACK*) kill -KILL \"$(cat '{lab.Sentinels[0].Home}/run/pid')\" ;; esac");
+            var (exitCode, output) = await lab.First.Run(["stop"], new() { ["PATH"] = path });
+            Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
+            var heir = lab.Primary();
+            Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(heir.Address, sentinel.NamedPrimary));
+        });
+
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public Task Sentinels_agree_after_back_to_back_switchovers() => shared.OnAsync(Lab.Sentinel(), async lab =>
     {
-        using var lab = await Lab.Of(failover).Up();
-        var old = lab.Primary();
-        await Disconnect(lab, old);
-        var (exitCode, output) = await old.Run("stop");
-        Assert.True(exitCode == 0, output);
-        Assert.Contains(Codes.Switchover, output, StringComparison.Ordinal);
-        Assert.Contains(lab.FirstShard, node => node.Role is "master");
-    }
+        foreach (var _ in Enumerable.Range(0, 5))
+        {
+            var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["handover", lab.Primary().Address]);
+            Assert.True(exitCode == 0, output);
+        }
+
+        await lab.Form();
+        Assert.Equal((0, ""), await lab.Formed());
+    });
+
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public Task The_up_to_date_replica_is_promoted_whichever_Sentinel_would_choose() =>
+        shared.OnAsync(Lab.Sentinel(), keep: false, test: async lab =>
+        {
+            var old = lab.Primary();
+            var behind = lab.FirstShard.Last(node => node != old);
+            behind.Ask("CONFIG", "SET", "replica-priority", "50");
+            await Eventually.Equal(true, () => lab.Sentinels.All(s => s.Ask("SENTINEL", "REPLICAS", "mymaster")!.Split('\n').Contains("50")));
+            behind.Ask("CONFIG", "SET", "masterauth", "another");
+            old.Ask("CLIENT", "KILL", "TYPE", "replica");
+            await Eventually.Equal("1", () => old.Info("connected_slaves"));
+            await Eventually.Equal("OK", () => old.Ask("SET", "late", "1"));
+            var (exitCode, output) = await old.Run("stop");
+            Assert.True(exitCode == 0, output);
+            Assert.Contains(Codes.Switchover, output, StringComparison.Ordinal);
+            Assert.Equal("1", lab.Primary().Ask("GET", "late"));
+            Assert.Equal("slave", behind.Role);
+        });
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_replica_takes_over_although_its_connection_from_a_lost_host_is_still_listed()
@@ -71,41 +129,6 @@ public sealed class SwitchoverTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task The_loop_closes_only_the_dead_connection_of_a_replica_that_has_returned()
-    {
-        using var lab = await Lab.Manual().Up();
-        var (primary, replica) = (lab.First, lab.Nodes[1]);
-        using var dead = primary.Connect();
-        dead.Send("REPLCONF", "listening-port", replica.Address.Split(':')[1]);
-        dead.Send("PSYNC", primary.Info("master_replid")!, primary.Info("repl_backlog_first_byte_offset")!);
-        primary.Ask("CONFIG", "SET", "repl-timeout", "3600");
-        primary.Ask("CONFIG", "RESETSTAT");
-        replica.Ask("CLIENT", "KILL", "TYPE", "master");
-
-        await Eventually.Equal(("1", "2"), () => (primary.Info("sync_partial_ok"), primary.Info("connected_slaves")), story: lab.Logs);
-        await lab.WaitForReplication();
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task The_up_to_date_replica_is_promoted_whichever_Sentinel_would_choose()
-    {
-        using var lab = await Lab.Sentinel().Up();
-        var old = lab.Primary();
-        var behind = lab.FirstShard.Last(node => node != old);
-        behind.Ask("CONFIG", "SET", "replica-priority", "50");
-        await Eventually.Equal(true, () => lab.Sentinels.All(s => s.Ask("SENTINEL", "REPLICAS", "mymaster")!.Split('\n').Contains("50")));
-        behind.Ask("CONFIG", "SET", "masterauth", "another");
-        old.Ask("CLIENT", "KILL", "TYPE", "replica");
-        await Eventually.Equal("1", () => old.Info("connected_slaves"));
-        await Eventually.Equal("OK", () => old.Ask("SET", "late", "1"));
-        var (exitCode, output) = await old.Run("stop");
-        Assert.True(exitCode == 0, output);
-        Assert.Contains(Codes.Switchover, output, StringComparison.Ordinal);
-        Assert.Equal("1", lab.Primary().Ask("GET", "late"));
-        Assert.Equal("slave", behind.Role);
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_that_is_being_removed_is_not_promoted()
     {
         using var lab = await Lab.Sentinel().Up();
@@ -119,18 +142,6 @@ public sealed class SwitchoverTests
         Assert.True(exitCode == 0, output);
         Assert.Contains(Codes.Switchover, output, StringComparison.Ordinal);
         Assert.Equal("slave", dropped.Role);
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task The_other_sentinels_learn_the_new_primary_if_one_dies_meanwhile()
-    {
-        using var lab = await Lab.Sentinel().Up();
-        // The sentinel is killed after it was observed, and before the new primary is announced.
-        var path = FaultyClient.Path(lab, $"case $* in *GETACK*) kill -KILL \"$(cat '{lab.Sentinels[0].Home}/run/pid')\" ;; esac");
-        var (exitCode, output) = await lab.First.Run(["stop"], new() { ["PATH"] = path });
-        Assert.True(exitCode == 0 && !output.Contains(Codes.SwitchoverFailed, StringComparison.Ordinal), output);
-        var heir = lab.Primary();
-        Assert.All(lab.Sentinels[1..], sentinel => Assert.Equal(heir.Address, sentinel.NamedPrimary));
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
@@ -172,20 +183,6 @@ public sealed class SwitchoverTests
         Assert.True(exitCode == 0, output);
     }
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task Sentinels_agree_after_back_to_back_switchovers()
-    {
-        using var lab = await Lab.Sentinel().Up();
-        foreach (var _ in Enumerable.Range(0, 5))
-        {
-            var (exitCode, output) = await NodeScript.Run(lab.DeploymentHome, ["handover", lab.Primary().Address]);
-            Assert.True(exitCode == 0, output);
-        }
-
-        await lab.Form();
-        Assert.Equal((0, ""), await lab.Formed());
-    }
-
     /// <summary>Disconnects the primary's replicas. They reconnect within a second.</summary>
     private static async Task Disconnect(Lab lab, Node primary)
     {
@@ -199,9 +196,8 @@ public sealed class SwitchoverTests
     }
 
     /// <summary>Switches over three times, so that the primary role moves away and comes back.</summary>
-    private static async Task AssertSwitchoversLoseNoWrite(string failover)
+    private Task AssertSwitchoversLoseNoWrite(string failover) => shared.OnAsync(Lab.Of(failover), async lab =>
     {
-        using var lab = await Lab.Of(failover).Up();
         using var writer = new Writer(lab.FirstShard);
         foreach (var _ in Enumerable.Range(0, 3))
         {
@@ -214,5 +210,5 @@ public sealed class SwitchoverTests
             await lab.Form();
         }
         Assert.Equal(0, await writer.Lost(lab.Primary));
-    }
+    });
 }

@@ -3,7 +3,7 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Nodes that restart at new addresses while the others remember the old ones.</summary>
-public sealed class AddressChangeTests
+public sealed class AddressChangeTests(SharedDeployment shared) : IClassFixture<SharedDeployment>
 {
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task Nodes_recover_if_they_crash_again_before_the_sentinels_learn_their_new_addresses()
@@ -57,29 +57,28 @@ public sealed class AddressChangeTests
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [ThoroughData(false)]
     [InlineData(true)]
-    public async Task Nodes_of_a_cluster_that_all_come_back_elsewhere_find_each_other(bool damaged)
-    {
-        using var lab = await Lab.Cluster().Up();
-        lab.Write(100);
-        var replica = lab.FirstShard.Single(node => node.Role is "slave");
-        foreach (var node in lab.Nodes)
-            node.Kill();
-        if (damaged)
-            await File.WriteAllTextAsync(Path.Combine(replica.DataDirectory, "appendonlydir", "appendonly.aof.manifest"), "");
-        lab.Move([.. lab.Nodes]);
-        foreach (var node in lab.Nodes)
-            node.Start();
+    public Task Nodes_of_a_cluster_that_all_come_back_elsewhere_find_each_other(bool damaged) =>
+        shared.OnAsync(Lab.Cluster(), async lab =>
+        {
+            lab.Write(100);
+            var replica = lab.FirstShard.Single(node => node.Role is "slave");
+            foreach (var node in lab.Nodes)
+                node.Kill();
+            if (damaged)
+                await File.WriteAllTextAsync(Path.Combine(replica.DataDirectory, "appendonlydir", "appendonly.aof.manifest"), "");
+            lab.Move([.. lab.Nodes]);
+            foreach (var node in lab.Nodes)
+                node.Start();
 
-        await lab.Form();
+            await lab.Form();
 
-        Assert.Equal((0, ""), await lab.Formed());
-        Assert.Equal(100, lab.Count());
-    }
+            Assert.Equal((0, ""), await lab.Formed());
+            Assert.Equal(100, lab.Count());
+        });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task Empty_cluster_primaries_find_their_replicas_at_new_addresses()
+    public Task Empty_cluster_primaries_find_their_replicas_at_new_addresses() => shared.OnAsync(Lab.Cluster(), async lab =>
     {
-        using var lab = await Lab.Cluster().Up();
         lab.Write(100);
         // Empty a majority of the primaries, so that no replacement can be elected.
         var emptied = lab.Nodes.Where(node => node.Role is "master").Take(2).ToList();
@@ -99,50 +98,50 @@ public sealed class AddressChangeTests
 
         Assert.Equal((0, ""), await lab.Formed());
         Assert.True(lab.Count() == 100, $"{lab.Count()} keys{lab.Logs()}");
-    }
+    });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_replaced_cluster_primary_accepts_no_write_even_if_all_peers_changed_their_addresses()
-    {
-        using var lab = await Lab.Cluster().Up();
-        var replaced = lab.Primary();
-        replaced.Kill();
-        await Eventually.Equal(expected: true, () => lab.FirstShard.Any(node => node.Role is "master"), seconds: 60, lab.Logs);
-        foreach (var node in lab.Nodes.Where(node => node != replaced))
+    public Task A_replaced_cluster_primary_accepts_no_write_even_if_all_peers_changed_their_addresses() =>
+        shared.OnAsync(Lab.Cluster(), async lab =>
         {
-            node.Kill();
-            lab.Move(node);
-            node.Start();
-            await Eventually.Equal(expected: true, () => node.Ask("CLUSTER", "INFO")?.Contains("cluster_state:ok", StringComparison.Ordinal), seconds: 60, lab.Logs);
-        }
+            var replaced = lab.Primary();
+            replaced.Kill();
+            await Eventually.Equal(expected: true, () => lab.FirstShard.Any(node => node.Role is "master"), seconds: 60, lab.Logs);
+            foreach (var node in lab.Nodes.Where(node => node != replaced))
+            {
+                node.Kill();
+                lab.Move(node);
+                node.Start();
+                await Eventually.Equal(expected: true, () => node.Ask("CLUSTER", "INFO")?.Contains("cluster_state:ok", StringComparison.Ordinal), seconds: 60, lab.Logs);
+            }
 
-        lab.Move(replaced);
-        replaced.Start();
-        await Eventually.Equal("slave", () =>
-        {
-            Assert.NotEqual("OK", replaced.Ask("SET", "{b}", "late"));
-            return replaced.Role;
-        }, seconds: 60, lab.Logs);
-    }
+            lab.Move(replaced);
+            replaced.Start();
+            await Eventually.Equal("slave", () =>
+            {
+                Assert.NotEqual("OK", replaced.Ask("SET", "{b}", "late"));
+                return replaced.Role;
+            }, seconds: 60, lab.Logs);
+        });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_cluster_primary_marked_as_failed_serves_only_after_its_replica_is_promoted()
-    {
-        using var lab = await Lab.Cluster().Up();
-        var replica = lab.FirstShard.Single(node => node.Role is "slave");
-        Assert.Equal("OK", replica.Ask("CONFIG", "SET", "cluster-replica-no-failover", "yes"));
-        var primary = lab.Primary();
-        primary.Kill();
-        await Eventually.Equal(expected: true, () => lab.Nodes.TrueForAll(node => node == primary || node.Ask("CLUSTER", "NODES")!.Contains("master,fail ", StringComparison.Ordinal)));
+    public Task A_cluster_primary_marked_as_failed_serves_only_after_its_replica_is_promoted() =>
+        shared.OnAsync(Lab.Cluster(), async lab =>
+        {
+            var replica = lab.FirstShard.Single(node => node.Role is "slave");
+            Assert.Equal("OK", replica.Ask("CONFIG", "SET", "cluster-replica-no-failover", "yes"));
+            var primary = lab.Primary();
+            primary.Kill();
+            await Eventually.Equal(expected: true, () => lab.Nodes.TrueForAll(node => node == primary || node.Ask("CLUSTER", "NODES")!.Contains("master,fail ", StringComparison.Ordinal)));
 
-        primary.Start();
-        await Eventually.Equal(expected: true, () => primary.HasLogged("[awaiting-promotion]"), story: lab.Logs);
-        Assert.Null(primary.Role);
-        Assert.Equal("OK", replica.Ask("CONFIG", "SET", "cluster-replica-no-failover", "no"));
+            primary.Start();
+            await Eventually.Equal(expected: true, () => primary.HasLogged("[awaiting-promotion]"), story: lab.Logs);
+            Assert.Null(primary.Role);
+            Assert.Equal("OK", replica.Ask("CONFIG", "SET", "cluster-replica-no-failover", "no"));
 
-        await lab.Form();
-        Assert.Equal((0, ""), await lab.Formed());
-    }
+            await lab.Form();
+            Assert.Equal((0, ""), await lab.Formed());
+        });
 
     private static bool IsPrimaryOf(Node primary, Node replica) => primary.Role is "master" && replica.PrimaryAddress == primary.Address;
 }

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace RedisInfra.NodeScripts.Tests.Support;
 
 /// <summary>A deployment of real servers in a temporary directory, laid out as on a platform. Disposing it kills the nodes and deletes the files.</summary>
-internal sealed class Lab : IDisposable
+internal sealed class Lab : IDisposable, IAsyncDisposable
 {
     /// <summary>How long a bootstrap may make no progress.</summary>
     public const int FormSeconds = 180;
@@ -36,6 +36,10 @@ internal sealed class Lab : IDisposable
 
     public string DeploymentHome => Path.Combine(_root, "deployment");
 
+    /// <summary>Equal for deployments whose plans differ only in their ports and directories.</summary>
+    public string Kind =>
+        $"{(_failover, Nodes.Count, Sentinels.Count, _shell, Auth, PersistenceMode, FastFailover, NodeTimeoutMilliseconds)}";
+
     private bool HasElections => _failover is "sentinel" or "cluster";
 
     private bool KeepsAof => PersistenceMode is "aof" or "both";
@@ -50,11 +54,11 @@ internal sealed class Lab : IDisposable
     public static Lab Cluster(int shards = 3, string shell = "sh") => Create("cluster", 2 * shards, 0, shell);
 
     /// <summary>Creates a deployment with replicas for a failover mode: manual, sentinel or cluster.</summary>
-    public static Lab Of(string failover) => failover switch
+    public static Lab Of(string failover, string shell = "sh") => failover switch
     {
-        "manual" => Manual(),
-        "sentinel" => Sentinel(),
-        _ => Cluster(),
+        "manual" => Manual(shell: shell),
+        "sentinel" => Sentinel(shell: shell),
+        _ => Cluster(shell: shell),
     };
 
     /// <summary>Creates the smallest deployment for any failover mode.</summary>
@@ -171,7 +175,10 @@ internal sealed class Lab : IDisposable
     /// <summary>Returns the deployment's primary, or the primary of a cluster's first shard.</summary>
     public Node Primary() => FirstShard.Single(node => node.Role is "master");
 
-    public IEnumerable<Node> FirstShard => _failover is "cluster" ? Nodes[..2] : Nodes;
+    /// <summary>Each shard's nodes, with the planned primary first.</summary>
+    public IEnumerable<Node[]> Shards => Nodes.Chunk(_failover is "cluster" ? 2 : Nodes.Count);
+
+    public IEnumerable<Node> FirstShard => Shards.First();
 
     /// <summary>
     /// Writes keys to the primaries that own their slots, and waits until they are replicated and in the AOF files. During an fsync, a
@@ -232,6 +239,12 @@ internal sealed class Lab : IDisposable
                 Thread.Sleep(100);
             }
         }
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        Dispose();
+        return ValueTask.CompletedTask;
     }
 
     /// <summary>

@@ -18,7 +18,8 @@ internal static class CaseSettings
     public static bool HasNeed(this ITestCase testCase, string need) =>
         testCase.Attributes().Any(runs => runs.Needs.Contains(need, StringComparer.Ordinal));
 
-    public static bool RunsInParallel(this ITestCase testCase) => testCase.Attributes().Any(runs => runs.InParallel);
+    public static bool RunsInParallel(this ITestCase testCase) =>
+        testCase.Attributes().Any(runs => runs.InParallel) && !testCase.HasClassFixture();
 
     /// <summary>Returns the result of a case that will not run, or null if it runs.</summary>
     public static CaseResult? ResultWithoutRunning(this ITestCase testCase)
@@ -40,6 +41,9 @@ internal static class CaseSettings
 
     /// <summary>The class and method, which all rows of a theory share.</summary>
     public static string MethodName(this ITestCase testCase) => $"{testCase.TestMethod.TestClass.Class.Name}.{testCase.TestMethod.Method.Name}";
+
+    private static bool HasClassFixture(this ITestCase testCase) =>
+        testCase.TestMethod.TestClass.Class.ToRuntimeType().GetInterface(typeof(IClassFixture<>).Name) is not null;
 
     private static IEnumerable<RunsAttribute> Attributes(this ITestCase testCase)
     {
