@@ -15,8 +15,8 @@ internal static class Release
     /// <summary>Whether this clone has the commits. A shallow clone does not.</summary>
     public static bool IsInHistory => Run("git", ["cat-file", "-e", First]).ExitCode == 0;
 
-    // Abbreviated, because they appear in the names of test cases.
-    private static string[] Commits => [.. File.ReadAllLines(Repository.Path("build/released-commits.txt")).Select(commit => commit[..8])];
+    /// <summary>Oldest first. They are abbreviated, because they appear in the names of test cases.</summary>
+    public static string[] Commits => [.. File.ReadAllLines(Repository.Path("build/released-commits.txt")).Select(commit => commit[..8])];
 
     /// <summary>Returns the path of a released CLI's assembly. The first call in a checkout builds it.</summary>
     public static Task<string> CliAsync(string commit) => Task.Run(() => OutputOf("sh", ["build/released.sh", commit]).Trim());

@@ -3,12 +3,12 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>Today's CLI updates a deployment that a released CLI rendered. See docs/reference/compatibility.md.</summary>
 public sealed class ReleaseUpgradeTests
 {
-    // The journeys upgrade from the latest release.
+    /// <summary>The topologies take turns. The journeys upgrade from the latest release.</summary>
+    public static IEnumerable<object[]> EarlierReleases =>
+        Release.Commits[..^1].Select((commit, index) => new[] { commit, index % 2 == 0 ? Stacks.Cluster : Stacks.Sentinel });
+
     [Theory, Runs(Tier.Thorough, Needs.Cluster)]
-    [InlineData("74297c21", Stacks.Cluster)]
-    [InlineData("1c88d896", Stacks.Sentinel)]
-    [InlineData("96f5f0fb", Stacks.Cluster)]
-    [InlineData("632c97d8", Stacks.Sentinel)]
+    [MemberData(nameof(EarlierReleases))]
     public async Task A_deployment_keeps_its_passwords_volumes_and_acknowledged_writes(string release, string topology)
     {
         Requires.That(Release.IsInHistory, "this clone does not have the released commit: run `git fetch --unshallow`");
