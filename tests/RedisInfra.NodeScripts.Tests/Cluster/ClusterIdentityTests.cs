@@ -39,22 +39,6 @@ public sealed partial class ClusterIdentityTests(SharedDeployment shared) : ICla
         });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_shard_that_lost_every_disk_records_that_it_is_not_new()
-    {
-        using var lab = await Lab.Cluster().Up();
-        var shard = lab.FirstShard.ToList();
-        string Record() => File.ReadAllText(Path.Combine(shard[0].DataDirectory, "empty-start"));
-        Assert.DoesNotContain("again", Record(), StringComparison.Ordinal);
-
-        shard.ForEach(node => node.Kill());
-        shard.ForEach(node => node.LoseEverything());
-        shard.ForEach(node => node.Start());
-        await lab.Form();
-
-        Assert.EndsWith("-again-alone\n", Record(), StringComparison.Ordinal);
-    }
-
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public Task A_primary_that_lost_its_data_before_learning_of_its_replica_loses_no_keys() =>
         shared.OnAsync(Lab.Cluster(), async lab =>
         {
@@ -90,6 +74,52 @@ public sealed partial class ClusterIdentityTests(SharedDeployment shared) : ICla
             await lab.Form();
             Assert.Equal(Keys, lab.Count());
         });
+
+    /// <summary>A replaced primary that reads its own first PING after its demotion stays a primary without slots.</summary>
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public Task A_primary_at_a_peers_previous_address_does_not_connect_to_itself() =>
+        shared.OnAsync(Lab.Cluster(), keep: false, test: async lab =>
+        {
+            const string PodAddress = "127.0.0.2";
+            var (primary, peer) = (lab.First, lab.Nodes[3]);
+            lab.SetDetectionTime(600_000);
+            lab.WithoutFastFailover();
+            peer.Freeze();
+            primary.Kill();
+            var table = await File.ReadAllTextAsync(Path.Combine(primary.DataDirectory, "nodes.conf"));
+            var ownAddress = $"{PodAddress}:{primary.Port}@{primary.BusPort}";
+            var peerAddress = $"{peer.Address}@{peer.BusPort}";
+            HomeWriter.Write(primary, "data/nodes.conf", table.Replace(peerAddress, ownAddress, StringComparison.Ordinal));
+            string[] directives = [$"bind 127.0.0.1 {PodAddress}", "loglevel debug"];
+            await File.AppendAllLinesAsync(Path.Combine(primary.Home, "conf/redis.conf"), directives);
+            primary.Environment["ANNOUNCE_IP"] = PodAddress;
+            // Without a peer's view, the start keeps the addresses of its own file.
+            primary.Environment["PATH"] = FaultyClient.Path(lab, "case $* in *'CLUSTER NODES') exit 1 ;; esac");
+
+            primary.Start();
+
+            int? NodesAt(string address) => primary.Ask("CLUSTER", "NODES")?.Split(address).Length - 1;
+            await Eventually.Equal(1, () => NodesAt(ownAddress), story: lab.Logs);
+            Assert.False(primary.HasLogged("mismatching sender ID"), "the server has answered its own PING");
+            peer.Thaw();
+            await Eventually.Equal(1, () => NodesAt(peerAddress), story: lab.Logs);
+        });
+
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public async Task A_shard_that_lost_every_disk_records_that_it_is_not_new()
+    {
+        using var lab = await Lab.Cluster().Up();
+        var shard = lab.FirstShard.ToList();
+        string Record() => File.ReadAllText(Path.Combine(shard[0].DataDirectory, "empty-start"));
+        Assert.DoesNotContain("again", Record(), StringComparison.Ordinal);
+
+        shard.ForEach(node => node.Kill());
+        shard.ForEach(node => node.LoseEverything());
+        shard.ForEach(node => node.Start());
+        await lab.Form();
+
+        Assert.EndsWith("-again-alone\n", Record(), StringComparison.Ordinal);
+    }
 
     /// <summary>The combinations of role, data and failover that are tried in turn on one deployment.</summary>
     private static IEnumerable<Cell> Cells =>

@@ -132,6 +132,17 @@ learn_addresses() {
   sed "/ myself,/b$NL$places" "$IDENTITY" >"$IDENTITY.new" && mv "$IDENTITY.new" "$IDENTITY"
 }
 
+# forget_peer_at_own_address: if this primary's pod has a peer's previous IP address, removes that address from nodes.conf. The
+# server would do so too, but only after sending itself a PING. If it is demoted before it reads that PING, it turns
+# into a primary without slots that still replicates, and can never be elected.
+forget_peer_at_own_address() {
+  local entry
+  [ -n "${ANNOUNCE_IP-}" ] && grep -qs ' myself,master' "$IDENTITY" || return 0
+  entry="^\([0-9a-f]*\) $ANNOUNCE_IP:[0-9]*@[0-9]*"
+  grep -v ' myself,' "$IDENTITY" | grep -q "$entry" || return 0
+  sed "/ myself,/!s/$entry\([^ ]* [^ ]*\)/\1 :0@0\2,noaddr/" "$IDENTITY" >"$IDENTITY.new" && mv "$IDENTITY.new" "$IDENTITY"
+}
+
 # read_former_id: sets FORMER_ID to this node's ID if nodes.conf shows that it owned slots or was importing its first one. Otherwise FORMER_ID is empty.
 read_former_id() {
   FORMER_ID=$(sed -n 's/^\([0-9a-f]*\) [^ ]* myself,master[^ ]* - [0-9]* [0-9]* [0-9]* [a-z]* [[0-9].*/\1/p' "$IDENTITY" 2>/dev/null) || :

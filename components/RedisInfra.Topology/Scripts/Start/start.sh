@@ -19,6 +19,7 @@ start() {
   if [ "$FAILOVER" = cluster ]; then
     promote_better_replica_first
     await_replacement
+    forget_peer_at_own_address
   fi
   choose_role
   [ "$ROLE" = primary ] || can_read_rdb_version "$(rdb_version_of "$ROLE")" || wait_for_another_version
