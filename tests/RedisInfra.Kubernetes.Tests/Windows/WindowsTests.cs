@@ -75,8 +75,11 @@ public sealed class WindowsTests : IDisposable
         await data.Namespace.RedisCliAsync(primary, "FLUSHALL");
         await cli.RunAsync("restore", "--stack", "test", "--deployment", "data", "--from", "backups");
         Assert.Equal("saved", await data.Namespace.RedisCliAsync(primary, "GET", "key"));
+        var epoch = await data.EpochAsync(Stacks.Sentinel);
         await cli.RunAsync("verify", "--stack", "test", "--drill", "graceful");
-        Assert.NotEqual(primary, Assert.Single(await clone.PrimariesAsync()), StringComparer.Ordinal);
+        // The drill switches over, and then gives the role back.
+        Assert.InRange(await data.EpochAsync(Stacks.Sentinel), epoch + 2, int.MaxValue);
+        Assert.Equal(primary, Assert.Single(await clone.PrimariesAsync()));
     }
 
     // Latin-1 keeps every byte, and a difference is still readable.
