@@ -83,7 +83,6 @@ public sealed partial class ClusterIdentityTests(SharedDeployment shared) : ICla
             const string PodAddress = "127.0.0.2";
             var (primary, peer) = (lab.First, lab.Nodes[3]);
             lab.SetDetectionTime(600_000);
-            lab.WithoutFastFailover();
             peer.Freeze();
             primary.Kill();
             var table = await File.ReadAllTextAsync(Path.Combine(primary.DataDirectory, "nodes.conf"));
