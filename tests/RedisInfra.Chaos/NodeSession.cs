@@ -7,7 +7,7 @@ internal sealed class NodeSession(Process client) : IDisposable
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(20);
 
-    public async Task SendAsync(string command)
+    private async Task SendAsync(string command)
     {
         await client.StandardInput.WriteLineAsync(command);
         await client.StandardInput.FlushAsync();

@@ -4,7 +4,7 @@ namespace RedisInfra.Chaos;
 internal static class Overload
 {
     /// <summary>Runs an endless script, so that the node first does not answer, and then answers BUSY.</summary>
-    /// <param name="duringOverload">The script is killed when this ends.</param>
+    /// <param name="duringOverload">The script is killed when this ends, unless a sentinel has killed it sooner.</param>
     /// <returns>False if the node could not be reached.</returns>
     public static async Task<bool> RunScriptAsync(LocalNode node, Func<Task> duringOverload)
     {
@@ -12,8 +12,8 @@ internal static class Overload
         using var killer = node.Connect();
         if (await runner.AskAsync("PING") != "PONG" || await killer.AskAsync("PING") != "PONG")
             return false;
-        await runner.SendAsync("EVAL_RO \"while true do end\" 0");
-        await duringOverload();
+        var script = runner.AskAsync("EVAL_RO \"while true do end\" 0");
+        await Task.WhenAny(script, duringOverload());
         await killer.AskAsync("SCRIPT KILL");
         return true;
     }
