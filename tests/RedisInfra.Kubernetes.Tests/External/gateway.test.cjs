@@ -74,8 +74,9 @@ for (const isPlain of [false, true]) {
   });
 
   test(`the end of a connection reaches the other side, and frees its place (plain: ${isPlain})`, async () => {
-    const connect = await startGateway({ isPlain, maxConnections: 1 });
     for (const end of [client => client.destroy(), () => askDirectly("CLIENT KILL TYPE normal")]) {
+      // A new gateway each time, because the last one may still count the client that it has just served.
+      const connect = await startGateway({ isPlain, maxConnections: 1 });
       const client = connect().on("error", () => client.destroy()).resume();
       client.write("BLPOP jobs 0\r\n");
       await untilInfo("blocked_clients:1");
