@@ -17,7 +17,8 @@ internal static class Npm
     {
         if (Has(package))
             return ModulesOf(package);
-        var home = Directory.CreateDirectory(Path.Combine(Cache, package)).FullName;
+        // Another test project may need the package meanwhile, and must not see half of it.
+        var home = Directory.CreateDirectory(Path.Combine(Cache, package, $"installing-{Guid.NewGuid():N}")).FullName;
         using var npm = Process.Start(new ProcessStartInfo("npm", ["install", "--no-audit", "--no-fund", "--ignore-scripts", "--prefix", home, package])
         {
             RedirectStandardOutput = true,
@@ -26,7 +27,24 @@ internal static class Npm
         })!;
         var (output, error) = (npm.StandardOutput.ReadToEndAsync(), npm.StandardError.ReadToEndAsync());
         await npm.WaitForExitAsync();
-        return npm.ExitCode == 0 ? ModulesOf(package) : throw new InvalidOperationException($"npm install {package}: {await error}{await output}");
+        if (npm.ExitCode != 0)
+            throw new InvalidOperationException($"npm install {package}: {await error}{await output}");
+        MoveToCache(home, package);
+        return ModulesOf(package);
+    }
+
+    private static void MoveToCache(string home, string package)
+    {
+        try
+        {
+            Directory.Move(Path.Combine(home, "node_modules"), ModulesOf(package));
+        }
+        catch (IOException) when (Has(package))
+        {
+            // The other installation was faster.
+        }
+
+        Directory.Delete(home, recursive: true);
     }
 
     private static string ModulesOf(string package) => Path.Combine(Cache, package, "node_modules");
