@@ -100,6 +100,9 @@ internal sealed class PipelineRunner(string directory, Func<string, IReadOnlyDic
         macros.Add(new("VERIFIER_REPOSITORY", "")); // optional, so empty unless the scope has set it
         foreach (var (name, value) in step.Variables)
             variables[name] = macros.Aggregate(value, (text, macro) => text.Replace($"$({macro.Key})", macro.Value, StringComparison.Ordinal));
+        // Pulumi takes ~ from the user database, not from HOME, and would keep the state in the developer's own home.
+        if (variables.GetValueOrDefault("PULUMI_BACKEND_URL") == "file://~")
+            variables["PULUMI_BACKEND_URL"] = $"file://{temporary}";
         return variables;
     }
 }
