@@ -62,6 +62,9 @@ internal sealed class PipelineProject : IDisposable
         // The 27 pods of staging and prod share one machine. The journeys keep the default budgets.
         Edit("prod", "drills: [graceful]", $"drills: [graceful]\n    {NoBudget.Setting}");
         await File.AppendAllTextAsync(FileOf("staging"), $"  redisinfra:verification: {{ {NoBudget.Setting} }}\n");
+        // With so little CPU time, a primary can be silent for the default detection time, and then fails over.
+        foreach (var stack in (string[])["staging", "prod"])
+            Edit(stack, "    tls:", "    failover: { downAfter: 20s, nodeTimeout: 20s }\n    tls:");
         await Runner.CommitAsync();
 
         // The salts stay uncommitted, so the pipeline gets the stack files as they are shipped.
