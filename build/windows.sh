@@ -27,4 +27,4 @@ for assembly in "$built"/runtimes/win/lib/*/*.dll "$built"/*.dll; do
 done
 
 # The overrides keep Wine from offering to download Mono and Gecko.
-[ -d "$windows/prefix" ] || WINEPREFIX=$windows/prefix WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml=' wine wineboot --init
+[ -d "$windows/prefix" ] || WINEPREFIX=$windows/prefix WINEDLLOVERRIDES='mscoree,mshtml=' wine wineboot --init
