@@ -2,7 +2,7 @@
 # Prepares this machine for the test cluster: installs programs, and creates the cgroups and one network link.
 
 install_programs() {
-  sh "$here/../../build/prerequisites.sh" containerd runc nft ip catatonit openssl curl
+  sh "$here/../../build/prerequisites.sh" containerd crun nft ip catatonit openssl curl
   mkdir -p "${tools%/*}"
   (
     flock 8

@@ -50,6 +50,8 @@ set_up_mounts() {
     mount --bind "/run/${setting##*/}" "/proc/sys/$setting"
   done
   overstate_cpus
+  # crun refuses a machine that mounts cgroup v2 beside v1.
+  ! mountpoint --quiet /sys/fs/cgroup/unified || umount /sys/fs/cgroup/unified
   mount --make-rshared /
 }
 
@@ -75,6 +77,10 @@ sandbox_image = "$PAUSE_IMAGE"
 restrict_oom_score_adj = true
 disable_apparmor = true
 stats_collect_period = 600
+# Each probe starts the runtime, and crun takes a fraction of runc's CPU time for that.
+[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
+runtime_type = "io.containerd.runc.v2"
+options = {BinaryName = "crun"}
 [plugins."io.containerd.grpc.v1.cri".cni]
 bin_dir = "$state/cni"
 conf_dir = "$home/cni"
