@@ -19,12 +19,14 @@ run_tests() {
 CONTAINER_PROJECTS='Kubernetes Docker'
 # These mostly compute, and have no servers that could fail over.
 COMPUTING_PROJECTS='Cli Components Stacks Topology Offline'
+# These start only a few servers at a time.
+LIGHT_PROJECTS='Packages Backups Operations Workloads'
 # Only root can raise a priority. For others, nice warns and goes on.
 PRIORITY='nice -n -5'
 
 # Prints the other projects. Those that use one slot for long come first. Those that fill any free slot come last.
 projects() {
-  first="$COMPUTING_PROJECTS Packages" last='PulumiEngine EndToEnd NodeScripts'
+  first="$COMPUTING_PROJECTS $LIGHT_PROJECTS" last='PulumiEngine EndToEnd NodeScripts'
   echo "$first"
   for file in tests/RedisInfra.*.Tests/*.csproj; do
     project=$(basename "${file##*/RedisInfra.}" .Tests.csproj)
@@ -93,42 +95,57 @@ run_at_low_priority() {
   run_job "$name" sh build/low-priority.sh "$@"
 }
 
-# The tests with containers, and those that need a quiet machine, leave some CPU time. These jobs use it in turn.
-# Their builds get a compiler server of their own, because the running one has the normal priority.
+# The tests that need a quiet machine leave half of its CPU time. One series of jobs would often wait, and not use it.
 fill_idle_time() {
   group=together
+  with_slots 1 build_and_lint "$@"
+  with_slots 1 test_in_turn "$COMPUTING_PROJECTS" 'sh build/low-priority.sh' "$@"
+}
+
+# These builds get a compiler server of their own, because the running one has the normal priority.
+build_and_lint() {
   # A test that needs the release sooner waits for this build.
   run_at_low_priority released env SharedCompilationId=idle sh build/released.sh
-  for project in $COMPUTING_PROJECTS; do
-    run_tests "$project" "$project" 'sh build/low-priority.sh' "$@"
-  done
   [ $# -eq 0 ] || return 0
   lint run_at_low_priority
   # shellcheck disable=SC2086 # a list of words
   run_at_low_priority analyzers env SharedCompilationId=idle RunAnalyzers=true $BUILD_SOLUTION --artifacts-path artifacts/analyzed
 }
 
-has_run() { [ -e "$results/$1.job" ]; }
+# test_in_turn PROJECTS PREFIX [OPTION...]
+test_in_turn() {
+  series=$1 series_prefix=$2
+  shift 2
+  for project in $series; do
+    run_tests "$project" "$project" "$series_prefix" "$@"
+  done
+}
+
+has_earlier_turn() {
+  includes ci || return
+  case " $COMPUTING_PROJECTS $CONTAINER_PROJECTS $LIGHT_PROJECTS " in *" $1 "*) ;; *) false ;; esac
+}
 
 test_together() {
   group=together
   for project in $CONTAINER_PROJECTS $(projects); do
     # The passes on other servers use the same ports as NodeScripts.
     if [ "$project" = NodeScripts ]; then wrapper=$isolate; else wrapper=; fi
-    has_run "$project" || tests "$project" "$project" "$wrapper" "$@"
+    has_earlier_turn "$project" || tests "$project" "$project" "$wrapper" "$@"
   done
   if [ $# -eq 0 ] && includes ci; then
     test_with_chaos
     test_other_servers
   fi
-  [ $# -gt 0 ] || has_run format || lint job
+  [ $# -gt 0 ] || includes ci || lint job
   wait
 }
 
 # A local node has a session of its own, and so the same share of the CPU as all of Docker's containers. Beside many such
-# nodes, containers miss their timeouts. So these projects take turns, before the tests with local nodes.
+# nodes, containers miss their timeouts. So these projects take turns, before the tests with many local nodes.
 test_containers() {
   group=together
+  with_slots 1 test_in_turn "$LIGHT_PROJECTS" '' "$@"
   for project in $CONTAINER_PROJECTS; do
     run_tests "$project" "$project" "$PRIORITY" "$@"
     # The test cluster would end by itself, but only after waiting for another test.
@@ -164,13 +181,12 @@ test_other_servers() {
 
 test_alone() {
   group=alone
-  if [ $# -eq 0 ]; then
+  if [ $# -eq 0 ] && includes thorough; then
     # These mostly wait, so the servers share one turn.
-    for server in default $(other_servers); do
+    for server in $(other_servers); do
       tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" --filter Tests.SafetyTests
     done
     wait
-    set -- --filter 'FullyQualifiedName!~Tests.SafetyTests'
   fi
   # The journey comes last, so that the other Kubernetes tests find its cluster running.
   for project in $(projects) Docker Kubernetes; do
