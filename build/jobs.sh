@@ -181,12 +181,13 @@ test_other_servers() {
 
 test_alone() {
   group=alone
-  if [ $# -eq 0 ] && includes thorough; then
+  if [ $# -eq 0 ]; then
     # These mostly wait, so the servers share one turn.
-    for server in $(other_servers); do
+    for server in default $(other_servers); do
       tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" --filter Tests.SafetyTests
     done
     wait
+    set -- --filter 'FullyQualifiedName!~Tests.SafetyTests'
   fi
   # The journey comes last, so that the other Kubernetes tests find its cluster running.
   for project in $(projects) Docker Kubernetes; do

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.EndToEnd.Tests;
 
-/// <summary>The main promises, with TLS and the default timeouts. The thorough run repeats this on every tested server.</summary>
+/// <summary>The main promises, with TLS and the default timeouts. CI runs this on every tested server.</summary>
 [Runs(Needs.QuietMachine)]
 public sealed class SafetyTests
 {
