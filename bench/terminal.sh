@@ -1,5 +1,5 @@
 #!/bin/sh
-# Records docs/images/terminal.svg, an animation of a terminal that runs `up`, `preview` and `verify` on the README's stack file.
+# Records docs/images/terminal.svg, an animation of a terminal that runs `up`, `preview` and `verify` on a local Sentinel deployment.
 # usage: terminal.sh
 set -eu
 

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using RedisInfra.Backups;
 using RedisInfra.Cli;
 using RedisInfra.Operations;
 using RedisInfra.Stacks;
@@ -39,7 +40,7 @@ var exitCode = await App.RunAsync(
     new()
     {
         Definition = StackDefinition.Redis,
-        Verification = VerificationRun.Create(TimeProvider.System),
+        Verification = VerificationRun.Create(TimeProvider.System, RestoreDrill.RunFreshAsync),
         Terminal = Terminal.Of(Environment.GetEnvironmentVariable),
         Environment = Environment.GetEnvironmentVariable,
         WorkingDirectory = Environment.CurrentDirectory,

@@ -1,5 +1,5 @@
+using RedisInfra.Engine;
 using RedisInfra.Operations;
-using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 

@@ -60,6 +60,11 @@ public sealed class RestoreDrill(TimeProvider time)
         }
     }
 
+    /// <summary>Runs the drill with a fresh backup, as an update does.</summary>
+    internal static Task<DrillResult> RunFreshAsync(
+        RunningDeployment deployment, TemporaryServer? server, TimeProvider time, CancellationToken stop) =>
+        new RestoreDrill(time) { TemporaryServer = server }.RunAsync(deployment, stop);
+
     private async Task<DrillResult> ReplayAsync(RunningDeployment deployment, SegmentStore segments, TemporaryServer server, CancellationToken stop)
     {
         var (began, now) = (time.GetTimestamp(), time.GetUtcNow());

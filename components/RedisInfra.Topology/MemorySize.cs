@@ -7,6 +7,15 @@ public readonly record struct MemorySize(long Bytes) : IComparable<MemorySize>
 {
     private static readonly (string Suffix, long Factor)[] s_units = [("Ti", 1L << 40), ("Gi", 1L << 30), ("Mi", 1L << 20), ("Ki", 1L << 10)];
 
+    /// <summary>Reads a size as a stack file does, so that <c>Limit = "512Mi"</c> compiles.</summary>
+    /// <exception cref="FormatException">The text is not a size.</exception>
+    // With a string parameter, `isSet ? size : null` in existing programs would convert its null to a size, and throw.
+    public static implicit operator MemorySize(ReadOnlySpan<char> text) => Parse(text.ToString());
+
+    /// <summary>Reads an optional size as a stack file does. Null stays null.</summary>
+    /// <exception cref="FormatException">The text is not a size.</exception>
+    public static implicit operator MemorySize?(string? text) => text is null ? default(MemorySize?) : Parse(text);
+
     public static MemorySize Mebibytes(double count) => new((long)(count * (1 << 20)));
 
     /// <summary>
@@ -37,4 +46,6 @@ public readonly record struct MemorySize(long Bytes) : IComparable<MemorySize>
     public static bool operator <=(MemorySize left, MemorySize right) => left.Bytes <= right.Bytes;
 
     public static bool operator >=(MemorySize left, MemorySize right) => left.Bytes >= right.Bytes;
+
+    private static MemorySize Parse(string text) => SizeText.Parse(text) ?? throw InvalidText.Error(text, SizeText.Explain(text));
 }

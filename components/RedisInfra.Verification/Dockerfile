@@ -11,6 +11,7 @@ COPY components/RedisInfra.Verification components/RedisInfra.Verification
 COPY components/RedisInfra.Backups components/RedisInfra.Backups
 COPY components/RedisInfra.Workloads components/RedisInfra.Workloads
 COPY components/RedisInfra.Operations components/RedisInfra.Operations
+COPY components/RedisInfra.DayTwo components/RedisInfra.DayTwo
 COPY components/RedisInfra.Verifier components/RedisInfra.Verifier
 # These projects use no Pulumi package. `offline` keeps the build from checking that the feed has one.
 RUN dotnet publish components/RedisInfra.Verifier -c Release -o /app -p:PulumiPackages=offline -p:RunAnalyzers=false

@@ -8,7 +8,7 @@ namespace RedisInfra.Verification;
 /// <param name="time">The clock for budgets and measurements.</param>
 /// <param name="budgets">The drill budgets; default: the deployment's own.</param>
 /// <param name="journal">Records the nodes that drills disturb; default: no record.</param>
-/// <param name="commands">Runs the commands that inject faults; default: the deployment's gateway, or else the shell.</param>
+/// <param name="commands">Runs the commands that inject faults; default: the deployment's tunnel, or else the shell.</param>
 public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, IDrillJournal? journal = null, INodeCommands? commands = null)
 {
     private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(30); // a small host may start twenty nodes at once after a reboot
@@ -16,7 +16,7 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     private readonly SharedNodes _shared = new(time);
     private readonly VotePause _pause = new(time);
 
-    /// <summary>Locates the nodes of a deployment that has no gateway.</summary>
+    /// <summary>Locates the nodes of a deployment that has no tunnel.</summary>
     internal INodeLocator? Locator { get; init; }
 
     /// <summary>Shares connections among the deployment's key counts, checks and facts until the result is disposed.</summary>

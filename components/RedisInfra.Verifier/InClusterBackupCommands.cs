@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using RedisInfra.Backups;
+using RedisInfra.DayTwo;
 using RedisInfra.Operations;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -133,7 +134,7 @@ internal static class InClusterBackupCommands
             var restore = new DeploymentRestore(StoreOf(parsed), parsed.GetRequiredValue(s_stack), deployment, TimeProvider.System)
             {
                 Owner = await ClusterBackupOwner.ReadInPodAsync(deployment, stop),
-                RequireScratch = bytes => ScratchRequest.Require(bytes, Environment.GetEnvironmentVariable(ScratchRequest.Variable)),
+                RequireScratch = bytes => ScratchShortage.Require(bytes, Environment.GetEnvironmentVariable(ScratchShortage.Variable)),
                 View = new LogProgressView(Console.WriteLine, TimeProvider.System) { Title = JobLog.ProgressTitle },
                 Print = Console.WriteLine,
                 Warn = Console.Error.WriteLine,

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using RedisInfra.Backups;
+using RedisInfra.DayTwo;
 using RedisInfra.Operations;
 using RedisInfra.Topology;
 using RedisInfra.Verification;

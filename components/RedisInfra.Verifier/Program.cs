@@ -1,7 +1,7 @@
 // The entry point of the verification image. It checks, drills, backs up, restores or imports to one deployment from inside the nodes' network.
 // The exit code is 0 on success and 1 on failure.
 using System.CommandLine;
-using RedisInfra.Operations;
+using RedisInfra.DayTwo;
 using RedisInfra.Topology;
 using RedisInfra.Verifier;
 

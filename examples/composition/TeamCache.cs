@@ -35,8 +35,8 @@ public sealed class TeamCache : ComponentResource
     public static IDictionary<string, object?> Define()
     {
         var cluster = new Pulumi.Kubernetes.Provider("cluster", new() { EnableServerSideApply = true, EnableConfigMapMutable = true, EnableSecretMutable = true });
-        var carts = new TeamCache("carts", "checkout", MemorySize.Mebibytes(512), new() { Providers = { cluster } });
-        var search = new TeamCache("search", "catalog", MemorySize.Mebibytes(2048), new() { Providers = { cluster } });
+        var carts = new TeamCache("carts", "checkout", "512Mi", new() { Providers = { cluster } });
+        var search = new TeamCache("search", "catalog", "2Gi", new() { Providers = { cluster } });
 
         return new Dictionary<string, object?>(StringComparer.Ordinal)
         {

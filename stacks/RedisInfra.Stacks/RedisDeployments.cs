@@ -160,7 +160,7 @@ public sealed class RedisDeployments
 
         if (config.Cluster.Aks is { Backups.Enabled: true })
         {
-            outputs[AksRegistry.OutputName] = cluster.DescribeBackups();
+            outputs[AksBackupDefaults.OutputName] = cluster.DescribeBackups();
         }
 
         if (OwnedCluster.Of(config.Cluster) is { } owned)

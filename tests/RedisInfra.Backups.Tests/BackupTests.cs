@@ -11,22 +11,27 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
 {
     private readonly TemporaryBackupFolder _folder = new();
 
+    /// <summary>Advances one second on each reading, so that every backup gets its own ID.</summary>
+    private readonly FakeTimeProvider _dates = new(DateTimeOffset.UnixEpoch.AddDays(20_000))
+    {
+        AutoAdvanceAmount = TimeSpan.FromSeconds(1),
+    };
+
     [Fact, Runs(Needs.Redis)]
     public async Task Only_the_newest_backups_are_kept_and_failed_backups_leave_no_files()
     {
         var source = await deployments.StandaloneAsync();
         await using (var data = await Data.OfAsync(source))
             await data.WriteAsync(20_000);
-        var time = new SteppingTime();
         for (var i = 0; i < 3; i++)
-            await TakeAsync(source, _folder.Store, time);
+            await TakeAsync(source, _folder.Store);
 
-        var broken = await Assert.ThrowsAsync<BackupException>(() => TakeAsync(source, new BreakingStore(_folder.Store, after: 70_000), time));
+        var broken = await Assert.ThrowsAsync<BackupException>(() => TakeAsync(source, new BreakingStore(_folder.Store, after: 70_000)));
         Assert.Contains("the connection broke", broken.Message, StringComparison.Ordinal);
         var left = Directory.CreateDirectory(Path.Combine(_folder.Root, "test", source.Name, "20200101-000000")).FullName;
         await File.WriteAllTextAsync(Path.Combine(left, "shard-0.rdb.partial"), "what a killed run leaves");
 
-        var newest = await TakeAsync(source, _folder.Store, time);
+        var newest = await TakeAsync(source, _folder.Store);
         var backups = await new BackupCatalog(_folder.Store).ListAsync("test/", CancellationToken.None);
         Assert.Equal(2, backups.Length);
         Assert.Equal(newest.Id, backups[0].Id);
@@ -41,19 +46,18 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         await using var data = await Data.OfAsync(source);
         await data.EmptyAsync();
         await data.WriteAsync(10);
-        var time = new SteppingTime();
-        var older = await TakeAsync(source, _folder.Store, time);
-        var newer = await TakeAsync(source, _folder.Store, time);
+        var older = await TakeAsync(source, _folder.Store);
+        var newer = await TakeAsync(source, _folder.Store);
         await data.EmptyAsync();
         for (var i = 0; i < 3; i++)
-            await TakeAsync(source, _folder.Store, time);
+            await TakeAsync(source, _folder.Store);
 
         var catalog = new BackupCatalog(_folder.Store);
         Assert.Equal([0, 0, 10, 10], (await catalog.ListAsync("test/", CancellationToken.None)).Select(b => b.Keys));
         Assert.Equal(newer.Id, (await catalog.FindAsync("test", source.Name, name: null, CancellationToken.None)).Id);
 
         await data.WriteAsync(1);
-        await TakeAsync(source, _folder.Store, time);
+        await TakeAsync(source, _folder.Store);
         Assert.DoesNotContain(older.Id, (await catalog.ListAsync("test/", CancellationToken.None)).Select(b => b.Id));
     }
 
@@ -62,17 +66,16 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
     {
         var source = await deployments.StandaloneAsync();
         await using var data = await Data.OfAsync(source);
-        var time = new SteppingTime();
         foreach (var keys in (int[])[100, 110, 10, 10, 10])
         {
             await data.EmptyAsync();
             await data.WriteAsync(keys);
-            await TakeAsync(source, _folder.Store, time);
+            await TakeAsync(source, _folder.Store);
         }
 
         Assert.Equal([10, 10, 110], await KeysAsync());
-        time.Days = 31;
-        await TakeAsync(source, _folder.Store, time);
+        _dates.Advance(TimeSpan.FromDays(31));
+        await TakeAsync(source, _folder.Store);
         Assert.Equal([10, 10], await KeysAsync());
 
         async Task<IEnumerable<long?>> KeysAsync() => (await new BackupCatalog(_folder.Store).ListAsync("test/", CancellationToken.None)).Select(b => b.Keys);
@@ -129,7 +132,7 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         await RealDeployment.ShAsync(replica.Crash);
         try
         {
-            Assert.Equal(10, (await TakeAsync(source, _folder.Store, new SteppingTime())).Keys);
+            Assert.Equal(10, (await TakeAsync(source, _folder.Store)).Keys);
         }
         finally
         {
@@ -141,9 +144,8 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
     public async Task A_damaged_manifest_is_reported_and_the_other_backups_are_still_listed()
     {
         var source = await deployments.StandaloneAsync();
-        var time = new SteppingTime();
-        var older = await TakeAsync(source, _folder.Store, time);
-        var newest = await TakeAsync(source, _folder.Store, time);
+        var older = await TakeAsync(source, _folder.Store);
+        var newest = await TakeAsync(source, _folder.Store);
         await File.WriteAllTextAsync(Path.Combine(_folder.Root, newest.Path, "manifest.json"), "{");
 
         var warnings = new List<string>();
@@ -165,9 +167,9 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
     public async Task Concurrent_backups_do_not_delete_each_other()
     {
         var source = await deployments.StandaloneAsync();
-        var (store, time) = (new ManifestBarrierStore(_folder.Store), new SteppingTime());
+        var store = new ManifestBarrierStore(_folder.Store);
 
-        var both = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => new BackupRun("test", store, time).TakeAsync(source, keep: 1, CancellationToken.None)));
+        var both = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => RunOn(store).TakeAsync(source, keep: 1, CancellationToken.None)));
 
         var left = Assert.Single(await new BackupCatalog(_folder.Store).ListAsync("test/", CancellationToken.None));
         Assert.Equal(both.Max(b => b.At), left.At);
@@ -192,7 +194,7 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
         for (var i = 0; i < 5; i++)
         {
             var before = Volatile.Read(ref written);
-            var backup = await TakeAsync(source, _folder.Store, new SteppingTime());
+            var backup = await TakeAsync(source, _folder.Store);
             Assert.InRange(backup.Keys!.Value, before, Volatile.Read(ref written) + 1);
         }
 
@@ -202,16 +204,8 @@ public sealed class BackupTests(TestDeployments deployments) : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private static Task<BackupManifest> TakeAsync(RunningDeployment deployment, IBackupStore store, TimeProvider time) =>
-        new BackupRun("test", store, time).TakeAsync(deployment, keep: 2, CancellationToken.None);
+    private Task<BackupManifest> TakeAsync(RunningDeployment deployment, IBackupStore store) =>
+        RunOn(store).TakeAsync(deployment, keep: 2, CancellationToken.None);
 
-    /// <summary>A clock that advances one second on each reading, so that every backup gets its own ID.</summary>
-    private sealed class SteppingTime : TimeProvider
-    {
-        private int _steps;
-
-        public int Days { get; set; }
-
-        public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch.AddDays(20_000 + Days).AddSeconds(Interlocked.Increment(ref _steps));
-    }
+    private BackupRun RunOn(IBackupStore store) => new("test", store, new PartlyFakeTime { Now = _dates.GetUtcNow });
 }

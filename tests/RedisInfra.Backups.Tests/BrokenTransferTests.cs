@@ -36,9 +36,9 @@ public sealed class BrokenTransferTests(TestDeployments deployments) : IDisposab
 
     private Task<BackupManifest> TakeAsync(RunningDeployment source, int breaks) =>
         new BackupRun("test", _folder.Store, TimeProvider.System) { Warn = _warnings.Add }
-            .TakeAsync(source with { Gateway = new BreakingGateway(breaks) }, keep: null, CancellationToken.None);
+            .TakeAsync(source with { Gateway = new BreakingTunnel(breaks) }, keep: null, CancellationToken.None);
 
-    private sealed class BreakingGateway(int breaks) : INodeGateway
+    private sealed class BreakingTunnel(int breaks) : INodeGateway
     {
         private int _breaksLeft = breaks;
 

@@ -62,7 +62,7 @@ public sealed class ComparisonTests(TestDeployments deployments)
         await Task.WhenAll(from.Database.StringSetAsync("counter", 1), to.Database.StringSetAsync("counter", 1));
 
         // The deployment is one too high and one write behind, so both sides are equal when they are first read.
-        var import = new ImportRun(await deployments.SentinelAsync(), new DelayWatcher(() => to.Database.StringIncrement("counter")));
+        var import = new ImportRun(await deployments.SentinelAsync(), InPlaceOfWaits(() => to.Database.StringIncrement("counter")));
         var source = TestDeployments.AsSource(await deployments.StandaloneAsync(), "operator");
 
         var refused = await Assert.ThrowsAsync<BackupException>(() => import.CompareAsync(source, CancellationToken.None));
@@ -75,7 +75,7 @@ public sealed class ComparisonTests(TestDeployments deployments)
         await using var from = await EmptyAsync(await deployments.StandaloneAsync());
         await using var to = await EmptyAsync(await deployments.SentinelAsync());
         await Task.WhenAll(from.Database.StringSetAsync("counter", 1), to.Database.StringSetAsync("counter", 1_000_000));
-        var time = new DelayWatcher(() => Array.ForEach([from, to], data => data.Database.StringIncrement("counter")));
+        var time = InPlaceOfWaits(() => Array.ForEach([from, to], data => data.Database.StringIncrement("counter")));
         var import = new ImportRun(await deployments.SentinelAsync(), time) { IsStrict = true };
         var source = TestDeployments.AsSource(await deployments.StandaloneAsync(), "operator");
 
@@ -114,22 +114,20 @@ public sealed class ComparisonTests(TestDeployments deployments)
         .Select(command => command.Replace("KEY", key, StringComparison.Ordinal).Split(' '))
         .Select(words => data.Database.ExecuteAsync(words[0], [.. words.Skip(1)], CommandFlags.DemandMaster)));
 
-    private async Task<long> CompareStrictlyAsync() => await new ImportRun(await deployments.SentinelAsync(), new DelayWatcher(() => { })) { IsStrict = true }
+    private async Task<long> CompareStrictlyAsync() => await new ImportRun(await deployments.SentinelAsync(), InPlaceOfWaits(() => { })) { IsStrict = true }
         .CompareAsync(TestDeployments.AsSource(await deployments.StandaloneAsync(), "operator"), CancellationToken.None);
 
-    /// <summary>A clock that stands still. It runs an action in place of each wait between a comparison's readings.</summary>
-    private sealed class DelayWatcher(Action onWait) : TimeProvider
+    /// <summary>Returns a clock that stands still. It runs an action in place of each wait between a comparison's readings.</summary>
+    private static PartlyFakeTime InPlaceOfWaits(Action onWait) => new()
     {
-        private static readonly TimeSpan s_sampleInterval = TimeSpan.FromMilliseconds(625);
-
-        public override long GetTimestamp() => 0;
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        Stopwatch = new FakeTimeProvider(),
+        OnTimer = delay =>
         {
-            if (dueTime != s_sampleInterval)
-                return base.CreateTimer(callback, state, dueTime, period);
+            var isBetweenReadings = delay == TimeSpan.FromMilliseconds(625);
+            if (!isBetweenReadings)
+                return delay;
             onWait();
-            return base.CreateTimer(callback, state, TimeSpan.Zero, period);
-        }
-    }
+            return TimeSpan.Zero;
+        },
+    };
 }

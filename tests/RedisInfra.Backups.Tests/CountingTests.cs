@@ -29,7 +29,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
 
         foreach (var hours in new[] { -1, 1 })
         {
-            var tally = await RestoreAsync(backup, target, new SkewedClock(TimeSpan.FromHours(hours)));
+            var tally = await RestoreAsync(backup, target, ClockAhead(TimeSpan.FromHours(hours)));
             Assert.Equal((10, 100), (tally.Written, tally.Expired));
         }
     }
@@ -113,7 +113,7 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
         await before.AllowAsync("visitor", "~* +@all -sync -psync");
         await before.Database.StringSetAsync("session", "value", TimeSpan.FromMinutes(30));
 
-        await ImportAsync(source, target, "visitor", new SkewedClock(TimeSpan.FromHours(-1)));
+        await ImportAsync(source, target, "visitor", ClockAhead(TimeSpan.FromHours(-1)));
 
         await using var after = await Data.OfAsync(target);
         Assert.InRange(await after.Database.KeyTimeToLiveAsync("session") ?? default, TimeSpan.FromMinutes(29), TimeSpan.FromMinutes(30));
@@ -155,8 +155,5 @@ public sealed class CountingTests(TestDeployments deployments) : IDisposable
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, budget.Token);
     }
 
-    private sealed class SkewedClock(TimeSpan ahead) : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + ahead;
-    }
+    private static PartlyFakeTime ClockAhead(TimeSpan by) => new() { Now = () => DateTimeOffset.UtcNow + by };
 }

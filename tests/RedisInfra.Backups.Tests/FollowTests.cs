@@ -41,8 +41,8 @@ public sealed class FollowTests(TestDeployments deployments)
         await from.LoadLibraryAsync("old");
         await from.Database.StreamAddAsync("stream", "field", "value");
         await from.Database.StreamCreateConsumerGroupAsync("stream", "group", "0");
-        var time = new SkippingTime();
-        var (import, target) = await FollowAsync(time);
+        var time = new TimeSkipper();
+        var (import, target) = await FollowAsync(time.Clock);
 
         foreach (var write in s_writes)
         {
@@ -69,8 +69,8 @@ public sealed class FollowTests(TestDeployments deployments)
         await from.WriteAsync(10);
         // One key expires every 50 ms. There are enough keys for all steps, each of which evicts about a thousand.
         await from.Database.ExecuteAsync("EVAL", "for i = 1, 50000 do redis.call('SET', 'expiring-' .. i, i, 'PX', 50 * i) end", 0);
-        var time = new SkippingTime();
-        var (import, target) = await FollowAsync(time);
+        var time = new TimeSkipper();
+        var (import, target) = await FollowAsync(time.Clock);
         var evicted = await from.InfoAsync("evicted_keys");
 
         for (var step = 0; step < 25 && !import.IsCompleted; step++)
@@ -100,8 +100,8 @@ public sealed class FollowTests(TestDeployments deployments)
         await from.AllowAsync("visitor", "~* +@all -sync -psync");
         var mine = from.Database.Multiplexer.GetDatabase(3);
         await mine.StringSetAsync([new("kept", "1"), new("deleted", "1")]);
-        var time = new SkippingTime();
-        var (import, target) = await FollowAsync(time, user, database: 3);
+        var time = new TimeSkipper();
+        var (import, target) = await FollowAsync(time.Clock, user, database: 3);
 
         foreach (var write in new string[][] { ["SET", "added", "1"], ["DEL", "deleted"], ["SET", "key-0", "mine"] })
         {
@@ -135,36 +135,36 @@ public sealed class FollowTests(TestDeployments deployments)
         return (import, target);
     }
 
-    /// <summary>A clock that moves only when the test says so. Its timers run in real time.</summary>
-    private sealed class SkippingTime : TimeProvider
+    /// <summary>Moves an import's stopwatch only when the test says so. The import's timers run in real time.</summary>
+    private sealed class TimeSkipper
     {
         private static readonly TimeSpan s_pauseBetweenChecks = TimeSpan.FromMilliseconds(100);
 
-        private long _timestamp;
-        private long _pendingSkip;
+        private readonly FakeTimeProvider _stopwatch = new();
+        private long _pendingTicks;
         private volatile TaskCompletionSource _paused = new();
 
-        public override long GetTimestamp() => Interlocked.Read(ref _timestamp);
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            if (dueTime == s_pauseBetweenChecks)
-            {
-                // A skip during a check would look like a slow answer of the source, which restarts the quiet period.
-                Interlocked.Add(ref _timestamp, Interlocked.Exchange(ref _pendingSkip, 0));
-                _paused.TrySetResult();
-            }
-
-            return base.CreateTimer(callback, state, dueTime, period);
-        }
+        public TimeProvider Clock => new PartlyFakeTime { Stopwatch = _stopwatch, OnTimer = SkipInPause };
 
         /// <summary>Lets the import check the source, moves the clock, and lets it check again.</summary>
         public async Task SkipAsync(TimeSpan span, Task import)
         {
             await WaitForCompleteCheckAsync(import);
-            Interlocked.Add(ref _pendingSkip, (long)(span.TotalSeconds * TimestampFrequency));
+            Interlocked.Add(ref _pendingTicks, span.Ticks);
             await WaitForPauseAsync(import);
             await WaitForCompleteCheckAsync(import);
+        }
+
+        // A skip during a check would look like a slow answer of the source, which restarts the quiet period.
+        private TimeSpan SkipInPause(TimeSpan delay)
+        {
+            if (delay == s_pauseBetweenChecks)
+            {
+                _stopwatch.Advance(TimeSpan.FromTicks(Interlocked.Exchange(ref _pendingTicks, 0)));
+                _paused.TrySetResult();
+            }
+
+            return delay;
         }
 
         private async Task WaitForCompleteCheckAsync(Task import)

@@ -13,7 +13,8 @@ internal sealed class LaggingImport : IAsyncDisposable
 
     private LaggingImport(ImportSource source, RunningDeployment target)
     {
-        var run = new ImportRun(target, new StoppedTime()) { Report = _lines.Enqueue, Progress = _lines.Enqueue };
+        var stopped = new PartlyFakeTime { Stopwatch = new FakeTimeProvider() };
+        var run = new ImportRun(target, stopped) { Report = _lines.Enqueue, Progress = _lines.Enqueue };
         Running = run.FromServerAsync(source, empties: true, _ => { }, _stop.Token, Halt);
     }
 
@@ -42,11 +43,5 @@ internal sealed class LaggingImport : IAsyncDisposable
     {
         _copied.SetResult();
         _resumed.Wait(_stop.Token);
-    }
-
-    /// <summary>A clock on which no time passes. Its timers run in real time.</summary>
-    private sealed class StoppedTime : TimeProvider
-    {
-        public override long GetTimestamp() => 0;
     }
 }

@@ -235,7 +235,8 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
     {
         var deployment = await FilledAsync(await deployments.StandaloneAsync(), data => data.WriteAsync(10));
         await TakeAsync(deployment);
-        var drill = new RestoreDrill(new ExpiredTimers()) { Stored = (_folder.Store, "test") };
+        var expiredTimers = new PartlyFakeTime { OnTimer = _ => TimeSpan.Zero };
+        var drill = new RestoreDrill(expiredTimers) { Stored = (_folder.Store, "test") };
         using var giveUp = new CancellationTokenSource(TimeSpan.FromMinutes(1));
 
         var result = await drill.RunAsync(deployment with { Rehearsal = "tail -f /dev/null" }, giveUp.Token);
@@ -285,11 +286,5 @@ public sealed class RestoreTests(TestDeployments deployments) : IDisposable
         await data.EmptyAsync();
         await fill(data);
         return deployment;
-    }
-
-    private sealed class ExpiredTimers : TimeProvider
-    {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, TimeSpan.Zero, period);
     }
 }

@@ -1,4 +1,6 @@
 using System.Reflection;
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
 using System.Text.RegularExpressions;
 using ArchUnitNET.Domain;
 using ArchUnitNET.Fluent.Slices;
@@ -27,14 +29,15 @@ public sealed class ArchitectureTests
     public static TheoryData<System.Reflection.Assembly, string[]> Projects { get; } = new()
     {
         { typeof(RedisTopology).Assembly, [] },
-        { typeof(Redis).Assembly, ["Client", "Operations", "Topology", "Verification"] },
+        { typeof(Redis).Assembly, ["Backups", "Client", "Operations", "Topology", "Verification"] },
         { typeof(RedisClientSettings).Assembly, [] },
         { typeof(Verifier).Assembly, ["Client", "Topology"] },
         { typeof(BackupManifest).Assembly, ["Client", "Topology", "Verification"] },
         { typeof(WorkloadRun).Assembly, ["Client", "Topology", "Verification"] },
-        { typeof(StackProgram).Assembly, ["Backups", "Components", "Operations", "Topology", "Verification"] },
-        { typeof(VerificationRun).Assembly, ["Backups", "Client", "Topology", "Verification", "Workloads"] },
-        { typeof(StackEngine).Assembly, ["Backups", "Components", "Operations", "Stacks", "Topology", "Verification"] },
+        { typeof(StackProgram).Assembly, ["Components", "Operations", "Topology", "Verification"] },
+        { typeof(VerificationRun).Assembly, ["Topology", "Verification", "Workloads"] },
+        { typeof(RollingRestart).Assembly, ["Backups", "Client", "Operations", "Topology", "Verification"] },
+        { typeof(StackEngine).Assembly, ["Backups", "Components", "DayTwo", "Operations", "Stacks", "Topology", "Verification"] },
     };
 
     [Theory]
@@ -54,8 +57,21 @@ public sealed class ArchitectureTests
         typeof(RedisTopology).Assembly.GetReferencedAssemblies(), a => Assert.StartsWith("System.", a.Name, StringComparison.Ordinal));
 
     [Fact]
-    public void Operations_need_neither_pulumi_nor_a_terminal() => Assert.DoesNotContain(
-        typeof(RollingRestart).Assembly.GetReferencedAssemblies(),
+    public void The_component_needs_backups_only_for_the_restore_drill()
+    {
+        using var assembly = new PEReader(File.OpenRead(typeof(Redis).Assembly.Location));
+        var metadata = assembly.GetMetadataReader();
+        var used = from type in metadata.TypeReferences.Select(metadata.GetTypeReference)
+                   where metadata.GetString(type.Namespace) == typeof(RestoreDrill).Namespace
+                   select metadata.GetString(type.Name);
+        Assert.Equal([nameof(RestoreDrill)], used);
+    }
+
+    [Theory]
+    [InlineData(typeof(UpdateSequence))]
+    [InlineData(typeof(RollingRestart))]
+    public void Operations_need_neither_pulumi_nor_a_terminal(System.Type operation) => Assert.DoesNotContain(
+        operation.Assembly.GetReferencedAssemblies(),
         a => a.Name!.Contains("Pulumi", StringComparison.Ordinal) || a.Name is "System.Console" or "System.CommandLine" or "Spectre.Console");
 
     [Fact]
@@ -86,7 +102,7 @@ public sealed class ArchitectureTests
     public void Outside_its_own_folders_only_its_registration_names_a_platform()
     {
         string[] ownFolders = ["Local", "Docker", "Kubernetes", "Azure", "Aks"];
-        string[] registrations = ["KnownPlatforms.cs", "PlatformAccess.cs"];
+        string[] registrations = ["KnownMaintenance.cs", "KnownPlatforms.cs", "PlatformAccess.cs"];
         var naming = from file in SourceFiles()
                      let path = Path.GetRelativePath(Repository.Path(""), file)
                      where !path.Split(Path.DirectorySeparatorChar).Any(part => ownFolders.Concat(registrations).Contains(part, StringComparer.Ordinal))

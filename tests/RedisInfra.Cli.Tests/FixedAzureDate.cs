@@ -8,5 +8,5 @@ namespace RedisInfra.Cli.Tests;
 internal static class FixedAzureDate
 {
     [ModuleInitializer]
-    internal static void Apply() => AzurePlatform.DefaultClock = new FixedClock(AzureSamples.Now);
+    internal static void Apply() => AzurePlatform.DefaultClock = AzureSamples.ClockAt(AzureSamples.Now);
 }

@@ -21,6 +21,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         Assert.Contains("name: redis-staging", await File.ReadAllTextAsync(workspace.PathOf("shop/Pulumi.staging.yaml")), StringComparison.Ordinal);
         Assert.Contains("backups: { enabled: true,", await File.ReadAllTextAsync(workspace.PathOf("shop/Pulumi.prod.yaml")), StringComparison.Ordinal);
         Assert.Contains("Passed: ", await workspace.Succeeds("shop", "dotnet", "test", "Infra.Tests"), StringComparison.Ordinal);
+        await AssertLostLabelsAreRefusedAsync("shop/Infra");
 
         // The workspace's own source has the CLI, and plays a public feed here.
         Directory.CreateDirectory(workspace.PathOf("plain/empty"));
@@ -48,6 +49,8 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         var program = Repository.Read("README.md").Split("```csharp\n")[1].Split("```")[0];
         await WriteProjectAsync("own");
         await File.WriteAllTextAsync(workspace.PathOf("own/Program.cs"), program);
+        // Programs also get this assembly through the component's package.
+        await File.WriteAllTextAsync(workspace.PathOf("own/Backups.cs"), "record Kept(RedisInfra.Backups.BackupManifest Backup);");
         await workspace.Succeeds("own", "dotnet", "build");
 
         // The NuGet cache holds Pulumi packages only where they are the official ones.
@@ -79,6 +82,18 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
 
         Assert.Contains(" IConnectionMultiplexer ", services, StringComparison.Ordinal);
         Assert.Equal(["RedisInfra.Client.dll"], Directory.GetFiles(workspace.PathOf("web/bin/Debug/net8.0"), "RedisInfra.*.dll").Select(Path.GetFileName));
+    }
+
+    [Theory]
+    [InlineData("RedisInfra.Components")]
+    [InlineData("RedisInfra.Operations")]
+    [InlineData("RedisInfra.Stacks")]
+    [InlineData("RedisInfra.Testing")]
+    public void A_package_for_programs_brings_the_backups_but_not_the_operators_tools(string id)
+    {
+        var brought = CompileDependenciesOf(id).ToList();
+        Assert.Contains("RedisInfra.Backups", brought);
+        Assert.DoesNotContain("RedisInfra.DayTwo", brought);
     }
 
     [Fact]
@@ -173,6 +188,30 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
     }
 
     private static string Element(XElement manifest, string name) => manifest.Descendants(manifest.Name.Namespace + name).Single().Value;
+
+    /// <summary>Lists our packages against which a program compiles if it references only this one.</summary>
+    private IEnumerable<string> CompileDependenciesOf(string id)
+    {
+        var manifest = Manifest(workspace.PackageOf(id));
+        return from dependency in manifest.Descendants(manifest.Name.Namespace + "dependency")
+               let name = (string)dependency.Attribute("id")!
+               let excluded = (string?)dependency.Attribute("exclude") ?? ""
+               where name.StartsWith("RedisInfra.", StringComparison.Ordinal)
+               where !excluded.Contains("Compile", StringComparison.OrdinalIgnoreCase)
+               from brought in CompileDependenciesOf(name).Prepend(name)
+               select brought;
+    }
+
+    // The template runs no analyzers, and gets the component's package only through another one.
+    private async Task AssertLostLabelsAreRefusedAsync(string project)
+    {
+        const string Source = """class Lost { public object Platform = new RedisInfra.Components.DockerPlatform { Labels = { { "a", "b" } } }; }""";
+        var file = workspace.PathOf($"{project}/Lost.cs");
+        await File.WriteAllTextAsync(file, Source);
+        var build = await workspace.Run(project, "dotnet", "build", "--no-restore");
+        Assert.Contains("error REDISINFRA001", build.ToString(), StringComparison.Ordinal);
+        File.Delete(file);
+    }
 
     private Task WriteProjectAsync(string name, string moreReferences = "")
     {

@@ -32,7 +32,7 @@ public sealed class UsersTests
     [InlineData("""{ "shop": null, "operator": { "keys": ["*"] } }""", "auth.users.operator: operator: ... [reserved-name]")]
     [InlineData("""{ "shop": { "keys": ["*"], "password": "two words" } }""", "auth.users.shop.password: ... 128 ... [invalid-password]")]
     [InlineData("""{ "shop": { "keys": ["*"], "password": "\uFEFFa-password-of-my-own" } }""", "auth.users.shop.password: ... [secret-encoding]")]
-    [InlineData("""["shop"]""", "auth.users: [\"shop\"]: ... [wrong-type]")]
+    [InlineData("""["shop"]""", "auth.users: a list: ... [wrong-type]")]
     public void An_invalid_user_setting_is_reported_with_its_path(string users, string error)
     {
         MessageAssert.Verify($"redisinfra:deployments.x.{error}", Refused(users, "{}"));

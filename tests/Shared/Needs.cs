@@ -29,4 +29,10 @@ internal static class Needs
 
     /// <summary>The test runs alone, so it adds its full duration to the run.</summary>
     public const string QuietMachine = "a quiet machine";
+
+    /// <summary>
+    /// The test mostly computes, and has no server that could fail over. CI runs it at a low priority, in the CPU time
+    /// that the tests on a <see cref="QuietMachine"/> leave.
+    /// </summary>
+    public const string OnlyCpu = "only CPU time";
 }

@@ -1,7 +1,6 @@
 using System.Globalization;
 using RedisInfra.Engine.Core;
 using RedisInfra.Operations;
-using RedisInfra.Stacks;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Rendering;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using static RedisInfra.Operations.Figures;
+using static RedisInfra.DayTwo.Figures;
 
 namespace RedisInfra.Cli.Rendering;
 

@@ -1,6 +1,7 @@
 using RedisInfra.Cli.Changes;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
+using RedisInfra.Topology;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Rendering;
@@ -25,10 +26,12 @@ internal sealed class LiveView(IAnsiConsole console, TimeProvider time) : ITermi
     public async Task<T> WhileAsync<T>(string title, Func<Task<T>> work)
     {
         (_title, _progress, _done, _began) = (title, "", 0, time.GetTimestamp());
-        return await console.Status().StartAsync(Markup.Escape(title), async status =>
+
+        // Spectre's own refresh thread never stops if the work ends before that thread has started.
+        return await console.Status().AutoRefresh(false).StartAsync(Markup.Escape(title), async status =>
         {
             _status = status;
-            await using var ticking = time.CreateTimer(_ => Draw(), null, s_tick, s_tick);
+            await using var ticking = time.CreateTimer(_ => Tick(status), null, s_tick, s_tick);
             try
             {
                 return await work();
@@ -77,14 +80,19 @@ internal sealed class LiveView(IAnsiConsole console, TimeProvider time) : ITermi
             console.MarkupLine(markup);
     }
 
+    private void Tick(StatusContext status)
+    {
+        Draw();
+        status.Refresh();
+    }
+
     private void Draw()
     {
         lock (_drawing)
         {
             var activities = _running.Values.OrderBy(r => r.Began).DistinctBy(r => r.Name, StringComparer.Ordinal).ToList();
-            var oldest = activities.Take(MaxNamedResources).Select(r => $"{r.Name} {DisplayText.Of(time.GetElapsedTime(r.Began))}");
-            var more = activities.Count > MaxNamedResources ? $", and {activities.Count - MaxNamedResources} more" : "";
-            var now = _running.Count == 0 ? _progress : $"{_done} done, now {string.Join(", ", oldest)}{more}";
+            var oldestFirst = activities.ConvertAll(r => $"{r.Name} {DisplayText.Of(time.GetElapsedTime(r.Began))}");
+            var now = _running.Count == 0 ? _progress : $"{_done} done, now {ShortList.Of(oldestFirst, MaxNamedResources)}";
             var text = $"{_title} {DisplayText.Of(time.GetElapsedTime(_began))}{(now.Length == 0 ? "" : ": ")}{now}";
             _status?.Status(Markup.Escape(text));
         }

@@ -97,7 +97,7 @@ public sealed record ImportSource
     }
 
     internal Task<Stream> DialAsync(NodeAddress node, CancellationToken stop) =>
-        RawConnectionFactory.OpenAsync(node.Host, node.Port, EncryptionFor(node.Host), gateway: null, stop);
+        RawConnectionFactory.OpenAsync(node.Host, node.Port, EncryptionFor(node.Host), tunnel: null, stop);
 
     /// <exception cref="BackupException">A certificate or the key is not valid.</exception>
     internal void Validate()

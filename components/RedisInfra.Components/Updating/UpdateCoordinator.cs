@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Utilities;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -104,7 +105,8 @@ internal sealed class UpdateCoordinator
 
         var view = new LogProgressView(ShowStatus, TimeProvider.System);
         var journal = new DrillJournal(new(UpdateLock.StateDirectory, request.Owner.Stack, request.Warn));
-        return new(VerificationRun.Create(TimeProvider.System), journal, new(ShowStatus, view.Progress), line => Log.Info(line)) { View = view };
+        var verification = VerificationRun.Create(TimeProvider.System, RestoreDrill.RunFreshAsync);
+        return new(verification, journal, new(ShowStatus, view.Progress), line => Log.Info(line)) { View = view };
     }
 
     private async Task<ImmutableArray<DeploymentUpdate>> GuardAsync()

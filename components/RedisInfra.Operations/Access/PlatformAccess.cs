@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Backups;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -34,7 +34,7 @@ internal abstract class PlatformAccess
     {
         DeploymentSpec.Local => LocalAccess.Find(running),
         DeploymentSpec.Docker => DockerAccess.Find(running),
-        DeploymentSpec.Kubernetes => (running.Gateway as PodGateway)?.Access,
+        DeploymentSpec.Kubernetes => (running.Gateway as PodTunnel)?.Access,
         _ => null,
     };
 
@@ -50,19 +50,8 @@ internal abstract class PlatformAccess
     /// <summary>Reads the files that the platform holds for the nodes. The result contains secrets, and is empty if they cannot be read.</summary>
     public abstract Task<DeployedFiles> ReadFilesAsync();
 
-    /// <summary>Returns the owner that the deployment's backups name, or null if it has no record.</summary>
-    /// <param name="project">The project's name, for a deployment that does not know its own.</param>
-    /// <exception cref="CommandException">The platform does not answer, or the record is damaged.</exception>
-    public virtual async Task<BackupOwner?> ReadBackupOwnerAsync(RunningDeployment running, string project, CancellationToken stop)
-    {
-        var contents = await InspectAsync();
-        if (contents.Failure is { } failure)
-            throw CommandException.Failed($"cannot read the deployment record, because {failure}");
-        return contents.Parse() is { } record ? BackupOwners.Of(record, running) : null;
-    }
-
-    /// <summary>Returns the platform's own steps for day-two operations, or null if the nodes' shell commands are enough.</summary>
-    public virtual NodeMaintenance? MaintenanceOf(RunningDeployment running, TimeProvider time) => null;
+    /// <summary>Returns the platform's own server for test restores, or null if the deployment's shell command starts one.</summary>
+    public virtual TemporaryServer? CreateTemporaryServer(TimeProvider time) => null;
 
     /// <summary>Returns what the operator needs to connect to the nodes, or null if the platform's secret files are missing.</summary>
     public virtual async Task<RunningDeployment?> ConnectAsync(DeploymentSpec spec)

@@ -22,8 +22,8 @@ internal sealed record VerificationRequest(ImmutableArray<DrillKind> Drills, int
     /// <summary>Records the nodes that drills disturb. Null if no later run could read the journal.</summary>
     public IDrillJournal? Journal { get; init; }
 
-    /// <summary>Opens a deployment's backups, or returns null if this machine has no place to look. If set, the restore drill tests the newest of them.</summary>
-    public Func<RunningDeployment, Task<StoredBackups?>>? OpenBackups { get; init; }
+    /// <summary>If set, it replaces the restore drill, and tests the newest stored backup instead of a fresh one.</summary>
+    public Func<RunningDeployment, CancellationToken, Task<DrillResult>>? DrillStoredBackups { get; init; }
 
     /// <summary>The key counts from before this run's change, by deployment.</summary>
     public ImmutableDictionary<string, KeyCensus> Before { get; init; } = ImmutableDictionary<string, KeyCensus>.Empty;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Reflection;
-using RedisInfra.Backups;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using RedisInfra.Workloads;
@@ -34,8 +33,9 @@ internal sealed class VerificationRun(
     public EntraSignIn? SignIn { get; init; }
 
     /// <summary>Creates the run that both engines use on real deployments.</summary>
+    /// <param name="drillRestore">The restore drill, which is in RedisInfra.Backups.</param>
     /// <param name="signIn">Supplies Entra tokens. Each step gets its own, because a token may expire during the drills. Default: this machine's sign-in.</param>
-    public static VerificationRun Create(TimeProvider time, EntraSignIn? signIn = null)
+    public static VerificationRun Create(TimeProvider time, DrillRestoreAsync drillRestore, EntraSignIn? signIn = null)
     {
         var entra = signIn ?? EntraSignIn.OfThisMachine;
         var verifier = new Verifier(time);
@@ -62,9 +62,17 @@ internal sealed class VerificationRun(
         async Task<DrillResult> DrillSignedInAsync(VerificationRequest request, RunningDeployment deployment, DrillKind kind, CancellationToken stop)
         {
             if (kind == DrillKind.Restore)
-                return await DrillRestoreAsync(request, deployment, time, stop);
+                return await RestoreAsync(request, deployment, stop);
             var signedIn = await entra.ApplyAsync(deployment, stop);
             return await new Verifier(time, journal: request.Journal).DrillAsync(request.ApplyTo(signedIn), kind, stop);
+        }
+
+        Task<DrillResult> RestoreAsync(VerificationRequest request, RunningDeployment deployment, CancellationToken stop)
+        {
+            if (request.DrillStoredBackups is { } drillStored)
+                return drillStored(deployment, stop);
+            var server = PlatformAccess.Of(deployment)?.CreateTemporaryServer(time);
+            return drillRestore(deployment, server, time, stop);
         }
 
         async Task<ImmutableArray<WorkloadResult>> RunWorkloadsSignedInAsync(
@@ -147,24 +155,6 @@ internal sealed class VerificationRun(
                 turn.Release();
             }
         }
-    }
-
-    private static async Task<DrillResult> DrillRestoreAsync(VerificationRequest request, RunningDeployment deployment, TimeProvider time, CancellationToken stop)
-    {
-        var stored = request.OpenBackups is null ? null : await request.OpenBackups(deployment);
-        if (request.OpenBackups is not null && stored is null)
-            return RestoreDrill.Result(VerificationStatus.NotApplicable, "`backup.to` is not set, or is a claim that only a pod can read [no-backup-target]");
-        var maintenance = NodeMaintenance.Of(deployment, time);
-        var schedule = stored is null ? null : await maintenance.ReadBackupScheduleAsync(stop);
-        var restore = new RestoreDrill(time)
-        {
-            TemporaryServer = maintenance.TemporaryServer,
-            Stored = stored is null ? null : (stored.Store, stored.Stack),
-            Owner = stored?.Owner,
-            IsContinuous = stored?.IsContinuous == true,
-            Schedule = schedule,
-        };
-        return await restore.RunAsync(deployment, stop);
     }
 
     private async Task<DeploymentReport> VerifyAsync(

@@ -40,7 +40,7 @@ public static class NodeScripts
     private static readonly MemorySize s_savedPerSecond = MemorySize.Mebibytes(50);
 
     /// <summary>The scripts' contents, by file name.</summary>
-    public static ImmutableSortedDictionary<string, string> All { get; } = Read(typeof(NodeScripts).Assembly).Add("constants.sh", Constants);
+    public static ImmutableSortedDictionary<string, string> All { get; } = Complete(Read(typeof(NodeScripts).Assembly));
 
     /// <summary>The script with the values that both C# and the scripts need.</summary>
     private static string Constants => string.Create(CultureInfo.InvariantCulture, $"""
@@ -66,4 +66,9 @@ public static class NodeScripts
         assembly.GetManifestResourceNames()
             .Where(name => name.EndsWith(".sh", StringComparison.Ordinal))
             .ToImmutableSortedDictionary(name => name, name => EmbeddedText.Read(assembly, name), StringComparer.Ordinal);
+
+    /// <summary>Adds what the scripts share with C#.</summary>
+    private static ImmutableSortedDictionary<string, string> Complete(ImmutableSortedDictionary<string, string> scripts) => scripts
+        .SetItem(Diagnosis, LogPhrases.FillIn(scripts[Diagnosis]))
+        .Add("constants.sh", Constants);
 }

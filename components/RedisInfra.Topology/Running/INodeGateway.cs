@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace RedisInfra.Topology;
 
-/// <summary>Reaches the nodes of a deployment that this machine cannot connect to directly, under the addresses that the nodes announce.</summary>
+/// <summary>A tunnel to the nodes of a deployment that this machine cannot connect to directly, under the addresses that the nodes announce.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface INodeGateway
 {

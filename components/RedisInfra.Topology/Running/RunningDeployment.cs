@@ -34,7 +34,7 @@ public sealed record RunningDeployment
     /// <summary>Whether the deploying machine can reach the nodes. If not, verification must run inside their network.</summary>
     public bool ReachableFromHere { get; init; } = true;
 
-    /// <summary>The gateway for all connections and node commands. Null if this machine connects directly and runs node commands in a shell.</summary>
+    /// <summary>The tunnel for all connections and node commands. Null if this machine connects directly and runs node commands in a shell.</summary>
     [JsonIgnore]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public INodeGateway? Gateway { get; init; }

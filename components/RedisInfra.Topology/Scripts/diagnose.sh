@@ -15,60 +15,60 @@ serving=yes replica=no pausing=no last1='' last2='' last3=''
 # counts only once that link has ended without an overflow.
 overflow=none
 
-# Valkey writes PRIMARY where Redis writes MASTER.
+# LogPhrases.cs replaces each name between two at signs with the patterns of that row.
 while IFS= read -r line || [ -n "$line" ]; do
   # Drop the time from the scripts' lines, which would push their codes out of a shortened quote.
   case $line in [0-3][0-9]' '???' '????' '??:??:*) line=${line#* * * * } ;; esac
   case $line in
-    '' | *masterauth* | *auth-pass* | *sentinel-pass*) continue ;; # a configuration error quotes its line
-    *'REPLICA sync started'* | *'Non blocking connect'* | *'replied to PING'* | *'[counters]') continue ;;
-    *'* Connecting to '* | *'* Reconnecting to '*) serving=no replica=yes && continue ;;
-    *'Ready to accept connections'* | *'Sentinel ID is'*) serving=yes startup='' disk='' fork='' buffer='' overflow=none ;;
-    *'Synchronization with replica'*succeeded*)
+    '' | @SecretDirective@) continue ;; # a configuration error quotes its line
+    @SyncStep@ | *'[counters]') continue ;;
+    @ConnectingToPrimary@) serving=no replica=yes && continue ;;
+    @ServerReady@ | @SentinelReady@) serving=yes startup='' disk='' fork='' buffer='' overflow=none ;;
+    @ReplicaSynced@)
       case $overflow in seen) buffer='' overflow=resolved ;; relapsed) overflow=retried ;; esac
       ;;
-    *'Connection with replica'*lost*) case $overflow in resolved | retried) buffer='' overflow=none ;; esac ;;
-    *'sync: Finished with success'* | *'Successful partial resynchronization'* | *' MODE enabled'* | *'Failover election won'*)
+    @ReplicaLost@) case $overflow in resolved | retried) buffer='' overflow=none ;; esac ;;
+    @FullSyncDone@ | @PartialSyncDone@ | @ModeEnabled@ | @ElectionWon@)
       serving=yes replica=no pausing=no link='' memory=''
       ;;
-    *'terminated with success'* | *'DB saved on disk'* | *'write error looks solved'*) disk='' fork='' ;;
-    *': starting as '*) serving=no replica=no pausing=no link='' ;;
-    *'[sync-backoff]'*) pausing=yes ;;
-    *': waiting for '* | *'Waiting for one'*) serving=no ;;
-    *'Address already in use'* | *'Address in use'*)
+    @Saved@) disk='' fork='' ;;
+    @ScriptStartsServer@) serving=no replica=no pausing=no link='' ;;
+    @SyncBackoff@) pausing=yes ;;
+    @StartWaits@) serving=no ;;
+    @PortInUse@)
       startup="another process uses its port. Stop that process, or change networking.port [port-in-use]$NL$line"
       ;;
-    *"Can't handle RDB format version"*)
+    @UnknownRdbVersion@)
       text="this server cannot read the RDB version of the data. Run the server version that wrote the data [rdb-version]$NL$line"
       if [ "$replica" = yes ]; then link=$text; else startup=$text; fi
       ;;
-    *'crashed by signal'* | *'ASSERTION FAILED'*) serving=no startup="the server crashed. Its log has a bug report [server-crashed]$NL$line" ;;
-    *'Out Of Memory allocating'* | *'[killed]'*)
+    @BugReport@) serving=no startup="the server crashed. Its log has a bug report [server-crashed]$NL$line" ;;
+    @OutOfMemory@)
       serving=no memory="the server ran out of memory or was killed. Raise memory.limit, or free memory on the host [out-of-memory]$NL$line"
       ;;
-    *' fork: '* | *'terminated by signal 9'*)
+    @ForkFailed@)
       fork="the process that writes a snapshot could not start or was killed. Raise memory.limit or the limit on processes, and set vm.overcommit_memory=1 on the host [fork-failed]$NL$line"
       ;;
-    *'No space left on device'* | *'uota exceeded'* | *': short write'* | *'Short write'*) disk="its disk is full. Free space, or enlarge the volume [disk-full]$NL$line" ;;
-    *'Read-only file system'* | *'Permission denied'* | *'Is a directory'* | *'Input/output error'* | *'File too large'*)
+    @DiskFull@) disk="its disk is full. Free space, or enlarge the volume [disk-full]$NL$line" ;;
+    @DiskUnwritable@)
       disk="it cannot write to its data directory. Fix the error that the log names [disk-unwritable]$NL$line"
       ;;
-    *' flags=S'*'output buffer limits'*)
+    @ReplicaBufferFull@)
       case $overflow in none | seen) overflow=seen ;; *) overflow=relapsed ;; esac
       buffer="writes overflowed a replica's output buffer, which restarts its sync. Raise memory.replicaBuffer, or reduce writes until the replica has synchronized [replica-buffer-overflow]$NL${line%% laddr=*} ... ${line##*resp=? }"
       ;;
-    *'Unable to AUTH to'* | *'reply to PSYNC'*NOAUTH* | *'reply to PSYNC'*NOPERM*)
+    @PrimaryRejectsLogin@)
       # Between failed syncs, a replica logs in with a wrong user on purpose.
       [ "$pausing" = no ] || continue
       link="its primary rejects the replication user. Undo any manual change to that user or to masterauth, or kill this replica and run the update, so that it reads its password again [replication-auth]$NL$line"
       ;;
-    *'socket for SYNC'*SSL* | *'socket for SYNC'*certificate*)
+    @PrimaryTlsFailed@)
       link="the TLS handshake with its primary fails. Both need the same tls settings, and unexpired certificates of one CA [replication-tls]$NL$line"
       ;;
-    *'reply to PING from'*'max number of clients'*)
+    @PrimaryAtMaxClients@)
       link="its primary is at maxclients. Close connections, or raise redis.maxclients [primary-maxclients]$NL$line"
       ;;
-    *'socket for SYNC'* | *'Timeout connecting to the'* | *'Failed to read response from the server'*)
+    @PrimaryUnreachable@)
       link="it cannot connect to its primary. Check that the primary runs, is reachable and has the same tls settings [primary-unreachable]$NL$line"
       ;;
   esac

@@ -82,6 +82,6 @@ internal sealed class ExporterCheck() : Check("exporter")
             ConnectCallback = (to, stop) => new(RawConnectionFactory.OpenAsync(
                 RawConnectionFactory.HostToOpen(deployment, to.DnsEndPoint.Host), to.DnsEndPoint.Port, encryption: null, deployment.Gateway, stop)),
         };
-        return new(handler) { Timeout = deployment.Gateway is null ? s_timeout : s_timeout + GatewayTunnel.ConnectAllowance };
+        return new(handler) { Timeout = deployment.Gateway is null ? s_timeout : s_timeout + TunnelAdapter.ConnectAllowance };
     }
 }

@@ -5,7 +5,7 @@ namespace RedisInfra.Verification;
 /// <summary>Proves that the server at a data node's address is that node.</summary>
 /// <remarks>
 /// A local node must work in its own data directory, because a copy or a renamed deployment has the same passwords. A container is identified by the
-/// generated operator password, and with auth off by its run ID. A gateway reaches a pod by its name.
+/// generated operator password, and with auth off by its run ID. A tunnel reaches a pod by its name.
 /// </remarks>
 internal static class NodeIdentity
 {

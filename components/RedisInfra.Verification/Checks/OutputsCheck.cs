@@ -35,7 +35,7 @@ internal sealed class OutputsCheck() : Check(CheckName)
         {
             return await TryUsersAsync(context, entry);
         }
-        catch (RedisNodeException e) when (e.InnerException is GatewayException { IsForbidden: true } refusal)
+        catch (RedisNodeException e) when (e.InnerException is TunnelException { IsForbidden: true } refusal)
         {
             return new([], "not tested") { Warning = $"{entry.Name} cannot be tested from here: {refusal.Message}" };
         }

@@ -11,7 +11,7 @@ internal sealed class DrillVerdict(
     private RestartTimes? AwaitedRestart => run.PromotedAt is null ? restart : null;
 
     private string Stalled => "the drill's own connection"
-        + (run.Deployment.Gateway is { } gateway ? $" through {gateway.Description}" : "")
+        + (run.Deployment.Gateway is { } tunnel ? $" through {tunnel.Description}" : "")
         + string.Create(CultureInfo.InvariantCulture, $" stalled for {stalls.Within(long.MinValue, long.MaxValue).TotalSeconds:0.0} s");
 
     /// <param name="configured">The limits that the user has set.</param>

@@ -30,13 +30,13 @@ internal sealed class ApplicationClient : IApplicationClient
         catch (RedisConnectionException) when (deployment.Gateway is not null)
         {
             // An application's timeout leaves no time to open a slow tunnel. It is tried first, because drills measure its effect.
-            return await OpenAsync(deployment, GatewayTunnel.ConnectAllowance);
+            return await OpenAsync(deployment, TunnelAdapter.ConnectAllowance);
         }
     }
 
     private static async Task<DeploymentConnection> OpenAsync(RunningDeployment deployment, TimeSpan allowance)
     {
-        var options = ConfigurationOptions.Parse(deployment.ConnectionString).WithTlsAndGatewayOf(deployment);
+        var options = ConfigurationOptions.Parse(deployment.ConnectionString).WithTlsAndTunnelOf(deployment);
         options.ConnectTimeout += (int)allowance.TotalMilliseconds;
         options.CommandMap = CommandMap.Create([.. ClientOptions.DeniedProbes(deployment)], available: false);
         options.ClientName = ConnectedClient.OwnName;

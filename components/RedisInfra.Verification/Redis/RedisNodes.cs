@@ -148,7 +148,7 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
     private static bool IsNetworkFailure(Exception e) =>
         e is SocketException or IOException or AuthenticationException or OperationCanceledException or TimeoutException;
 
-    private TimeSpan ConnectAllowance => deployment.Gateway is null ? TimeSpan.Zero : GatewayTunnel.ConnectAllowance;
+    private TimeSpan ConnectAllowance => deployment.Gateway is null ? TimeSpan.Zero : TunnelAdapter.ConnectAllowance;
 
     private TimeSpan TimeoutFor(RunningNode node) => _timeouts.GetValueOrDefault(node.Name, s_initialTimeout);
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
@@ -44,6 +45,6 @@ internal static class ApplicationText
         foreach (var application in shown)
             yield return $"  {application.Title.PadRight(titleWidth)}  {ClientOf(application).PadRight(clientWidth)}  {OutcomeOf(application)}";
         if (all.Length > MaxLines)
-            yield return string.Create(CultureInfo.InvariantCulture, $"  and {all.Length - MaxLines} more, which `redisinfra verify --json` lists");
+            yield return $"  {ShortList.Rest(all.Length - MaxLines)}, which `redisinfra verify --json` lists";
     }
 }

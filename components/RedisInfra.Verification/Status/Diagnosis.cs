@@ -118,13 +118,13 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
             var failure = e is RedisNodeException ? e.InnerException ?? e : e;
             if (failure is AuthenticationException && failure.Message.Contains(nameof(X509ChainStatusFlags.NotTimeValid), StringComparison.Ordinal))
                 return Silent("has a certificate that has expired or is not valid yet. Renew the certificate, and run the update", ExpiredCertificate);
-            if (failure is GatewayException && await FindOwnReasonAsync(node) is { } reason)
+            if (failure is TunnelException && await FindOwnReasonAsync(node) is { } reason)
                 return Silent($"doesn't answer, and its last message is: {reason}");
             var cause = failure switch
             {
                 _ when RedisFailure.IsTimedOut(failure) => "The node is frozen, overloaded or cut off, or a long command blocks it",
                 AuthenticationException => "The TLS handshake failed. Check the certificates' CA and expiry",
-                GatewayException => "The server is not running, or the machine that runs it is down",
+                TunnelException => "The server is not running, or the machine that runs it is down",
                 IOException => "It closes the connection. It is at maxclients, or its TLS settings differ from the plan",
                 _ => "Run the update to start it",
             };

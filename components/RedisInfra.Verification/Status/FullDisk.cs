@@ -13,9 +13,6 @@ internal static class FullDisk
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
 
-    // A start is not among them, because a server can start on a full volume.
-    public static string[] Recoveries { get; } = ["terminated with success", "DB saved on disk", "write error looks solved", "sync: Finished with success"];
-
     /// <summary>Returns the free bytes of the node's volume. Null if its container does not run, or the account may not run commands in it.</summary>
     public static async Task<long?> ReadFreeSpaceAsync(VerificationContext context, RunningNode node)
     {
@@ -36,9 +33,8 @@ internal static class FullDisk
     /// <summary>Looks for a write that failed for lack of space, with no successful write after it. Needs no shell, which the operator's machine may lack.</summary>
     public static StatusProblem? FindInLog(RunningNode node, string log)
     {
-        int LastOf(string[] phrases) => phrases.Max(phrase => log.LastIndexOf(phrase, StringComparison.Ordinal));
-
-        return LastOf(LogPhrases.OfFullDisk) > LastOf(Recoveries) ? Of(node, "is full") : null;
+        var sinceRecovery = Enumerable.Reverse(log.Split('\n')).TakeWhile(line => !LogPhrases.DiskRecovered.IsIn(line));
+        return sinceRecovery.Any(LogPhrases.DiskFull.IsIn) ? Of(node, "is full") : null;
     }
 
     /// <summary>Returns whether one of a status's problems says that this node's disk is full.</summary>

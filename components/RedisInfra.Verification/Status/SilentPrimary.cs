@@ -60,7 +60,7 @@ internal sealed record SilentPrimary
         catch (RedisNodeException e)
         {
             // With TLS, a server at maxclients closes the connection without a word. So does a proxy in front of a stopped server.
-            var isUnknown = e.InnerException is { } cause && (RedisFailure.IsTimedOut(cause) || cause is IOException and not GatewayException);
+            var isUnknown = e.InnerException is { } cause && (RedisFailure.IsTimedOut(cause) || cause is IOException and not TunnelException);
             return (member.Node, isUnknown ? null : false);
         }
     }

@@ -9,6 +9,9 @@ public sealed class InputList<T> : Input<ImmutableArray<T>>, IEnumerable, IAsync
     // Each addition is stored as a segment, so the list is resolved once instead of after every addition.
     private readonly List<(Func<Output<ImmutableArray<T>>> Resolve, Input<T>[]? Items)> _segments = [];
 
+    // As in the official SDK, an empty list keeps its output until the next addition.
+    private Output<ImmutableArray<T>>? _empty;
+
     public InputList()
     {
     }
@@ -19,13 +22,18 @@ public sealed class InputList<T> : Input<ImmutableArray<T>>, IEnumerable, IAsync
 
     public void Add(params Input<T>[] inputs)
     {
+        _empty = null;
         if (inputs.Length > 0)
             _segments.Add((() => Output.All(inputs), inputs));
     }
 
     public void Add(InputList<T> inputs) => AddRange(inputs);
 
-    public void AddRange(InputList<T> inputs) => _segments.AddRange([.. inputs._segments]);
+    public void AddRange(InputList<T> inputs)
+    {
+        _empty = null;
+        _segments.AddRange([.. inputs._segments]);
+    }
 
     public InputList<T> Concat(InputList<T> other)
     {
@@ -84,7 +92,7 @@ public sealed class InputList<T> : Input<ImmutableArray<T>>, IEnumerable, IAsync
 
     private protected override Output<ImmutableArray<T>> Resolve() => _segments switch
     {
-        [] => Output.Create(ImmutableArray<T>.Empty),
+        [] => _empty ??= Output.Create(ImmutableArray<T>.Empty),
         [var only] => only.Resolve(),
         _ => Output.All(_segments.Select(segment => segment.Resolve())).Apply(segments => segments.SelectMany(segment => segment).ToImmutableArray()),
     };

@@ -8,6 +8,8 @@ internal sealed class AksBackupDefaults(ClusterConfig cluster)
 {
     public const string Path = "redisinfra:cluster.aks.backups";
 
+    public const string OutputName = "backups";
+
     private const string Daily = "0 3 * * *";
 
     private readonly AksBackups _settings = cluster.Aks?.Backups ?? new();

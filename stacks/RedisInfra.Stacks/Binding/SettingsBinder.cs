@@ -101,11 +101,13 @@ internal sealed class SettingsBinder
     private void AddError(string path, string? found, string message, string code) =>
         _errors.Add(new SettingError(path, found, message) { Code = code });
 
-    private void RejectNonObjects(SettingNode node, string message)
+    private void RejectNonObjects(SettingNode node, SettingsModel group, string message)
     {
+        // In `users: { web: VALUE }`, the value is probably the password.
+        var mayBeSecret = group.Settings.Any(setting => setting.IsSecret);
         foreach (var (path, value) in node.Layers.Where(l => l.Value.ValueKind != JsonValueKind.Object))
         {
-            AddError(path, FormatForError(value), message, "wrong-type");
+            AddError(path, mayBeSecret ? DescribeType(value) : FormatForError(value), message, "wrong-type");
         }
     }
 
@@ -114,8 +116,9 @@ internal sealed class SettingsBinder
     /// <param name="extraKeys">Keys that are not properties of the record, and that the caller reads itself.</param>
     private object BindRecord(object record, SettingNode node, params string[] extraKeys)
     {
-        RejectNonObjects(node, "must be an object of settings");
-        var settings = SettingsModel.Of(record.GetType()).SortedSettings.ToList();
+        var model = SettingsModel.Of(record.GetType());
+        RejectNonObjects(node, model, "must be an object of settings");
+        var settings = model.SortedSettings.ToList();
         RejectUnknownKeys(node, [.. settings.Select(setting => setting.Key), .. extraKeys]);
         foreach (var setting in settings)
         {
@@ -201,7 +204,7 @@ internal sealed class SettingsBinder
         }
 
         // A value of a string setting may be a password, so the error shows only its JSON type.
-        var found = model.IsText ? $"a {node.Value.ValueKind}" : FormatForError(node.Value);
+        var found = model.IsText ? DescribeType(node.Value) : FormatForError(node.Value);
         AddError(node.Path, found, allowed, model.Type.IsEnum ? "unknown-value" : "wrong-type");
         return null;
     }
@@ -225,7 +228,7 @@ internal sealed class SettingsBinder
         }
 
         var contents = typeof(T) == typeof(string) ? "strings" : "settings by name";
-        RejectNonObjects(node, $"must be an object of {contents}");
+        RejectNonObjects(node, SettingsModel.Of(typeof(T)), $"must be an object of {contents}");
         return map.ToImmutable();
     }
 
@@ -246,6 +249,16 @@ internal sealed class SettingsBinder
             .Single(m => m.Name == nameof(ImmutableArray.Create) && m.GetParameters() is [{ ParameterType: { IsSZArray: true } }]);
         return createFromArray.MakeGenericMethod(element.Type).Invoke(null, [array]);
     }
+
+    private static string DescribeType(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.True or JsonValueKind.False => "a boolean",
+        JsonValueKind.String => "a string",
+        JsonValueKind.Number => "a number",
+        JsonValueKind.Array => "a list",
+        JsonValueKind.Object => "an object",
+        _ => "an empty value",
+    };
 
     /// <summary>Formats a value for an error message, in at most 60 characters.</summary>
     public static string FormatForError(JsonElement value)

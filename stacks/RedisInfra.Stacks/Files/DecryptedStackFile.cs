@@ -5,7 +5,7 @@ namespace RedisInfra.Stacks;
 /// <summary>Builds a <see cref="StackFile"/> from the configuration that the Pulumi CLI decrypted.</summary>
 internal static class DecryptedStackFile
 {
-    /// <param name="config">The result of <see cref="PulumiClient.ConfigAsync"/>.</param>
+    /// <param name="config">The result of <c>PulumiClient.ConfigAsync</c>.</param>
     public static StackFile Of(
         ProjectFile project, string stack, IReadOnlyCollection<(string Key, JsonNode? Value, bool IsSecret)> config, IEnumerable<ConfigOverride> overrides, Decryptor decrypt)
     {

@@ -11,7 +11,7 @@ internal sealed record ClusterIdentity(ImmutableSortedDictionary<string, string>
     private const string SystemNamespace = "kube-system";
 
     // An account that is limited to one namespace can read this ConfigMap there.
-    private const string RootCa = ClusterBackupOwner.RootCa;
+    private const string RootCa = BackupOwnerInputs.RootCa;
 
     public static ClusterIdentity Unknown { get; } = new(ImmutableSortedDictionary<string, string>.Empty);
 

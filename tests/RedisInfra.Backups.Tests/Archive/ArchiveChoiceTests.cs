@@ -129,7 +129,7 @@ public sealed class ArchiveChoiceTests : IDisposable
     [Fact]
     public async Task The_status_promises_only_what_a_restore_can_reach()
     {
-        Task<ArchiveLag> ReadAsync() => ArchiveLag.ReadAsync(Segments, days: 7, new ManualTime { Now = Minute(30) }, CancellationToken.None);
+        Task<ArchiveLag> ReadAsync() => ArchiveLag.ReadAsync(Segments, days: 7, new FakeTimeProvider(Minute(30)), CancellationToken.None);
 
         await StoreChainAsync("one", from: 0, to: 10, keys: 100);
         var names = await StoreChainAsync("two", from: 20, to: 30, keys: 100);
@@ -166,7 +166,7 @@ public sealed class ArchiveChoiceTests : IDisposable
     {
         await StoreChainAsync("one", from: 0, to: 3, keys: 100);
         await StoreChainAsync("two", from: 600, to: 605, keys: 100);
-        var time = new ManualTime { Now = Minute(602).AddDays(1) };
+        var time = new FakeTimeProvider(Minute(602).AddDays(1));
         var log = new ArchiverLog("cache", _warnings.Add, _warnings.Add, time);
         var immutable = new SegmentStore(GatedStore.Refusing(_folder.Store, nameof(IBackupStore.DeleteAsync)), "test", "cache");
 
@@ -208,7 +208,7 @@ public sealed class ArchiveChoiceTests : IDisposable
         var old = _folder.Files.Except(others, StringComparer.Ordinal).ToList();
         await StoreBaseAsync("shop", minute: 600, keys: 100);
         await StoreSegmentsAsync("shop", from: 2100, to: 2101, keys: 100, "earlier", ancestors: new ReplicationPosition("before-upgrade", 1100));
-        var time = new ManualTime { Now = Minute(2101) };
+        var time = new FakeTimeProvider(Minute(2101));
 
         await new ArchivePruner(Segments, days: 1, new("cache", _warnings.Add, _warnings.Add, time), time).PruneAsync(CancellationToken.None);
 

@@ -26,8 +26,14 @@ public sealed class RecoveryPointTests
     [InlineData("999999d ago", null)]
     [InlineData("10m", null)]
     [InlineData("", null)]
-    public void A_time_is_read_as_people_type_it(string typed, string? expected) =>
-        Assert.Equal(expected, RecoveryPoint.Parse(typed, new HalfPastMidnight())?.ToString());
+    public void A_time_is_read_as_people_type_it(string typed, string? expected)
+    {
+        // It is half past midnight on 31 January, two hours east of UTC.
+        var time = new FakeTimeProvider(new(2027, 1, 30, 22, 30, 0, TimeSpan.Zero));
+        time.SetLocalTimeZone(TimeZoneInfo.CreateCustomTimeZone("east", TimeSpan.FromHours(2), "east", "east"));
+
+        Assert.Equal(expected, RecoveryPoint.Parse(typed, time)?.ToString());
+    }
 
     [Theory]
     [InlineData("2026-10-25 2:30", 60)]
@@ -36,21 +42,12 @@ public sealed class RecoveryPointTests
     [InlineData("2026-10-25 2:30 +01", null)]
     public void A_time_in_the_hour_of_a_clock_change_has_two_meanings(string typed, int? minutesApart)
     {
-        var point = RecoveryPoint.Parse(typed, new CentralEurope())!;
+        var time = new FakeTimeProvider(new(2027, 1, 1, 0, 0, 0, TimeSpan.Zero));
+        time.SetLocalTimeZone(TimeZoneInfo.FromSerializedString(
+            "CET;60;CET;CET;CEST;[01:01:2000;12:31:2099;60;[0;02:00:00;3;5;0;];[0;03:00:00;10;5;0;];];"));
+
+        var point = RecoveryPoint.Parse(typed, time)!;
+
         Assert.Equal(minutesApart, (int?)(point.OtherMeaning - point.Moment)?.TotalMinutes);
-    }
-
-    private sealed class CentralEurope : TimeProvider
-    {
-        public override TimeZoneInfo LocalTimeZone => TimeZoneInfo.FromSerializedString(
-            "CET;60;CET;CET;CEST;[01:01:2000;12:31:2099;60;[0;02:00:00;3;5;0;];[0;03:00:00;10;5;0;];];");
-    }
-
-    /// <summary>31 January 2027, two hours east of UTC.</summary>
-    private sealed class HalfPastMidnight : TimeProvider
-    {
-        public override TimeZoneInfo LocalTimeZone => TimeZoneInfo.CreateCustomTimeZone("east", TimeSpan.FromHours(2), "east", "east");
-
-        public override DateTimeOffset GetUtcNow() => new(2027, 1, 30, 22, 30, 0, TimeSpan.Zero);
     }
 }

@@ -8,7 +8,7 @@ public sealed class UnattendedArchiverTests : IDisposable
     private static readonly DiskReserve s_noReserve = new(() => null);
 
     private readonly TemporaryBackupFolder _folder = new();
-    private readonly ManualTime _time = new();
+    private readonly FakeTimeProvider _time = new();
 
     [Fact]
     public async Task A_refusal_reads_the_credentials_again()
@@ -24,7 +24,7 @@ public sealed class UnattendedArchiverTests : IDisposable
     {
         var store = Unattended(new GatedStore(_folder.Store, (_, stop) =>
         {
-            _time.FireLastTimer();
+            _time.Advance(TimeSpan.FromHours(1));
             return new TaskCompletionSource().Task.WaitAsync(stop);
         }));
 
@@ -71,9 +71,9 @@ public sealed class UnattendedArchiverTests : IDisposable
         for (var attempt = 0; attempt < 6; attempt++)
             spacing.NoteAttempt(succeeded);
 
-        _time.Now = _time.Now.AddSeconds(seconds - 1);
+        _time.Advance(TimeSpan.FromSeconds(seconds - 1));
         Assert.False(spacing.Allows(isUrgent: true));
-        _time.Now = _time.Now.AddSeconds(1);
+        _time.Advance(TimeSpan.FromSeconds(1));
         Assert.True(spacing.Allows(isUrgent: true));
         Assert.False(spacing.Allows(isUrgent: false));
     }
@@ -86,7 +86,7 @@ public sealed class UnattendedArchiverTests : IDisposable
         var (schedule, segments) = (new SealSchedule(TimeSpan.FromSeconds(5), _time), 0);
         for (var second = 1; second <= 86_400; second++)
         {
-            _time.Now = _time.Now.AddSeconds(1);
+            _time.Advance(TimeSpan.FromSeconds(1));
             schedule.Observe(second * writesPerSecond, isSettled: true);
             if (!schedule.IsDue)
                 continue;
@@ -95,7 +95,7 @@ public sealed class UnattendedArchiverTests : IDisposable
         }
 
         Assert.Equal(expected, segments);
-        _time.Now = _time.Now.AddSeconds(5);
+        _time.Advance(TimeSpan.FromSeconds(5));
         schedule.Observe(long.MaxValue, isSettled: true);
         Assert.True(schedule.IsDue);
     }
@@ -107,8 +107,8 @@ public sealed class UnattendedArchiverTests : IDisposable
         var metrics = new ArchiveMetrics("test", "cache", _time);
         Assert.EndsWith($"{Series} +Inf\n", metrics.Describe(), StringComparison.Ordinal);
 
-        metrics.Restorable = new(_time.Now, _time.Now, SegmentName.ChainStart, "checksum");
-        _time.Now = _time.Now.AddSeconds(90);
+        metrics.Restorable = new(_time.GetUtcNow(), _time.GetUtcNow(), SegmentName.ChainStart, "checksum");
+        _time.Advance(TimeSpan.FromSeconds(90));
         Assert.EndsWith($"{Series} 90.0\n", metrics.Describe(), StringComparison.Ordinal);
     }
 

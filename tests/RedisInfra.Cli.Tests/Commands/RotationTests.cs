@@ -1,3 +1,4 @@
+using RedisInfra.Engine;
 using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Commands;

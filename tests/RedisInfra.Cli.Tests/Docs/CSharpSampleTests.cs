@@ -3,6 +3,7 @@ using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using RedisInfra.Analyzers;
 
 namespace RedisInfra.Cli.Tests.Docs;
 
@@ -71,13 +72,32 @@ public sealed class CSharpSampleTests
         Assert.Contains("SentinelTopology", Assert.Single(ErrorsOf("using Pulumi;\nvar topology = new SentinelTopology();")), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("""new KubernetesPlatform { Labels = { { "a", "b" } } }""", "`Labels = new SettingsMap<string> {")]
+    [InlineData("""new KubernetesPlatform { Labels = { ["a"] = "b" } }""", "`Labels = new SettingsMap<string> {")]
+    [InlineData("""new KubernetesPlatform { Labels = new() { ["a"] = "b" } }""", "`Labels = new SettingsMap<string> {")]
+    [InlineData("""new RedisSettings { Auth = { Users = { { "a", new() } } } }""", "`Users = new SettingsMap<UserSettings> {")]
+    [InlineData("""new RedisArgs { UserPasswords = { { "a", "b" } } }""", "`UserPasswords = new SettingsMap<Input<string>> {")]
+    [InlineData("""new UserSettings { Keys = new() { "a" } }""", "`Keys = [")]
+    [InlineData("""new UserSettings { Keys = { "a" } }""", "`Keys = [")]
+    [InlineData("""new AuthSettings { DefaultCommands = new() { "a" } }""", "`DefaultCommands = [")]
+    public void An_initializer_that_cannot_set_a_collection_is_refused_with_the_form_that_can(string value, string form) =>
+        Assert.Contains(ErrorsOf($"var value = {value};"), error => error.Contains(form, StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData("""new KubernetesPlatform { LabelsFrom = { { "a", "b" } }, ImagePullSecretsFrom = { "a" } }""")]
+    [InlineData("""new KubernetesPlatform { Labels = new SettingsMap<string> { { "a", "b" } }, Storage = new() { Size = "1Gi" } }""")]
+    public void An_initializer_that_works_is_accepted(string value) => Assert.Empty(ErrorsOf($"var value = {value};"));
+
     private static IEnumerable<string> ErrorsOf(string sample)
     {
         var tree = CSharpSyntaxTree.ParseText(sample, s_language);
         var root = tree.GetCompilationUnitRoot();
         var context = CSharpSyntaxTree.ParseText(ImplicitUsings + (root.Usings.Count == 0 ? Surroundings : ""), s_language);
         var kind = root.Members.OfType<GlobalStatementSyntax>().Any() ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary;
-        return CSharpCompilation.Create("Sample", [tree, context], s_assemblies, new(kind)).GetDiagnostics()
+        var compilation = CSharpCompilation.Create("Sample", [tree, context], s_assemblies, new(kind));
+        var checks = CSharpGeneratorDriver.Create(new ImmutableInitializerCheck()).RunGenerators(compilation).GetRunResult();
+        return compilation.GetDiagnostics().Concat(checks.Diagnostics)
             .Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error)
             .Select(diagnostic => diagnostic.GetMessage(CultureInfo.InvariantCulture));
     }

@@ -33,7 +33,7 @@ public sealed class TlsTests
     public async Task A_certificate_is_renewed_before_it_expires(int hours, bool isUnchanged)
     {
         var (_, leaf) = await CreateChainAsync();
-        var later = new CertificateHandler(new ClockAhead(TimeSpan.FromHours(hours)), RandomNumberGenerator.Create());
+        var later = new CertificateHandler(new FakeTimeProvider(DateTimeOffset.UtcNow.AddHours(hours)), RandomNumberGenerator.Create());
         var probe = await later.ProbeAsync(Resource("locallySignedCert:LocallySignedCert", Leaf("", "", "")) with { Outputs = leaf.Outputs });
         Assert.Equal(isUnchanged, !probe.HasDrifted);
     }
@@ -97,9 +97,4 @@ public sealed class TlsTests
         Status = ResourceStatus.Creating,
         Inputs = inputs,
     };
-
-    private sealed class ClockAhead(TimeSpan by) : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + by;
-    }
 }

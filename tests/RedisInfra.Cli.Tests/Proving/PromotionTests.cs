@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Engine;
 using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Proving;

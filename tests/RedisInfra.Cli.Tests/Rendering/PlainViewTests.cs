@@ -10,14 +10,14 @@ public sealed class PlainViewTests
     [Fact]
     public async Task Progress_is_printed_every_ten_seconds()
     {
-        var (output, time) = (new StringWriter { NewLine = "\n" }, new Clock());
+        var (output, time) = (new StringWriter { NewLine = "\n" }, new FakeTimeProvider());
         var view = new PlainView(output, time);
         await view.WhileAsync("restoring cache", () =>
         {
             for (var second = 1; second <= 25; second++)
             {
                 view.Progress($"{second * 1000} of 25000 keys");
-                time.Advance(1);
+                Pass(time, seconds: 1);
             }
 
             return Task.FromResult(0);
@@ -29,7 +29,7 @@ public sealed class PlainViewTests
     [Fact]
     public async Task Verification_progress_names_each_deployments_current_step()
     {
-        var (output, time) = (new StringWriter { NewLine = "\n" }, new Clock());
+        var (output, time) = (new StringWriter { NewLine = "\n" }, new FakeTimeProvider());
         var view = new PlainView(output, time);
         var reporter = new VerificationReporter(view.Print, view.Progress);
         await view.WhileAsync("verifying", () =>
@@ -37,7 +37,7 @@ public sealed class PlainViewTests
             foreach (var (deployment, step) in new[] { ("events", "checks"), ("cache", "checks"), ("events", "crash"), ("cache", null) })
             {
                 reporter.SetCurrentStep(deployment, step);
-                time.Advance(10);
+                Pass(time, seconds: 10);
             }
 
             return Task.FromResult(0);
@@ -49,58 +49,27 @@ public sealed class PlainViewTests
     [Fact]
     public async Task A_step_that_reports_nothing_new_is_repeated_until_it_ends()
     {
-        var (output, time) = (new StringWriter { NewLine = "\n" }, new Clock());
+        var (output, time) = (new StringWriter { NewLine = "\n" }, new FakeTimeProvider());
         var view = new PlainView(output, time);
         await view.WhileAsync("restarting cache", () =>
         {
-            time.Advance(30);
+            Pass(time, seconds: 30);
             view.Progress("cache-0");
-            time.Advance(45);
+            Pass(time, seconds: 45);
             view.Progress("83 s left");
             return Task.FromResult(0);
         });
-        time.Advance(60);
+        Pass(time, seconds: 60);
 
         Assert.Equal(
             "restarting cache (30 s so far)\nrestarting cache: cache-0\nrestarting cache: cache-0 (70 s so far)\n",
             output.ToString());
     }
 
-    /// <summary>A clock that is also its only timer.</summary>
-    private sealed class Clock : TimeProvider, ITimer
+    // In one jump, each tick of the view's timer would see the time at the jump's end.
+    private static void Pass(FakeTimeProvider time, int seconds)
     {
-        private long _seconds;
-        private long _period = 1;
-        private Action? _tick;
-
-        public override long TimestampFrequency => 1;
-
-        public override long GetTimestamp() => _seconds;
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            _tick = () => callback(state);
-            _period = (long)period.TotalSeconds;
-            return this;
-        }
-
-        public void Advance(int seconds)
-        {
-            for (var i = 0; i < seconds; i++)
-            {
-                if (++_seconds % _period == 0)
-                    _tick?.Invoke();
-            }
-        }
-
-        public bool Change(TimeSpan dueTime, TimeSpan period) => throw new NotSupportedException();
-
-        public void Dispose() => _tick = null;
-
-        public ValueTask DisposeAsync()
-        {
-            Dispose();
-            return ValueTask.CompletedTask;
-        }
+        for (var second = 0; second < seconds; second++)
+            time.Advance(TimeSpan.FromSeconds(1));
     }
 }

@@ -30,7 +30,7 @@ internal static class AzureSamples
         Location = "westeurope",
         Network = new() { Subnet = Subnet },
         Stack = "test",
-        Clock = new FixedClock(Now),
+        Clock = ClockAt(Now),
     };
 
     public static CachePlatform Cache { get; } = new()
@@ -39,7 +39,7 @@ internal static class AzureSamples
         Network = new() { Subnet = Subnet },
         AcknowledgeRetirement = true,
         Stack = "test",
-        Clock = new FixedClock(Now),
+        Clock = ClockAt(Now),
         Storage = new() { ConnectionString = "AccountName=redis;AccountKey=secret-of-storage", Location = "westeurope" },
     };
 
@@ -50,4 +50,18 @@ internal static class AzureSamples
     public static CachePlan CachePlan(
         RedisTopology? topology = null, RedisSettings? settings = null, CachePlatform? platform = null) =>
         new("orders", topology ?? Replicated, settings ?? WithoutPersistence, platform ?? Cache);
+
+    /// <summary>Returns a clock with a fixed date. Its timers fire at once, and count their delay as elapsed.</summary>
+    public static TimeProvider ClockAt(DateTimeOffset now)
+    {
+        var waited = new FakeTimeProvider();
+        TimeSpan Skip(TimeSpan delay)
+        {
+            if (delay != Timeout.InfiniteTimeSpan)
+                waited.Advance(delay);
+            return TimeSpan.Zero;
+        }
+
+        return new PartlyFakeTime { Now = () => now, Stopwatch = waited, OnTimer = Skip };
+    }
 }

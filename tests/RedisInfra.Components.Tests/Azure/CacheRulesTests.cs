@@ -269,7 +269,7 @@ public sealed class CacheRulesTests
     private static RedisSettings Limit(long bytes) => WithoutPersistence with { Memory = new() { Limit = new(bytes) } };
 
     private static CachePlatform On(int year, int month, int day) =>
-        Cache with { Clock = new FixedClock(new DateTimeOffset(year, month, day, 0, 0, 0, TimeSpan.Zero)) };
+        Cache with { Clock = AzureSamples.ClockAt(new DateTimeOffset(year, month, day, 0, 0, 0, TimeSpan.Zero)) };
 
     private static CachePlatform Injected(CachePlatform platform, string? ip = null) =>
         platform with { Network = new(), Injection = new() { Subnet = Subnet, StaticIp = ip } };

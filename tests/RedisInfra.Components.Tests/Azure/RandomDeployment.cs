@@ -108,7 +108,7 @@ internal sealed record RandomDeployment(RedisTopology Topology, RedisSettings Se
             Maintenance = [.. hours.Select((h, i) => new MaintenanceWindow { Day = (DayOfWeek)i, StartHour = h })],
             Reserve = new() { MaxMemory = reserve, Fragmentation = reserve },
             Geo = geo,
-            Clock = new FixedClock(new DateTimeOffset(year, 11, 1, 0, 0, 0, TimeSpan.Zero)),
+            Clock = AzureSamples.ClockAt(new DateTimeOffset(year, 11, 1, 0, 0, 0, TimeSpan.Zero)),
         });
 
     private static Gen<T> Common<T>(T platform)

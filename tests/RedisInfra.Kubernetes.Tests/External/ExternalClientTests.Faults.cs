@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.DayTwo;
 using RedisInfra.Operations;
 using RedisInfra.Verification;
 
@@ -23,7 +24,8 @@ public sealed partial class ExternalClientTests
         var limit = (await UntilGatewayIsAsync(full, GatewayState.Serving)).MaxConnections!.Value;
         await AssertAlertsHaveMetricsAsync(full);
 
-        const string LittleCpu = """{ "requests": { "cpu": "50m" }, "limits": { "cpu": "50m" } }""";
+        // With equal values the pod would become Guaranteed, which a resize must not cause.
+        const string LittleCpu = """{ "requests": { "cpu": "40m" }, "limits": { "cpu": "50m" } }""";
         var resize = $$"""{ "spec": { "containers": [{ "name": "{{CarryingContainer}}", "resources": {{LittleCpu}} }] } }""";
         await Namespace.KubectlAsync("patch", "pod", saturated.Name(), "--subresource=resize", "--patch", resize);
         _outside.StartLoad($"{full["status"]!["hostIP"]}", _firstPort + 10, limit + 20, pings: 0);

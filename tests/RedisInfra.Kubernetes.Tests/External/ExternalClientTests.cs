@@ -23,8 +23,9 @@ public sealed partial class ExternalClientTests(ITestOutputHelper output)
 
     private bool IsCluster => _topology.Contains("cluster", StringComparison.Ordinal);
 
-    // HAProxy passes each connection on at once, and the test's small node has no memory for thousands of them.
-    private string GatewaySize => IsCluster ? "" : ", resources: { proxy: { memory: 192Mi } }";
+    // The memory limit decides how many connections fill the gateway. HAProxy passes each on at once, and the test's
+    // small node has no memory for thousands. A cluster's gateway drops them as fast as a busy machine opens them.
+    private string GatewaySize => $", resources: {{ proxy: {{ memory: {(IsCluster ? "512Mi" : "192Mi")} }} }}";
 
     [Theory]
     [InlineData(Stacks.Cluster, 30000)]

@@ -1,4 +1,5 @@
 using System.Text;
+using RedisInfra.DayTwo;
 using RedisInfra.Operations;
 using Xunit.Abstractions;
 using static RedisInfra.Kubernetes.Tests.ProxiedDeployment;

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Checks the models in tests/model with the model checker Spin.</summary>
+[Runs(Needs.OnlyCpu)]
 public sealed partial class ModelTests
 {
     /// <summary>How Spin reports the assertion in take_writes.</summary>

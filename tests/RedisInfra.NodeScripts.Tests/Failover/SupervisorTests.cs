@@ -24,6 +24,27 @@ public sealed class SupervisorTests
         await Eventually.Equal(("OK", "100"), () => (primary.Ask("SET", "key", "1"), replica.Info("slave_priority")), story: lab.Logs);
     }
 
+    [Theory, Runs(Needs.Redis, "busybox")]
+    [MemberData(nameof(Functions.Shells), MemberType = typeof(Functions))]
+    public async Task The_scripts_are_read_only_once_their_file_has_been_replaced(string shell)
+    {
+        var printed = await Functions.Run(shell, """
+            SCRIPTS=$(mktemp -d)
+            trap 'rm -r "$SCRIPTS"' EXIT
+            install_scripts() { echo "$1" >"$SCRIPTS/new" && mv "$SCRIPTS/new" "$SCRIPTS/node.sh"; }
+            check() { if has_new_scripts "$checksum" 2>&1; then echo new; else echo same; fi; }
+            install_scripts 'supervise 1'
+            exec 5<"$SCRIPTS/node.sh"
+            checksum=$(cksum <&5)
+            cksum() { printf 'read: ' >&2 && command cksum; }
+            check
+            install_scripts 'supervise 1' && check
+            install_scripts 'supervise 2' && check
+            """);
+
+        Assert.Equal("same\nread: same\nread: new", printed);
+    }
+
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_loop_takes_up_new_scripts_reports_a_lost_supervisor_and_ends_with_its_server()
     {

@@ -3,6 +3,7 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>The scripts' decisions in states that real servers rarely reach, tested with stubs under every shell.</summary>
+[Runs(Needs.OnlyCpu)]
 public sealed class DecisionTests
 {
     private const string Files = """

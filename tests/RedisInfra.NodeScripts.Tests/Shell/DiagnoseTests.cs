@@ -3,6 +3,7 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary><c>diagnose.sh</c> names the cause of a failure from the lines that servers log.</summary>
+[Runs(Needs.OnlyCpu)]
 public sealed class DiagnoseTests
 {
     private const string Ready = "1:M * Ready to accept connections tcp";

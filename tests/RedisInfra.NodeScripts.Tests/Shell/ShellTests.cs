@@ -4,6 +4,7 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>The scripts pass ShellCheck and run under BusyBox.</summary>
+[Runs(Needs.OnlyCpu)]
 public sealed class ShellTests
 {
     [Fact, Runs(Tier.Ci, Needs.Redis, "shellcheck")]

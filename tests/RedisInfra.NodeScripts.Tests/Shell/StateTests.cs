@@ -4,6 +4,7 @@ using RedisInfra.NodeScripts.Tests.Support;
 namespace RedisInfra.NodeScripts.Tests;
 
 /// <summary>Runs the tests of the node scripts' predicates, which are the functions <c>state_NAME</c> in <c>States/</c>.</summary>
+[Runs(Needs.OnlyCpu)]
 public sealed partial class StateTests
 {
     private static readonly Dictionary<string, string> s_files = (

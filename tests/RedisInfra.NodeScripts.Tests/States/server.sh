@@ -39,6 +39,8 @@ state_has_reply() {
   reports a:1 role:master; holds has_reply a:1
   tells s:1 "$(recorded_pairs sentinel-master)"; holds has_reply s:1
   tells a:1 NOAUTH; fails has_reply a:1
+  tells s:1 'user default on nopass' PONG; fails has_reply s:1
+  tells a:1 maxmemory 0 PONG; fails has_reply a:1
   tells a:1; fails has_reply a:1
 }
 

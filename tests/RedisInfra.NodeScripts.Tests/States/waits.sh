@@ -15,6 +15,7 @@ state_wait_until() {
   holds wait_until 10 looping clock_reads 45
   fails wait_until 10 looping clock_reads 60
   fails wait_until 10 false clock_reads 11
+  same "$(lines 0.1 0.5)" "$(sleep() { echo "$1" && CLOCK=$((CLOCK + 1)); } && wait_until 10 advancing clock_reads 60 | uniq)"
 }
 
 state_keep_waiting() {

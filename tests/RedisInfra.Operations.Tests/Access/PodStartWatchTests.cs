@@ -7,7 +7,7 @@ public sealed class PodStartWatchTests : IDisposable
 
     private readonly List<string> _warnings = [];
     private readonly List<string> _notes = [];
-    private readonly Clock _clock = new();
+    private readonly FakeTimeProvider _clock = new();
     private readonly StubApiServer _server = new(200) { Events = Events() };
     private readonly PodStartWatch _watch;
 
@@ -135,16 +135,7 @@ public sealed class PodStartWatchTests : IDisposable
 
     private async Task CheckAsync(TimeSpan? after = null)
     {
-        _clock.Elapsed += after ?? PodStartWatch.ReportAfter;
+        _clock.Advance(after ?? PodStartWatch.ReportAfter);
         await _watch.CheckAsync(CancellationToken.None);
-    }
-
-    private sealed class Clock : TimeProvider
-    {
-        public TimeSpan Elapsed { get; set; }
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public override long GetTimestamp() => Elapsed.Ticks;
     }
 }

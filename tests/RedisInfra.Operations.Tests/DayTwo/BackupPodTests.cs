@@ -28,16 +28,16 @@ public sealed class BackupPodTests
     public void A_pod_that_needs_more_disk_says_how_much_and_the_next_one_requests_it()
     {
         var granted = $"{ScratchRequest.UnrequestedBytes}";
-        ScratchRequest.Require(ScratchRequest.UnrequestedBytes, granted);
-        ScratchRequest.Require(4 * Gibibyte, granted: null);
-        var refusal = Assert.Throws<BackupException>(() => ScratchRequest.Require(4 * Gibibyte, granted));
+        ScratchShortage.Require(ScratchRequest.UnrequestedBytes, granted);
+        ScratchShortage.Require(4 * Gibibyte, granted: null);
+        var refusal = Assert.Throws<BackupException>(() => ScratchShortage.Require(4 * Gibibyte, granted));
         var limits = new Dictionary<string, ResourceQuantity>(StringComparer.Ordinal) { [Resource] = new("1Gi") };
         var container = new V1Container { Resources = new() { Limits = limits } };
 
-        ScratchRequest.AddTo(container, ScratchRequest.FindIn($"a warning\n{refusal.Message}\n")!.Value);
+        ScratchRequest.AddTo(container, ScratchShortage.FindIn($"a warning\n{refusal.Message}\n")!.Value);
 
         Assert.Equal(5 * Gibibyte, container.Resources.Requests[Resource].ToInt64());
         Assert.Equal(5 * Gibibyte, limits[Resource].ToInt64());
-        Assert.Null(ScratchRequest.FindIn("another failure"));
+        Assert.Null(ScratchShortage.FindIn("another failure"));
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Verification;
+using Finding = RedisInfra.DayTwo.Finding;
 
 namespace RedisInfra.Operations.Tests;
 

@@ -6,6 +6,7 @@ using System.Text;
 using System.Text.Json;
 using Azure.Core;
 using Azure.Identity;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -31,7 +32,7 @@ public sealed class EntraSignInTests
             var credential = new FakeCredential(() => s_token);
 
             // The checks retry until the server answers.
-            var report = await VerificationRun.Create(TimeProvider.System, new(() => credential))
+            var report = await VerificationRun.Create(TimeProvider.System, RestoreDrill.RunFreshAsync, new(() => credential))
                 .RunAsync([Service(port)], new([]), new(_ => { }, _ => { }), CancellationToken.None);
 
             var verified = report.Deployments["cache"];

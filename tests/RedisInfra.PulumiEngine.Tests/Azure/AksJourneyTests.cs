@@ -3,7 +3,7 @@ using RedisInfra.PulumiBridge.Providers.Azure;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The shipped AKS stacks under the real engine, on a double of Azure that has its rules and its delays.</summary>
-[Runs(Needs.Isolation)]
+[Runs(Needs.Isolation, Needs.OnlyCpu)]
 public sealed class AksJourneyTests
 {
     private const string Released = $$"""

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The Azure example under the real engine. The provider is a double, whose preview knows none of the values that the example passes to Redis.</summary>
-[Runs(Needs.Isolation)]
+[Runs(Needs.Isolation, Needs.OnlyCpu)]
 public sealed class AzureExampleTests
 {
     [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]

@@ -7,7 +7,7 @@ namespace RedisInfra.PulumiEngine.Tests;
 /// A user's first days with the shipped <c>azure</c> stack, under the real engine. The provider is a double, and a real
 /// server with TLS plays the service.
 /// </summary>
-[Runs(Needs.Isolation)]
+[Runs(Needs.Isolation, Needs.OnlyCpu)]
 public sealed class AzureJourneyTests
 {
     [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]

@@ -64,7 +64,7 @@ public sealed class ExternalCheckTests
         var deployment = Deployments.Replication with
         {
             External = new(addresses, MustBeReachable: true),
-            Gateway = new LogGateway("", "") { Report = new([.. pods]) },
+            Gateway = new LogTunnel("", "") { Report = new([.. pods]) },
         };
         return Deployments.Context(deployment, Deployments.Healthy());
     }

@@ -179,7 +179,7 @@ public sealed class StatusTests
     [InlineData("* MASTER <-> REPLICA sync: Finished with success", "d-0 ... [resync-loop]")]
     public async Task Repeated_syncs_are_explained_by_a_full_volume_until_a_write_succeeds(string laterLine, string expected)
     {
-        var gateway = new LogGateway("d-1", $"# Write error or short write writing to the DB dump file: No space left on device\n{laterLine}\n");
+        var gateway = new LogTunnel("d-1", $"# Write error or short write writing to the DB dump file: No space left on device\n{laterLine}\n");
         var nodes = Healthy().Answer("d-0 INFO", $"{Deployments.PrimaryInfo}sync_full:35\r\n").Answer("d-1 INFO", RecordedReplies.Info("orphan"));
         var problems = (await ReadAsync(Deployments.Replication with { Gateway = gateway }, nodes)).Problems;
         MessageAssert.Contains(expected, Assert.Single(problems, problem => !problem.Contains("[link-down]", StringComparison.Ordinal)));
@@ -193,7 +193,7 @@ public sealed class StatusTests
         var df = $"Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb 163840 143360 {freeKibibytes} 88% /data\n";
         var deployment = Deployments.Replication with
         {
-            Gateway = new LogGateway("d-1", ""),
+            Gateway = new LogTunnel("d-1", ""),
             Nodes = [.. Deployments.Replication.Nodes.Select(node => node with { Control = new() { Crash = "", Restart = "", FreeSpace = df } })],
         };
         var nodes = Healthy().Answer("d-0 INFO", RecordedReplies.Info("lone-primary", "sync_full:35 used_memory:50000000")).Answer("d-1 INFO", RecordedReplies.Info("orphan"));
@@ -206,8 +206,8 @@ public sealed class StatusTests
     [InlineData("7:M * Ready to accept connections\n", false)]
     public async Task A_waiting_pod_gives_its_own_reason_until_its_server_has_started(string laterLines, bool isWaiting)
     {
-        var failure = new RedisNodeException("d-0", "can't be reached", refused: false, new GatewayException("connection refused"));
-        var deployment = Deployments.Standalone with { OperatorPassword = null, Gateway = new LogGateway("d-0", $"d-0: go back [data-too-new]\n{laterLines}") };
+        var failure = new RedisNodeException("d-0", "can't be reached", refused: false, new TunnelException("connection refused"));
+        var deployment = Deployments.Standalone with { OperatorPassword = null, Gateway = new LogTunnel("d-0", $"d-0: go back [data-too-new]\n{laterLines}") };
         var problem = (await ReadAsync(deployment, Healthy().Answer("d-0", failure))).Problems[0];
         Assert.Equal(isWaiting, problem.Contains("[data-too-new]", StringComparison.Ordinal));
     }
@@ -215,7 +215,7 @@ public sealed class StatusTests
     [Fact]
     public async Task A_node_that_the_gateway_cannot_reach_is_not_said_to_be_at_maxclients()
     {
-        var failure = new RedisNodeException("d-0", "can't be reached", refused: false, new GatewayException("pod d-0 has no host"));
+        var failure = new RedisNodeException("d-0", "can't be reached", refused: false, new TunnelException("pod d-0 has no host"));
         var problem = (await ReadAsync(Deployments.Standalone with { OperatorPassword = null }, Healthy().Answer("d-0", failure))).Problems[0];
         MessageAssert.Contains("pod d-0 has no host ... [no-answer]", problem);
         Assert.DoesNotContain("maxclients", problem, StringComparison.Ordinal);

@@ -36,7 +36,7 @@ public sealed class SocketGateTests
     [InlineData("unseen", 3, false)]
     public async Task Only_an_attempt_that_found_no_server_is_repeated_before_the_backoff_ends(string attempt, int retries, bool isRepeated)
     {
-        var time = new SteppedTime();
+        var time = new FakeTimeProvider();
         var gate = SocketGate.Install(new ConfigurationOptions { ReconnectRetryPolicy = new LinearRetry(5000) }, time);
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         time.Advance(TimeSpan.FromMinutes(1));
@@ -57,16 +57,5 @@ public sealed class SocketGateTests
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await _gate.BeforeSocketConnectAsync(node, type, socket, CancellationToken.None);
         return socket;
-    }
-
-    private sealed class SteppedTime : TimeProvider
-    {
-        private long _ticks;
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public override long GetTimestamp() => _ticks;
-
-        public void Advance(TimeSpan by) => _ticks += by.Ticks;
     }
 }

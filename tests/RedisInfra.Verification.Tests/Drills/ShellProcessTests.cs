@@ -13,14 +13,14 @@ public sealed class ShellProcessTests : IDisposable
     [Fact]
     public async Task A_timeout_kills_the_children_of_a_command_but_not_a_server_that_it_started()
     {
-        var time = new ManualTimeout();
+        var time = new FakeTimeProvider();
         var command = $"sh -c 'echo $$ >{_childFile}; exec sleep 60' & setsid sh -c 'echo $$ >{_daemonFile}; exec sleep 60' & wait";
         var reading = new ShellCommands(time).ReadAsync(command, TimeSpan.FromSeconds(5), CancellationToken.None);
         var childId = await ReadProcessIdAsync(_childFile);
         using var daemon = Process.GetProcessById(await ReadProcessIdAsync(_daemonFile));
         try
         {
-            time.Expire();
+            time.Advance(TimeSpan.FromSeconds(5));
 
             Assert.Equal("took longer than 5 s", (await reading).Failed);
             await Eventually.TrueAsync(() => !IsRunning(childId));
@@ -54,20 +54,6 @@ public sealed class ShellProcessTests : IDisposable
         catch (IOException)
         {
             return false;
-        }
-    }
-
-    /// <summary>A clock whose timer fires only when the test calls <see cref="Expire"/>.</summary>
-    private sealed class ManualTimeout : TimeProvider
-    {
-        private Action? _fire;
-
-        public void Expire() => _fire!();
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            _fire = () => callback(state);
-            return base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         }
     }
 }

@@ -4,17 +4,12 @@ namespace RedisInfra.Verification.Tests;
 /// A fake clock that jumps ahead by the length of each wait. Waits of more than ten seconds never end, because they are timeouts for real work
 /// such as a running process.
 /// </summary>
-public sealed class JumpingTime : TimeProvider
+public sealed class JumpingTime() : FakeTimeProvider(DateTimeOffset.UtcNow)
 {
     private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(10);
 
-    private long _ticks;
-
-    public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-    public override long GetTimestamp() => Volatile.Read(ref _ticks);
-
-    public void Advance(TimeSpan span) => Interlocked.Add(ref _ticks, span.Ticks);
+    /// <summary>Counts from zero, so that a test can state a timestamp.</summary>
+    public override long GetTimestamp() => base.GetTimestamp() - Start.Ticks;
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {

@@ -66,7 +66,7 @@ public sealed class RespConnectionTests : IDisposable
     {
         _listener.Start();
         var port = ((IPEndPoint)_listener.LocalEndpoint).Port;
-        var stream = await RawConnectionFactory.OpenAsync("127.0.0.1", port, encryption: null, gateway: null, CancellationToken.None);
+        var stream = await RawConnectionFactory.OpenAsync("127.0.0.1", port, encryption: null, tunnel: null, CancellationToken.None);
         _server = await _listener.AcceptSocketAsync();
         await _server.SendAsync(Encoding.ASCII.GetBytes(replies));
         return stream;

@@ -24,7 +24,7 @@ public sealed class MeasurementOnRealServers
         var deployment = real.Running with
         {
             Budgets = new() { All = new() { WriteGap = limit } },
-            Gateway = new StallingGateway(StallAfterAsync),
+            Gateway = new StallingTunnel(StallAfterAsync),
         };
 
         var drill = await _verifier.DrillAsync(deployment, DrillKind.Graceful, CancellationToken.None);

@@ -59,7 +59,7 @@ public sealed class SentinelOnRealServers(SentinelOnRealServers.Fixture fixture)
     public async Task A_client_connects_through_a_tunnel_that_is_slower_than_its_timeout()
     {
         var direct = await fixture.RunningAsync();
-        var distant = new CountingGateway(direct.Nodes[0].Host) { Latency = TimeSpan.FromSeconds(6) };
+        var distant = new CountingTunnel(direct.Nodes[0].Host) { Latency = TimeSpan.FromSeconds(6) };
 
         using var client = await ApplicationClient.OpenAsync(direct with { Gateway = distant });
 

@@ -140,7 +140,7 @@ public sealed class StandaloneOnRealServers(StandaloneOnRealServers.Fixture fixt
     public async Task Checks_reach_a_node_through_a_gateway_and_close_all_its_streams()
     {
         var direct = await fixture.RunningAsync();
-        var gateway = new CountingGateway(direct.Nodes[0].Host);
+        var gateway = new CountingTunnel(direct.Nodes[0].Host);
         var routed = direct with { Gateway = gateway, Nodes = [direct.Nodes[0] with { Host = "node.invalid" }] };
         var verifier = new Verifier(TimeProvider.System);
 

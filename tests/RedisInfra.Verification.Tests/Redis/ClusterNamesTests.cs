@@ -15,7 +15,7 @@ public sealed class ClusterNamesTests
     public async Task Both_kinds_of_connection_resolve_only_the_deployments_names_with_a_final_dot(string host, string resolved)
     {
         var deployment = Deployments.Replication with { Nodes = [Deployments.Replication.Nodes[0] with { Host = Node }] };
-        var tunnel = new ConfigurationOptions().WithTlsAndGatewayOf(deployment).Tunnel!;
+        var tunnel = new ConfigurationOptions().WithTlsAndTunnelOf(deployment).Tunnel!;
 
         Assert.Equal(resolved, RawConnectionFactory.HostToOpen(deployment, host));
         Assert.Equal(

@@ -27,7 +27,7 @@ public sealed class SnapshotStreamTests
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var options = new SslClientAuthenticationOptions { TargetHost = "node", RemoteCertificateValidationCallback = (_, shown, _, _) => certificate.Equals(shown) };
-        var connecting = RawConnectionFactory.OpenAsync("127.0.0.1", ((IPEndPoint)listener.LocalEndpoint).Port, options, gateway: null, CancellationToken.None);
+        var connecting = RawConnectionFactory.OpenAsync("127.0.0.1", ((IPEndPoint)listener.LocalEndpoint).Port, options, tunnel: null, CancellationToken.None);
         using var accepted = await listener.AcceptTcpClientAsync();
         accepted.NoDelay = true;
         await using var server = new SslStream(accepted.GetStream());

@@ -8,7 +8,7 @@ internal sealed class AssemblyRunner(
     ITestAssembly assembly, IEnumerable<IXunitTestCase> cases, IMessageSink diagnostics, IMessageSink execution, ITestFrameworkExecutionOptions options)
     : XunitTestAssemblyRunner(assembly, cases, diagnostics, execution, options)
 {
-    /// <summary>Set by ./test, which runs the tests that need a quiet machine apart from those of all projects.</summary>
+    /// <summary>Set by ./test, which runs the tests that need a quiet machine apart from those of all projects. Empty for all cases.</summary>
     private static readonly string? s_group = Environment.GetEnvironmentVariable("REDISINFRA_TEST_GROUP");
 
     protected override async Task<RunSummary> RunTestCollectionsAsync(IMessageBus messageBus, CancellationTokenSource cancellationTokenSource)
@@ -50,8 +50,14 @@ internal sealed class AssemblyRunner(
         CancellationTokenSource cancellationTokenSource) =>
         base.RunTestCollectionAsync(messageBus, testCollection, [.. testCases.Select(c => new TimeLimitedCase(c))], cancellationTokenSource);
 
-    private static bool IsInGroup(IXunitTestCase testCase) =>
-        s_group is null || (s_group is "alone") == testCase.HasNeed(Needs.QuietMachine);
+    private static bool IsInGroup(IXunitTestCase testCase) => string.IsNullOrEmpty(s_group) || s_group == GroupOf(testCase);
+
+    private static string GroupOf(IXunitTestCase testCase)
+    {
+        if (testCase.HasNeed(Needs.QuietMachine))
+            return "alone";
+        return testCase.HasNeed(Needs.OnlyCpu) && TestRun.Includes(Tier.Ci) ? "idle" : "together";
+    }
 
     private static bool TakesSlot(IXunitTestCase testCase) =>
         !RunsAlone(testCase) && (testCase.HasNeed(Needs.Isolation) || testCase.RunsInParallel());
@@ -59,6 +65,7 @@ internal sealed class AssemblyRunner(
     private static bool RunsAlone(IXunitTestCase testCase)
     {
         var usesMachinePorts = testCase.HasNeed(Needs.Isolation) && !IsolatedCase.HasNamespaces;
-        return usesMachinePorts || testCase.HasNeed(Needs.QuietMachine);
+        var mustNotBorrowSlots = s_group is "idle";
+        return usesMachinePorts || mustNotBorrowSlots || testCase.HasNeed(Needs.QuietMachine);
     }
 }

@@ -29,7 +29,7 @@ internal static class Prerequisites
 
     private static bool Check(string need) => need switch
     {
-        Needs.Linux or Needs.LinuxX64 or Needs.StandIns or Needs.Isolation or Needs.QuietMachine => true,
+        Needs.Linux or Needs.LinuxX64 or Needs.StandIns or Needs.Isolation or Needs.QuietMachine or Needs.OnlyCpu => true,
         Needs.Root => Environment.IsPrivilegedProcess && Shell("unshare -m true").ExitCode == 0,
         Needs.Redis => IsMet("redis-server") && IsMet("redis-cli"),
         Needs.Docker => Shell("docker info").ExitCode == 0 && IsMet(TestImage.Name),

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Backups;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Stacks;
+using RedisInfra.Engine;
 
 namespace RedisInfra.Cli.Commands;
 

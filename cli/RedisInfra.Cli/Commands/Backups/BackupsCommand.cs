@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Rendering;
-using RedisInfra.Stacks;
+using RedisInfra.Engine;
 
 namespace RedisInfra.Cli.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Backups;
-using RedisInfra.Stacks;
+using RedisInfra.Engine;
 
 namespace RedisInfra.Cli.Commands;
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Engine;
 using RedisInfra.Engine.State;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;

@@ -4,7 +4,6 @@ using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.Verifying;
-using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Commands;
 

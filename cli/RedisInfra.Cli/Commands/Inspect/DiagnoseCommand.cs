@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Cli.Rendering.Html;
-using RedisInfra.Stacks;
+using RedisInfra.Engine;
 
 namespace RedisInfra.Cli.Commands;
 

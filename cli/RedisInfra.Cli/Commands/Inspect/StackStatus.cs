@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using RedisInfra.Engine;
 using RedisInfra.Engine.Verifying;
-using RedisInfra.Stacks;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Commands;

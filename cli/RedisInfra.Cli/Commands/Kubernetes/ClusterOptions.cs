@@ -1,5 +1,5 @@
 using System.CommandLine;
-using RedisInfra.Stacks;
+using RedisInfra.Engine;
 
 namespace RedisInfra.Cli.Commands;
 

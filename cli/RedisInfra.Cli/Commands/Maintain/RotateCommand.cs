@@ -1,6 +1,5 @@
 using System.CommandLine;
 using RedisInfra.Engine;
-using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Commands;
 

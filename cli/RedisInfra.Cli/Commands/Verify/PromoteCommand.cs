@@ -2,8 +2,8 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Rendering;
+using RedisInfra.Engine;
 using RedisInfra.Operations;
-using RedisInfra.Stacks;
 using RedisInfra.Topology;
 using Spectre.Console;
 

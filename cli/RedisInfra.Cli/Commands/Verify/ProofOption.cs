@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using RedisInfra.Operations;
-using RedisInfra.Stacks;
+using RedisInfra.Engine;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Commands;

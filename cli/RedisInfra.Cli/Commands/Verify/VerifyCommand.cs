@@ -88,7 +88,13 @@ internal static class VerifyCommand
     private static VerificationRequest WithStoredBackups(Session session, DeployedStack stack, VerificationRequest request)
     {
         var config = session.ReadSettingsOf(stack);
-        return request with { OpenBackups = target => new StackBackups(session).OpenIfReadableAsync(config, target) };
+        return request with { DrillStoredBackups = DrillAsync };
+
+        async Task<DrillResult> DrillAsync(RunningDeployment target, CancellationToken stop)
+        {
+            var stored = await new StackBackups(session).OpenIfReadableAsync(config, target);
+            return await StoredBackups.DrillAsync(stored, target, session.Time, stop);
+        }
     }
 
     /// <summary>Returns the request with the stack file's budgets and workload settings.</summary>
@@ -121,7 +127,7 @@ internal static class VerifyCommand
         // This run takes only the Leases of the chosen deployments, so another machine may be drilling another deployment that has a Lease.
         bool MayBeInUse(RunningDeployment d) => stack.Unreachable.ContainsKey(d.Name) || NodeMaintenance.Of(d, session.Services.Time).HasLease;
         ImmutableArray<RunningDeployment> recoverable = [.. stack.Deployments.Where(d => targets.Contains(d) || !MayBeInUse(d))];
-        var drillsNodes = request.Drills.Any(kind => kind != DrillKind.Restore || request.OpenBackups is null);
+        var drillsNodes = request.Drills.Any(kind => kind != DrillKind.Restore || request.DrillStoredBackups is null);
         var needsLock = drillsNodes || await HasInterruptedDrillAsync(session, recoverable);
         await using var held = needsLock ? await stack.LockAsync(targets, stop) : null;
         stop = held?.Stop ?? stop;

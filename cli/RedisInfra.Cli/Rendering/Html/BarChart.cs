@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Xml.Linq;
-using static RedisInfra.Operations.Figures;
+using static RedisInfra.DayTwo.Figures;
 
 namespace RedisInfra.Cli.Rendering.Html;
 

@@ -33,7 +33,7 @@ internal sealed class ShardRecorder : IDisposable
     {
         (Slots, _lineage, _through, _databases, _time) = (previous.Slots, previous.Lineage, previous.Through, previous.Databases, time);
         _wasLoaded = previous.WasLoaded;
-        _scanner = new(_lineage.End.Offset, OnCommand);
+        _scanner = ScannerFrom(_lineage.End.Offset);
         _parts.Add(new(_scanner.Received));
     }
 
@@ -80,7 +80,7 @@ internal sealed class ShardRecorder : IDisposable
         {
             _lineage = lineage;
             _wasResumed = true;
-            _scanner = new(lineage.End.Offset, OnCommand);
+            _scanner = ScannerFrom(lineage.End.Offset);
             _parts.Add(new(lineage.End.Offset));
             CommitMarks();
         }
@@ -173,10 +173,15 @@ internal sealed class ShardRecorder : IDisposable
     private static bool ChangesNoData(ReadOnlySpan<byte> name) =>
         name.SequenceEqual("PING"u8) || name.SequenceEqual("PUBLISH"u8) || name.SequenceEqual("SELECT"u8) || name.SequenceEqual("REPLCONF"u8);
 
-    private void OnCommand(ReadOnlySpan<byte> name, ReadOnlySpan<byte> argument)
+    // The first argument only has to show whether it is a restore's marker or flush option.
+    private CommandScanner ScannerFrom(long offset) => new(offset, _ => new(Count: 1, BytesOfEach: 64), OnCommand);
+
+    private void OnCommand(ScannedCommand command)
     {
+        var name = command.Name;
         if (ChangesNoData(name))
             return;
+        var argument = command.KeptArguments > 0 ? command.Argument(0) : [];
         Writes++;
         _wasLoaded |= RestoreMarker.Is(argument) && (name.SequenceEqual("DEL"u8) || name.SequenceEqual("UNLINK"u8));
         if (name.SequenceEqual("FLUSHALL"u8) || name.SequenceEqual("FLUSHDB"u8))

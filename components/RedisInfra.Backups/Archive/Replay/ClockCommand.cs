@@ -1,6 +1,4 @@
-using System.Buffers;
 using System.Text;
-using RedisInfra.Client;
 
 namespace RedisInfra.Backups;
 
@@ -25,48 +23,31 @@ internal sealed record ClockCommand(long Position, ClockCommand.Effect Kind, Lis
         AddsSample,
     }
 
-    /// <summary>Finds these commands from the file's position to its end.</summary>
-    public static void FindIn(Stream file, Action<ClockCommand> found, CancellationToken stop)
+    /// <summary>Keeps no argument of any other command, because a value can be very large.</summary>
+    public static ArgumentLimit LimitOf(ReadOnlySpan<byte> name) => EffectOf(name) switch
     {
-        var (parser, word, buffer) = (new RespParser(), new ArrayBufferWriter<byte>(), new byte[64 * 1024]);
-        var (start, wordsLeft, isInName) = (file.Position, 0L, false);
-        ClockCommand? command = null;
-        while (file.Read(buffer) is > 0 and var count)
-        {
-            stop.ThrowIfCancellationRequested();
-            var end = file.Position;
-            ReadOnlySpan<byte> bytes = buffer.AsSpan(0, count);
-            while (parser.TryRead(ref bytes, out var token))
-            {
-                if (token.Kind == RespTokenKind.ArrayHeader)
-                    (wordsLeft, isInName) = (token.Length, true);
-                var isKept = isInName || command is { Arguments: [] } or { Kind: Effect.RemovesFieldTtl or Effect.AddsSample };
-                if (isKept && token.Kind is RespTokenKind.BulkPart or RespTokenKind.BulkEnd)
-                    word.Write(token.Bytes);
-                if (token.Kind != RespTokenKind.BulkEnd)
-                    continue;
+        null => new(Count: 0),
+        Effect.RemovesFieldTtl or Effect.AddsSample => new(Count: int.MaxValue),
+        _ => new(Count: 1),
+    };
 
-                if (isInName)
-                    command = Named(word.WrittenSpan, start);
-                else if (isKept)
-                    command!.Arguments.Add(word.WrittenSpan.ToArray());
-                word.ResetWrittenCount();
-                isInName = false;
-                if (--wordsLeft > 0)
-                    continue;
-                if (command is not null)
-                    found(command);
-                start = end - bytes.Length;
-            }
-        }
+    /// <summary>Copies a command that was scanned with <see cref="LimitOf"/>. Returns null if the clock cannot affect it.</summary>
+    public static ClockCommand? Of(ScannedCommand command)
+    {
+        if (command.KeptArguments == 0 || EffectOf(command.Name) is not { } kind)
+            return null;
+        var arguments = new List<byte[]>(command.KeptArguments);
+        for (var index = 0; index < command.KeptArguments; index++)
+            arguments.Add(command.Argument(index).ToArray());
+        return new(command.Start, kind, arguments);
     }
 
-    private static ClockCommand? Named(ReadOnlySpan<byte> word, long position)
+    private static Effect? EffectOf(ReadOnlySpan<byte> name)
     {
-        foreach (var (name, kind) in s_commands)
+        foreach (var (known, kind) in s_commands)
         {
-            if (Ascii.EqualsIgnoreCase(word, name))
-                return new(position, kind, []);
+            if (name.Length == known.Length && Ascii.Equals(name, known))
+                return kind;
         }
 
         return null;

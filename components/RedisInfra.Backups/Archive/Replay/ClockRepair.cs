@@ -70,9 +70,19 @@ internal sealed class ClockRepair(TemporaryServer server, string sourceVersion)
 
     private static void Scan(string path, long streamStart, Action<ClockCommand> found, CancellationToken stop)
     {
+        var scanner = new CommandScanner(streamStart, ClockCommand.LimitOf, scanned =>
+        {
+            if (ClockCommand.Of(scanned) is { } command)
+                found(command);
+        });
         using var file = File.OpenRead(path);
         file.Position = streamStart;
-        ClockCommand.FindIn(file, found, stop);
+        var buffer = new byte[64 * 1024];
+        while (file.Read(buffer) is > 0 and var count)
+        {
+            stop.ThrowIfCancellationRequested();
+            scanner.Scan(buffer.AsSpan(0, count));
+        }
     }
 
     private static bool SnapshotMayHaveFieldTtls(string path)

@@ -1,3 +1,5 @@
+using RedisInfra.Topology;
+
 namespace RedisInfra.Backups;
 
 /// <summary>Counts the keys of one outcome of a comparison, and keeps the first of them for the message.</summary>
@@ -13,5 +15,5 @@ internal sealed class ComparisonFindings(int maxListed)
             _listed.Add($"{key} {finding}");
     }
 
-    public override string ToString() => string.Join(", ", _listed) + (Count > maxListed ? $", and {Count - maxListed} more" : "");
+    public override string ToString() => ShortList.OfFirst(_listed, Count);
 }

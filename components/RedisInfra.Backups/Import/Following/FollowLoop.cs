@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Backups;
 
@@ -72,8 +73,7 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
         var uncertain = follower.ListUncertainKeys();
         if (uncertain.Count == 0)
             return state;
-        var others = uncertain.Count > MaxListedKeys ? $", and {uncertain.Count - MaxListedKeys} more" : "";
-        return $"{state}. These keys could not be copied again, and may be stale: {string.Join(", ", uncertain.Take(MaxListedKeys))}{others}";
+        return $"{state}. These keys could not be copied again, and may be stale: {ShortList.Of(uncertain, MaxListedKeys)}";
     }
 
     public async Task CatchUpAsync(CancellationToken stop)

@@ -86,7 +86,7 @@ internal sealed class FirstContact(ImportSource source, TimeProvider time)
         using var timeout = new CancellationTokenSource(s_timeout, time);
         try
         {
-            var stream = await RawConnectionFactory.OpenAsync(node.Host, node.Port, encryption, gateway: null, timeout.Token);
+            var stream = await RawConnectionFactory.OpenAsync(node.Host, node.Port, encryption, tunnel: null, timeout.Token);
             using var connection = new RespConnection(stream);
             await connection.TryAskAsync(["PING"], timeout.Token);
             return true;

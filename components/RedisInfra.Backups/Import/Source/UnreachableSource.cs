@@ -31,7 +31,7 @@ internal static class UnreachableSource
         using var timeout = new CancellationTokenSource(s_timeout, time);
         try
         {
-            await using var connection = await RawConnectionFactory.OpenAsync(primary.Host, primary.Port, encryption: null, gateway: null, timeout.Token);
+            await using var connection = await RawConnectionFactory.OpenAsync(primary.Host, primary.Port, encryption: null, tunnel: null, timeout.Token);
         }
         catch (Exception e) when (RedisFailure.IsLinkFailure(e))
         {

@@ -1,3 +1,4 @@
+using RedisInfra.Topology;
 using StackExchange.Redis;
 
 namespace RedisInfra.Backups;
@@ -37,9 +38,9 @@ internal sealed class KeptKeys(KeyWriter writer)
     {
         if (Differing == 0)
             return null;
-        var others = Differing > _listed.Count ? $", and {Differing - _listed.Count} more, which narrower patterns list" : "";
+        var hint = Differing > _listed.Count ? ", which narrower patterns list" : "";
         var doubt = _canCompare ? "" : " or could not be compared with it";
-        return $"these keys were kept, but differ from the backup{doubt}: {string.Join(", ", _listed)}{others}. "
+        return $"these keys were kept, but differ from the backup{doubt}: {ShortList.OfFirst(_listed, Differing)}{hint}. "
             + "To replace a key, restore it with --match and --overwrite [kept-keys-differ]";
     }
 

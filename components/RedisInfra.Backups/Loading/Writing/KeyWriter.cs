@@ -54,7 +54,7 @@ internal sealed class KeyWriter : IAsyncDisposable
     /// <summary>Connects as the operator user, because application users may not run <c>RESTORE</c>. A managed service has only one login.</summary>
     public static async Task<KeyWriter> ConnectAsync(RunningDeployment deployment, TimeProvider time)
     {
-        var options = ConfigurationOptions.Parse(deployment.ConnectionString).WithTlsAndGatewayOf(deployment);
+        var options = ConfigurationOptions.Parse(deployment.ConnectionString).WithTlsAndTunnelOf(deployment);
         if (deployment.OperatorPassword is { } password)
             (options.User, options.Password) = (AclUsers.Operator, password);
         options.AllowAdmin = true;

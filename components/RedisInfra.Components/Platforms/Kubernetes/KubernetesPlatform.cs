@@ -229,7 +229,7 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <example>[{ "key": "redis", "operator": "Exists" }]</example>
     public ImmutableArray<Toleration> Tolerations { get; init; } = [];
 
-    /// <summary>Additional labels for every resource and pod.</summary>
+    /// <summary>Additional labels for every resource and pod, except volume claims and a C# program's connection Secrets.</summary>
     /// <example>{ "team": "shop" }</example>
     [Reference]
     public ImmutableSortedDictionary<string, string> Labels { get; init; } = ImmutableSortedDictionary<string, string>.Empty;

@@ -107,7 +107,7 @@ internal sealed class ObjectGuards(
         }
 
         if (fields.Count > ShownConflicts)
-            lines.Add(FormattableString.Invariant($"  and {fields.Count - ShownConflicts} more"));
+            lines.Add($"  {ShortList.Rest(fields.Count - ShownConflicts)}");
         lines.Add($"Change the settings to those values, or confirm that updates take the fields back. That restarts the pods of a changed template. {Procedure}");
         return new(update.Name, Confirmation.TakeBackFields, string.Join('\n', lines));
     }

@@ -117,8 +117,6 @@ internal sealed class DockerAccess(string docker, string stack, string deploymen
         return new(texts);
     }
 
-    public override NodeMaintenance MaintenanceOf(RunningDeployment running, TimeProvider time) => new ContainerMaintenance(this, running, time);
-
     /// <summary>Returns the command that prints a node's last lines, each after the time at which the daemon received it.</summary>
     public ProcessRequest LogCommandOf(string node, int lines, bool follow)
     {

@@ -1,15 +1,15 @@
 using System.Collections.Immutable;
 using k8s;
 using k8s.Models;
-using RedisInfra.Backups;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
 /// <summary>Reaches a deployment through the Kubernetes API server.</summary>
 internal sealed class KubernetesAccess : PlatformAccess
 {
-    private readonly PodGateway _gateway;
+    private readonly PodTunnel _tunnel;
     private readonly RecordConfigMap _record;
 
     public KubernetesAccess(KubernetesCluster cluster, string ns, string name)
@@ -19,7 +19,7 @@ internal sealed class KubernetesAccess : PlatformAccess
         Name = name;
         Pods = new(cluster, ns, name, Selector);
         Objects = new(cluster, ns, Selector);
-        _gateway = new(this, TimeProvider.System);
+        _tunnel = new(this, TimeProvider.System);
         _record = new(this);
     }
 
@@ -70,10 +70,7 @@ internal sealed class KubernetesAccess : PlatformAccess
 
     public override Task WriteRecordAsync(string text, PlatformContents current) => _record.WriteAsync(text);
 
-    public override async Task<BackupOwner?> ReadBackupOwnerAsync(RunningDeployment running, string project, CancellationToken stop) =>
-        await ClusterBackupOwner.ReadAsync(this, project, stop);
-
-    public override NodeMaintenance MaintenanceOf(RunningDeployment running, TimeProvider time) => new PodMaintenance(this, running, time);
+    public override TemporaryServer CreateTemporaryServer(TimeProvider time) => new RestoreDrillPod(this, time).LoadAsync;
 
     public override async Task<DeployedFiles> ReadFilesAsync()
     {
@@ -132,7 +129,7 @@ internal sealed class KubernetesAccess : PlatformAccess
         return Routed(await MountedSecrets.CompleteAsync(this, running, configuration.UsesAuth));
     }
 
-    /// <summary>Returns a description that can be used from this machine: with a gateway, node controls, and the secrets that only the cluster holds.</summary>
+    /// <summary>Returns a description that can be used from this machine: with a tunnel, node controls, and the secrets that only the cluster holds.</summary>
     /// <exception cref="CommandException">A Secret that is needed cannot be read.</exception>
     public async Task<RunningDeployment> AttachAsync(RunningDeployment running)
     {
@@ -188,7 +185,7 @@ internal sealed class KubernetesAccess : PlatformAccess
     private RunningDeployment Routed(RunningDeployment running) => running with
     {
         ReachableFromHere = true,
-        Gateway = _gateway,
+        Gateway = _tunnel,
         Nodes = [.. running.Nodes.Select(node => node with { Control = PodControls.Of(node) })],
     };
 

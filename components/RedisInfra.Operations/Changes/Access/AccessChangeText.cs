@@ -37,11 +37,7 @@ internal static class AccessChangeText
     }
 
     /// <summary>Joins the first few items, and counts the rest.</summary>
-    public static string List(IReadOnlyCollection<string> items)
-    {
-        var listed = string.Join(", ", items.Take(MaxListed));
-        return items.Count > MaxListed ? FormattableString.Invariant($"{listed} and {items.Count - MaxListed} more") : listed;
-    }
+    public static string List(IReadOnlyCollection<string> items) => ShortList.Of(items, MaxListed);
 
     public static string DescribeConnections(ConnectedApplications? connected, Func<ClientGroup, bool> isConcerned)
     {

@@ -3,15 +3,18 @@
 # A METER is a command with its arguments, as one string. It prints a line "SUBJECT UNIT VALUE [TOTAL]" for each counter of running work. See progress.sh.
 
 METER_SECONDS=5
+# Each attempt starts clients, which take CPU time from the work. So a wait that needs more attempts than this slows down.
+QUICK_ATTEMPTS=30
 
 # wait_until SECONDS METER COMMAND...: repeats the command until it succeeds. Fails after that many seconds without progress.
 wait_until() {
-  local meter="$2" DEADLINE STALL_SECONDS COUNTERS METERED_AT
+  local meter="$2" attempts=0 DEADLINE STALL_SECONDS COUNTERS METERED_AT
   begin_wait "$1"
   shift 2
   until "$@"; do
     keep_waiting "$meter" || return 1
-    sleep 0.1
+    attempts=$((attempts + 1))
+    if [ "$attempts" -le "$QUICK_ATTEMPTS" ]; then sleep 0.1; else sleep 0.5; fi
   done
 }
 

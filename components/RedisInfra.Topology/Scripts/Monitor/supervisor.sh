@@ -22,7 +22,8 @@ supervise() {
   local checksum
   # The start of an earlier release exports this.
   unset EMPTY
-  checksum=$(cksum <"$SCRIPTS/node.sh")
+  exec 5<"$SCRIPTS/node.sh"
+  checksum=$(cksum <&5)
   [ ! -e "$FAILED_STARTS" ] || await_load "$1" || return 0
   trap 'SILENT_ROUNDS=0' URG
   # The loops come first, because a restarted primary refuses writes until they run.
@@ -44,7 +45,10 @@ supervise() {
 }
 
 # has_new_scripts CHECKSUM: whether node.sh has changed, is complete, and is from a release that has a supervisor.
+# Every platform replaces that file whole, so this starts no process while it is still the one on descriptor 5.
 has_new_scripts() {
+  # shellcheck disable=SC3013
+  ! [ "$SCRIPTS/node.sh" -ef /dev/fd/5 ] || return 1
   [ "$(cksum <"$SCRIPTS/node.sh")" != "$1" ] || return 1
   grep -q supervise "$SCRIPTS/node.sh" || return 1
   sh -n "$SCRIPTS/node.sh"

@@ -160,8 +160,8 @@ queries_of() { if within "$1" "$SENTINELS"; then printf '%s\n' "$SENTINEL_QUERIE
 has_reply() {
   local line=''
   read -r line <"$WORK/$1" || :
-  # An error starts with its code, in upper case.
-  case $line in '#'* | [[:lower:]]*) ;; *) return 1 ;; esac
+  # That is INFO or SENTINEL MASTER. A server that starts meanwhile answers only later queries, because the client reconnects.
+  case $line in '#'* | name) ;; *) return 1 ;; esac
 }
 
 # query_in_parallel HOST:PORT...: queries the nodes in parallel, so that a hung node costs no more than REQUEST_TIMEOUT. On a busy host that many clients may time

@@ -36,8 +36,7 @@ internal sealed record WitnessReport
     private string? Name(Func<ApplicationResult, bool> matches)
     {
         var titles = Applications.Where(matches).Select(application => application.Title).ToList();
-        var more = titles.Count > MaxNamed ? $" and {titles.Count - MaxNamed} more" : "";
-        return titles.Count == 0 ? null : string.Join(", ", titles.Take(MaxNamed)) + more;
+        return titles.Count == 0 ? null : ShortList.Of(titles, MaxNamed);
     }
 
     private IEnumerable<(string Text, bool HasBudget)> Findings(DrillBudget budget)

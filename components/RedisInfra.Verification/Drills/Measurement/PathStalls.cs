@@ -22,7 +22,7 @@ internal sealed class PathStalls(IReadOnlyList<long> replies, TimeProvider time)
     public TimeSpan Explain(long from, long to)
     {
         var stalled = Within(from, to);
-        return stalled + (stalled < GatewayTunnel.ConnectAllowance ? stalled : GatewayTunnel.ConnectAllowance);
+        return stalled + (stalled < TunnelAdapter.ConnectAllowance ? stalled : TunnelAdapter.ConnectAllowance);
     }
 
     public bool Covers(long? timestamp) => _stalls.Any(stall => stall.From < timestamp && timestamp <= stall.To);

@@ -24,7 +24,7 @@ internal sealed class ShardProbe : IAsyncDisposable
         (_context, _primary, _time) = (context, shard.Primary, time);
         KeyPrefix = $"redisinfra:drill:{{{application.TagOf(shard)}}}:{application.Run}";
         // A probe reconnects after a timeout, which would burden a tunnel that is already slow.
-        var timeout = context.Deployment.Gateway is null ? NodeProbe.DirectTimeout : GatewayTunnel.ConnectAllowance;
+        var timeout = context.Deployment.Gateway is null ? NodeProbe.DirectTimeout : TunnelAdapter.ConnectAllowance;
         ImmutableArray<NodeProbe> Probes(string kind, RunningDeployment? confirmedBy) =>
         [
             .. shard.Members.Select(node =>

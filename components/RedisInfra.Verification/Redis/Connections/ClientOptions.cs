@@ -37,16 +37,16 @@ internal static class ClientOptions
         if (deployment.Service is not null)
             options.SslHost = deployment.Nodes[0].Host;
         options.EndPoints.Add(node.Host, node.Port);
-        return options.WithTlsAndGatewayOf(deployment);
+        return options.WithTlsAndTunnelOf(deployment);
     }
 
-    /// <summary>Adds the deployment's certificates, as an application does (docs/how-to/clients.md), and its gateway.</summary>
-    public static ConfigurationOptions WithTlsAndGatewayOf(this ConfigurationOptions options, RunningDeployment deployment)
+    /// <summary>Adds the deployment's certificates, as an application does (docs/how-to/clients.md), and its tunnel.</summary>
+    public static ConfigurationOptions WithTlsAndTunnelOf(this ConfigurationOptions options, RunningDeployment deployment)
     {
         if (deployment.Certificates is { } certificates)
             options.SslClientAuthenticationOptions = host => ClientTlsOptions.OptionsFor(host, certificates);
-        if (deployment.Gateway is { } gateway)
-            options.Tunnel = new GatewayTunnel(gateway);
+        if (deployment.Gateway is { } tunnel)
+            options.Tunnel = new TunnelAdapter(tunnel);
         else if (ClusterNames.Of(deployment) is { } names)
             options.Tunnel = new ClusterNameTunnel(names);
         return options;

@@ -7,7 +7,7 @@ namespace RedisInfra.Verification;
 /// <summary>Opens connections without StackExchange.Redis.</summary>
 internal static class RawConnectionFactory
 {
-    /// <summary>Connects to a deployment's node, through the deployment's gateway if it has one.</summary>
+    /// <summary>Connects to a deployment's node, through the deployment's tunnel if it has one.</summary>
     public static Task<Stream> OpenAsync(RunningDeployment deployment, RunningNode node, bool encrypted, CancellationToken stop)
     {
         // A managed service announces its shards by IP address, but its certificate names only the endpoint.
@@ -16,15 +16,15 @@ internal static class RawConnectionFactory
         return OpenAsync(HostToOpen(deployment, node.Host), node.Port, encryption, deployment.Gateway, stop);
     }
 
-    /// <summary>Returns the form in which a deployment's host is opened. A gateway resolves no names.</summary>
+    /// <summary>Returns the form in which a deployment's host is opened. A tunnel resolves no names.</summary>
     public static string HostToOpen(RunningDeployment deployment, string host) =>
         deployment.Gateway is null && ClusterNames.Of(deployment) is { } names ? names.ToResolve(host) : host;
 
     /// <param name="encryption">Null for a connection without TLS.</param>
-    /// <param name="gateway">Null for a direct connection.</param>
-    public static async Task<Stream> OpenAsync(string host, int port, SslClientAuthenticationOptions? encryption, INodeGateway? gateway, CancellationToken stop)
+    /// <param name="tunnel">Null for a direct connection.</param>
+    public static async Task<Stream> OpenAsync(string host, int port, SslClientAuthenticationOptions? encryption, INodeGateway? tunnel, CancellationToken stop)
     {
-        var plain = await (gateway?.ConnectAsync(host, port, stop) ?? ConnectAsync(host, port, stop));
+        var plain = await (tunnel?.ConnectAsync(host, port, stop) ?? ConnectAsync(host, port, stop));
         return await EncryptAsync(plain, encryption, stop);
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
@@ -158,7 +159,7 @@ public sealed class PulumiStackLookupTests : IDisposable
     {
         Deploy(Cache with { Platform = "azure-cache", Password = null, Service = new() { NeedsToken = true, Show = """echo '{"sku.name": "Premium"}'""" } });
         await File.WriteAllBytesAsync(_rig.PathOf("dump.rdb"), [.. "REDIS0003"u8, 255]);
-        _rig.Verification = VerificationRun.Create(TimeProvider.System, new(() => throw new Azure.Identity.CredentialUnavailableException("signed-out")));
+        _rig.Verification = VerificationRun.Create(TimeProvider.System, RestoreDrill.RunFreshAsync, new(() => throw new Azure.Identity.CredentialUnavailableException("signed-out")));
 
         Assert.Equal(1, await _rig.RunAsync(command.Split(' ')));
         Assert.All([expected, "signed-out"], part => Assert.Contains(part, _rig.Out + _rig.Error));

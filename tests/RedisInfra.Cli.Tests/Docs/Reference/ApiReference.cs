@@ -14,7 +14,8 @@ internal static class ApiReference
     private static readonly Type[] s_types =
     [
         typeof(RedisArgs), typeof(Redis), typeof(RedisUser), typeof(AzureOutputs), typeof(KubernetesOutputs), typeof(ConnectionSecretArgs), typeof(AksCluster),
-        typeof(RedisTeamUser), typeof(RedisTeamUserArgs), typeof(RedisDeployments), typeof(StackClient), typeof(RestoreOptions),
+        typeof(RedisTeamUser), typeof(RedisTeamUserArgs), typeof(PrometheusServer), typeof(PrometheusServerArgs),
+        typeof(RedisDeployments), typeof(StackClient), typeof(RestoreOptions),
     ];
 
     private static readonly Type[] s_settings =
@@ -24,7 +25,8 @@ internal static class ApiReference
     {
         var page = new ReferencePage("C# API", "the XML comments of these types");
         page.Add("[Use RedisInfra from C#](../how-to/csharp.md) shows these types at work. The topologies, the platforms and `RedisSettings` have the\n"
-            + "[settings of a stack file](settings.md) in PascalCase, with the same defaults. The group `redis` is called `Directives`.");
+            + "[settings of a stack file](settings.md) in PascalCase, with the same defaults. The group `redis` is called `Directives`,\n"
+            + "the limits of all drills are in `Budgets.All`, and a choice is an enum. A number in a map is an `int`.");
         foreach (var type in s_types)
             AddType(page, type);
 

@@ -1,5 +1,3 @@
-using RedisInfra.Stacks;
-
 namespace RedisInfra.Cli.Tests.Manifests;
 
 /// <summary>The stacks name no cluster, so <c>render</c> compares with the manifests in its directory.</summary>

@@ -1,5 +1,4 @@
 using RedisInfra.Cli.Tests.Commands;
-using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Manifests;
 

@@ -59,6 +59,43 @@ public sealed class RedisTeamUserTests
         Assert.True(await Output.IsSecretAsync(worker.Environment));
     }
 
+    [Fact]
+    public async Task A_collection_initializer_gives_the_same_rules_as_an_assigned_list()
+    {
+        var (access, user) = (s_access.ToJson(), "orders");
+        Assert.Equal(
+            await EntryOf(new() { Access = access, UserName = user, Keys = ["orders:a:*"], Channels = [], Commands = ["read"] }),
+            await EntryOf(new() { Access = access, UserName = user, Keys = { "orders:a:*" }, Channels = [], Commands = { "read" } }));
+    }
+
+    [Fact]
+    public async Task A_list_that_was_only_read_or_copied_is_still_the_default()
+    {
+        var (access, user) = (s_access.ToJson(), "orders");
+        var original = new RedisTeamUserArgs { Access = access, UserName = user };
+        var copy = new RedisTeamUserArgs { Access = access, UserName = user, Keys = original.Keys, Channels = null };
+
+        Assert.Contains(" ~orders:* %R~prices:* ", await EntryOf(copy));
+        Assert.Contains(" ~orders:* %R~prices:* ", await EntryOf(original));
+    }
+
+    [Fact]
+    public async Task Adding_an_empty_list_does_not_grant_the_default()
+    {
+        var list = OptionalList.CreateUnset();
+        list.AddRange(new List<string>());
+
+        Assert.Empty((await Deployed.Value(OptionalList.Read(list)))!.Value);
+    }
+
+    private static async Task<string> EntryOf(RedisTeamUserArgs args)
+    {
+        var mocks = new RecordingMocks();
+        await Deployment.TestAsync(mocks, new TestOptions { IsPreview = false }, () => { _ = new RedisTeamUser("api", args); });
+        var data = (IReadOnlyDictionary<string, object>)mocks.OfType("kubernetes:core/v1:SecretPatch").Single().Inputs["data"];
+        return Encoding.UTF8.GetString(Convert.FromBase64String((string)data["user-1"]));
+    }
+
     [Theory]
     [InlineData("orders", "*", "read", "team-limit-exceeded")]
     [InlineData("orders", "prices:*", "read", "team-limit-exceeded")]

@@ -28,11 +28,11 @@ public sealed class KeyReaderTests(KeyServer server) : IClassFixture<KeyServer>
         await server.EvalAsync(MixedKeys);
         var frequency = await server.EvalAsync(Frequency);
 
-        AssertHasMixedKeys(await SampleAsync(new()));
+        AssertHasMixedKeys(await SampleAsync(SamplingTime()));
         Assert.Equal(frequency, await server.EvalAsync(Frequency));
 
         await server.RunAsync("CONFIG", "SET", "maxmemory-policy", "noeviction", "maxmemory", "1");
-        AssertHasMixedKeys(await SampleAsync(new()));
+        AssertHasMixedKeys(await SampleAsync(SamplingTime()));
     }
 
     [Fact]
@@ -45,8 +45,8 @@ public sealed class KeyReaderTests(KeyServer server) : IClassFixture<KeyServer>
         // The writes would make the node look busy, and a busy primary is searched only on evidence.
         await server.RunAsync("CONFIG", "RESETSTAT");
 
-        var profile = await SampleAsync(new());
-        var hurried = await SampleAsync(new(step: TimeSpan.FromSeconds(1)), "report:all", "absent");
+        var profile = await SampleAsync(SamplingTime());
+        var hurried = await SampleAsync(SamplingTime(step: TimeSpan.FromSeconds(1)), "report:all", "absent");
 
         Assert.Equal(["item:huge", "report:all"], profile.Largest.Take(2).Select(key => key.Key));
         Assert.Equal(100_002, profile.Keys);
@@ -63,7 +63,7 @@ public sealed class KeyReaderTests(KeyServer server) : IClassFixture<KeyServer>
         await server.RunAsync("SET", "key", "value");
         using var nodes = new RedisNodes(server.Deployment with { OperatorPassword = "wrong" }, TimeProvider.System);
 
-        var profile = await KeySampler.ReadAsync(server.Deployment, nodes, await server.ReadAsync(), [], new SteppedTime(), CancellationToken.None);
+        var profile = await KeySampler.ReadAsync(server.Deployment, nodes, await server.ReadAsync(), [], SamplingTime(), CancellationToken.None);
 
         Assert.Contains("WRONGPASS", Assert.Single(profile.Limits), StringComparison.Ordinal);
     }
@@ -71,7 +71,7 @@ public sealed class KeyReaderTests(KeyServer server) : IClassFixture<KeyServer>
     [Fact]
     public async Task A_shard_without_an_answer_is_a_limit()
     {
-        var profile = await KeySampler.ReadAsync(server.Deployment, server.Nodes, [], [], new SteppedTime(), CancellationToken.None);
+        var profile = await KeySampler.ReadAsync(server.Deployment, server.Nodes, [], [], SamplingTime(), CancellationToken.None);
 
         Assert.Contains("cache-0", Assert.Single(profile.Limits), StringComparison.Ordinal);
     }
@@ -81,7 +81,7 @@ public sealed class KeyReaderTests(KeyServer server) : IClassFixture<KeyServer>
     {
         await server.ResetAsync();
         var readings = await server.ReadAsync();
-        var time = new SteppedTime();
+        var time = new WatchedTime();
 
         var reading = HotKeyReader.ReadAsync(server.Nodes, readings, s_window, time, CancellationToken.None);
         if (ServerVersion.Of(readings[0].Info!) is { IsValkey: true } or { Number.Major: < 8 })
@@ -90,12 +90,11 @@ public sealed class KeyReaderTests(KeyServer server) : IClassFixture<KeyServer>
             return;
         }
 
-        Assert.NotSame(reading, await Task.WhenAny(reading, time.LongWait));
-        var endWindow = await time.LongWait;
+        Assert.NotSame(reading, await Task.WhenAny(reading, time.WaitBegan.Task));
         var second = await HotKeyReader.ReadAsync(server.Nodes, readings, s_window, time, CancellationToken.None);
         await server.RunAsync("SET", "hot\tkey", new string('x', 10_000));
         await server.RunAsync("SET", "cold", "x");
-        endWindow();
+        time.Advance(s_window);
         var (keys, limits) = await reading;
 
         var hot = keys.MaxBy(key => key.NetworkShare)!;
@@ -141,6 +140,28 @@ public sealed class KeyReaderTests(KeyServer server) : IClassFixture<KeyServer>
             profile.Prefixes.OrderBy(prefix => prefix.Keys).Select(prefix => (prefix.Prefix, prefix.Keys, prefix.KeysWithoutTtl)));
     }
 
-    private async Task<KeyProfile> SampleAsync(SteppedTime time, params string[] suspects) =>
+    private async Task<KeyProfile> SampleAsync(TimeProvider time, params string[] suspects) =>
         await KeySampler.ReadAsync(server.Deployment, server.Nodes, await server.ReadAsync(), suspects, time, CancellationToken.None);
+
+    /// <summary>
+    /// Returns a clock that advances by one step whenever it is read, so that a slow machine changes no result. A pause
+    /// ends at once, and a timeout never.
+    /// </summary>
+    private static PartlyFakeTime SamplingTime(TimeSpan step = default) => new()
+    {
+        Stopwatch = new FakeTimeProvider { AutoAdvanceAmount = step },
+        OnTimer = delay => delay > TimeSpan.FromSeconds(1) ? Timeout.InfiniteTimeSpan : TimeSpan.Zero,
+    };
+
+    private sealed class WatchedTime : FakeTimeProvider
+    {
+        public TaskCompletionSource WaitBegan { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = base.CreateTimer(callback, state, dueTime, period);
+            WaitBegan.TrySetResult();
+            return timer;
+        }
+    }
 }

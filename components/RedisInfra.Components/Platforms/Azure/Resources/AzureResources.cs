@@ -43,6 +43,7 @@ internal abstract class AzureResources(PlatformRequest request, AzurePlan plan)
     {
         if (!EngineCommand.IsUpdate)
             return (service.Id, name);
+        AwaitedId.WarnIfMissing(service);
         var ready = service.Id.Apply(id => OutputGuard.RunAsync(async () =>
         {
             await wait();

@@ -71,7 +71,7 @@ internal sealed class KubernetesBackup(PlatformRequest request, KubernetesPlatfo
         ]);
         container.VolumeMounts.AddRange(
         [
-            Pods.Mount(ClusterCaVolume, ClusterBackupOwner.MountPath),
+            Pods.Mount(ClusterCaVolume, BackupOwnerInputs.MountPath),
             .. to.Pvc is null ? Array.Empty<VolumeMountArgs>() : [Pods.Mount("backups", Volume, readOnly: false)],
             .. to.Credentials is null ? Array.Empty<VolumeMountArgs>() : [Pods.Mount("credentials", CredentialsPath)],
         ]);
@@ -88,7 +88,7 @@ internal sealed class KubernetesBackup(PlatformRequest request, KubernetesPlatfo
 
     private static IEnumerable<VolumeArgs> Volumes(BackupTarget to)
     {
-        yield return Pods.ConfigMap(ClusterCaVolume, ClusterBackupOwner.RootCa);
+        yield return Pods.ConfigMap(ClusterCaVolume, BackupOwnerInputs.RootCa);
         if (to.Pvc is { } claim)
             yield return new VolumeArgs { Name = "backups", PersistentVolumeClaim = new PersistentVolumeClaimVolumeSourceArgs { ClaimName = claim } };
         if (to.Credentials is { } secret)

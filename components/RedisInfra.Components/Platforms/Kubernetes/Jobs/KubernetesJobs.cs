@@ -170,7 +170,7 @@ internal sealed class KubernetesJobs(
             .. purpose == FormPurpose ? [PodResolver.NoSearch()] : Array.Empty<EnvVarArgs>(),
         ];
         if (purpose == KubernetesBackup.Purpose)
-            container.Env.Add(Pods.Variable(ClusterBackupOwner.ProjectVariable, Deployment.Instance.ProjectName));
+            container.Env.Add(Pods.Variable(BackupOwnerInputs.ProjectVariable, Deployment.Instance.ProjectName));
         container.VolumeMounts.AddRange(
         [
             Pods.Mount("scripts", Pods.ScriptsPath),

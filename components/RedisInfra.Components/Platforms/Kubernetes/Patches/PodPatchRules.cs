@@ -20,7 +20,7 @@ internal sealed class PodPatchRules(KubernetesPlatform platform)
     [
         "PATH", "POD_NAME", "POD_DOMAIN", "POD_ZONE", "ANNOUNCE_IP", "NODE_HOST", "NODE_HOME", "DATA_DIR", "CONFIG", "PASSWORDS", "STOP_SECONDS", "TEND",
         "DNS_SECONDS", "HOSTS_FILE", "KEEPS_DATA", "APPLICATIONS", "CONF_DIR", "SECRETS_DIR", "PROXY_DIR", "RUN_DIR", "TLS", "SERVER_PROGRAM",
-        Operations.ClusterBackupOwner.ProjectVariable, Verification.ClusterNames.SearchVariable, TeamSecrets.Variable,
+        Operations.BackupOwnerInputs.ProjectVariable, Verification.ClusterNames.SearchVariable, TeamSecrets.Variable,
     ];
 
     // The volumes and mounts beyond those that PodAdditionRules knows.

@@ -91,11 +91,12 @@ internal sealed class KubernetesResources
             }
         }
 
-        var deployed = Output.All(primaryServices.Select(service => service.Id).Append(form.Id).Select(id => (Input<string>)id));
+        var formId = AwaitedId.Of(form);
+        var deployed = Output.All(primaryServices.Select(AwaitedId.Of).Append(formId).Select(id => (Input<string>)id));
         return new(deployed.Apply(_ => ""))
         {
             // The Job's id is only waited for. The provider may replace a Job although nothing has changed.
-            Revision = form.Id.Apply(_ => revision),
+            Revision = formId.Apply(_ => revision),
             TrackedInputs = tracked is null ? [] : [tracked],
             LastResource = form,
             Outputs = new KubernetesChildren(services.ByPurpose, _metadata.Selector()),

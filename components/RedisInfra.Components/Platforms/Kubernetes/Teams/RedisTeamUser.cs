@@ -42,7 +42,7 @@ public sealed class RedisTeamUser : ComponentResource
         }, new() { Parent = this });
 
         var working = Output.Unsecret(
-            Output.Tuple(patch.Id, entry).Apply(applied => OutputGuard.RunAsync(() => WaitAsync(patch, applied.Item2, options))));
+            Output.Tuple(AwaitedId.Of(patch), entry).Apply(applied => OutputGuard.RunAsync(() => WaitAsync(patch, applied.Item2, options))));
         UserName = working.Apply(d => d.User);
         Password = Output.CreateSecret(working.Apply(_ => password.Apply(pair => pair.Current)));
         var clients = working.Apply(d => ClientView.Of(d.Access, d.User, Password!));
@@ -105,10 +105,7 @@ public sealed class RedisTeamUser : ComponentResource
 
     private static Output<TeamDeclaration> Declare(string name, RedisTeamUserArgs args)
     {
-        static Output<ImmutableArray<string>?> Optional(InputList<string>? list) =>
-            list is null ? Output.Create(default(ImmutableArray<string>?)) : list.Apply(items => (ImmutableArray<string>?)items);
-
-        var permissions = Output.Tuple(Optional(args.Keys), Optional(args.Channels), Optional(args.Commands));
+        var permissions = Output.Tuple(OptionalList.Read(args.Keys), OptionalList.Read(args.Channels), OptionalList.Read(args.Commands));
 
         // The password is left out here, so that the first preview, which does not know it, checks the rest.
         return Output.Tuple(args.Access.ToOutput(), args.UserName.ToOutput(), permissions).Apply(inputs => OutputGuard.RunAsync(() =>

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Pulumi;
 using RedisInfra.Topology;
 
@@ -13,13 +14,16 @@ public sealed class RedisTeamUserArgs
     public required Input<string> UserName { get; init; }
 
     /// <summary>Key patterns as in <see cref="UserSettings.Keys"/>, within the team's. Default: the team's.</summary>
-    public InputList<string>? Keys { get; init; }
+    [NotNull]
+    public InputList<string>? Keys { get => field ??= OptionalList.CreateUnset(); init; }
 
     /// <summary>Channel patterns as in <see cref="UserSettings.Channels"/>, within the team's. Default: the team's.</summary>
-    public InputList<string>? Channels { get; init; }
+    [NotNull]
+    public InputList<string>? Channels { get => field ??= OptionalList.CreateUnset(); init; }
 
     /// <summary>Presets and rules as in <see cref="UserSettings.Commands"/>, within the team's. Default: the team's.</summary>
-    public InputList<string>? Commands { get; init; }
+    [NotNull]
+    public InputList<string>? Commands { get => field ??= OptionalList.CreateUnset(); init; }
 
     /// <summary>The user's password. If you change it, the previous one works until the next change. Default: generated.</summary>
     public Input<string>? Password { get; init; }

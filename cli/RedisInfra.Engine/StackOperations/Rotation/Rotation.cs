@@ -1,0 +1,160 @@
+using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using RedisInfra.Components;
+using RedisInfra.Stacks;
+using RedisInfra.Topology;
+
+namespace RedisInfra.Engine;
+
+/// <summary>Selects the secrets to rotate, and computes the stack file edits that rotate them.</summary>
+/// <param name="Deployment">The only deployment to rotate, or null for all.</param>
+/// <param name="User">The only user whose password is rotated, or null for all.</param>
+/// <param name="Certificates">Whether the CA and the certificates are rotated instead of passwords.</param>
+internal sealed record Rotation(string? Deployment, string? User, bool Certificates)
+{
+    /// <summary>Returns the edits that start the rotation. Their paths are relative to <c>redisinfra:deployments</c>.</summary>
+    /// <exception cref="CommandException">The deployment is unknown, or no selected deployment has such secrets to rotate.</exception>
+    public ImmutableArray<SettingEdit> Edits(StackConfig config)
+    {
+        var chosen = Chosen(config);
+        chosen.ForEach(RefuseToReviveRevokedPassword);
+        return [.. chosen.SelectMany(d => AcceptFormerEdits(d, accepted: true).Prepend(IncrementCounter(d)))];
+    }
+
+    /// <summary>Returns the edits that revoke the previous passwords.</summary>
+    public ImmutableArray<SettingEdit> RevocationEdits(StackConfig config) =>
+        [.. Chosen(config).SelectMany(d => AcceptFormerEdits(d, accepted: false))];
+
+    /// <summary>Returns each password's total rotation count as text, which is compared to detect a concurrent rotation.</summary>
+    public string RotationCounts(StackConfig config)
+    {
+        var counts = new List<string>();
+        foreach (var deployment in Chosen(config))
+        {
+            var auth = deployment.Settings.Auth;
+            counts.Add($"{deployment.Name}={auth.Rotation}");
+            foreach (var (name, user) in auth.Users)
+                counts.Add($"{deployment.Name}/{name}={auth.Rotation + user.Rotation}");
+        }
+
+        return string.Join(' ', counts);
+    }
+
+    /// <summary>Returns the selected deployments that have such secrets to rotate.</summary>
+    private List<DeploymentConfig> Chosen(StackConfig config)
+    {
+        if (Deployment is not null && config.Deployments.All(d => d.Name != Deployment))
+            throw DeployedStack.UnknownDeployment(Deployment, config.Deployments.Select(d => d.Name));
+
+        var rotatable = new List<DeploymentConfig>();
+        var refusals = new List<(string Name, string Reason)>();
+        foreach (var deployment in config.Deployments.Where(d => Deployment is null || d.Name == Deployment))
+        {
+            if (CanRotate(deployment, out var reason))
+                rotatable.Add(deployment);
+            else
+                refusals.Add((deployment.Name, reason));
+        }
+
+        if (rotatable.Count > 0)
+            return rotatable;
+        var byReason = refusals.GroupBy(refusal => refusal.Reason, StringComparer.Ordinal).SelectMany(group => group);
+        throw CommandException.Usage(string.Join(Environment.NewLine, byReason.Select(refusal => $"{refusal.Name}: {refusal.Reason}")));
+    }
+
+    private bool CanRotate(DeploymentConfig deployment, [NotNullWhen(false)] out string? reason)
+    {
+        var settings = deployment.Settings;
+        reason = null;
+        if (deployment.Platform is not NodePlatform)
+            reason = "the managed service generates its own access keys: regenerate them there, one at a time [unsupported-on-platform]";
+        else if (Certificates)
+            return CanRotateCertificates(settings, out reason);
+        else if (!settings.Auth.Enabled)
+            reason = "has no passwords: `auth.enabled` is false [needs-auth]";
+        else if (User is not null)
+            return CanRotateUser(settings.Auth, User, out reason);
+        return reason is null;
+    }
+
+    private static bool CanRotateCertificates(DeploymentSettings settings, [NotNullWhen(false)] out string? reason)
+    {
+        reason = null;
+        if (!settings.Tls.Enabled)
+            reason = "has no certificates: `tls.enabled` is false [tls-disabled]";
+        else if (settings.Tls.Issuer != TlsIssuer.SelfSigned)
+            reason = $"its certificates are issued externally (`issuer: {WireName.Of(settings.Tls.Issuer)}`): renew them with that issuer [external-certificates]";
+        return reason is null;
+    }
+
+    private static bool CanRotateUser(AuthConfig auth, string name, [NotNullWhen(false)] out string? reason)
+    {
+        reason = null;
+        if (auth.Users.GetValueOrDefault(name) is not { } user)
+        {
+            var cause = auth.Users.IsEmpty ? "`auth.users` is empty" : NameSuggestions.Message("user", name, auth.Users.Keys);
+            reason = $"--user {name}: {cause}; omit --user to rotate all passwords [unknown-user]";
+        }
+        else if (auth.ExistingSecret is { } secret)
+        {
+            reason = $"--user {name}: its password is in the Secret {secret}: change it there [external-password]";
+        }
+        else if (user.Password is not null)
+        {
+            reason = $"--user {name}: its password is set in the stack file: change it there [external-password]";
+        }
+
+        return reason is null;
+    }
+
+    // A rotation of all passwords turns `auth.acceptFormer` on, which is also what revokes a stated previous password.
+    private void RefuseToReviveRevokedPassword(DeploymentConfig deployment)
+    {
+        var auth = deployment.Settings.Auth;
+        if (Certificates || User is not null || auth.AcceptFormer)
+            return;
+        var revived = auth.ListUsers()
+            .Where(each => each.Previous is not null && auth.Users.GetValueOrDefault(each.User)?.AcceptFormer is null)
+            .Select(each => each.User)
+            .ToList();
+        if (revived.Count == 0)
+            return;
+        throw CommandException.Usage(
+            $"{deployment.Name}: a rotation sets `auth.acceptFormer: true`, so the revoked `previousPassword` of "
+            + $"{string.Join(", ", revived)} would work again. Remove that setting first [password-revived]");
+    }
+
+    private SettingEdit IncrementCounter(DeploymentConfig deployment)
+    {
+        static string Next(int counter) => (counter + 1).ToString(CultureInfo.InvariantCulture);
+
+        var settings = deployment.Settings;
+        if (Certificates)
+            return new([deployment.Name, "tls", "rotation"], Next(settings.Tls.Rotation));
+        if (User is not null)
+            return new([deployment.Name, "auth", "users", User, "rotation"], Next(settings.Auth.Users[User].Rotation));
+        return new([deployment.Name, "auth", "rotation"], Next(settings.Auth.Rotation));
+    }
+
+    /// <summary>Returns the edits that set <c>acceptFormer</c> where it differs. Without <see cref="User"/>, that includes the users that override it.</summary>
+    private IEnumerable<SettingEdit> AcceptFormerEdits(DeploymentConfig deployment, bool accepted)
+    {
+        if (Certificates)
+            yield break;
+        var auth = deployment.Settings.Auth;
+        var value = accepted ? "true" : "false";
+        if (User is null && auth.AcceptFormer != accepted)
+            yield return new SettingEdit([deployment.Name, "auth", "acceptFormer"], value);
+
+        // A supplied password does not change here, so its revoked predecessor must stay revoked.
+        foreach (var (name, user) in auth.Users.Where(each => each.Value.Password is null && auth.ExistingSecret is null))
+        {
+            var needsEdit = User is null
+                ? user.AcceptFormer == !accepted
+                : name == User && (user.AcceptFormer ?? auth.AcceptFormer) != accepted;
+            if (needsEdit)
+                yield return new SettingEdit([deployment.Name, "auth", "users", name, "acceptFormer"], value);
+        }
+    }
+}

@@ -1,0 +1,8 @@
+namespace RedisInfra.DayTwo;
+
+internal enum LifecycleEventKind
+{
+    Restarted,
+    Promoted,
+    Demoted,
+}

@@ -1,0 +1,40 @@
+using System.Text;
+
+namespace RedisInfra.DayTwo;
+
+/// <summary>Reads secrets and certificates as editors and shells save them: in UTF-8 or UTF-16, with or without a byte order mark.</summary>
+internal static class InputText
+{
+    public static string Read(Stream input)
+    {
+        using var bytes = new MemoryStream();
+        input.CopyTo(bytes);
+        bytes.Position = 0;
+        var withoutMark = bytes.ToArray() switch
+        {
+            [not 0, 0, ..] => Encoding.Unicode,
+            [0, not 0, ..] => Encoding.BigEndianUnicode,
+            _ => Encoding.UTF8,
+        };
+        using var reader = new StreamReader(bytes, withoutMark, detectEncodingFromByteOrderMarks: true);
+        // A pipe can add a mark of its own before the file's.
+        return reader.ReadToEnd().TrimStart('\uFEFF');
+    }
+
+    /// <param name="option">The option that names the file, for the error.</param>
+    /// <exception cref="CommandException">The file cannot be read.</exception>
+    public static string ReadFile(string option, string path)
+    {
+        try
+        {
+            using var file = File.OpenRead(path);
+            return Read(file).Trim();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The path is not repeated, because it may be the secret itself.
+            var reason = File.Exists(path) ? "the file can't be read" : "there is no such file";
+            throw CommandException.Usage("file-unreadable", $"{option}: {reason}. Pass the path of a file, not its contents");
+        }
+    }
+}

@@ -1,8 +1,0 @@
-namespace RedisInfra.Operations;
-
-internal enum LifecycleEventKind
-{
-    Restarted,
-    Promoted,
-    Demoted,
-}

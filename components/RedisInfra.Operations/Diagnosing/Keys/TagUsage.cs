@@ -1,4 +1,0 @@
-namespace RedisInfra.Operations;
-
-/// <summary>The keys that share one hash tag, and so one slot.</summary>
-internal sealed record TagUsage(string Tag, int Slot, long Keys, long Bytes);

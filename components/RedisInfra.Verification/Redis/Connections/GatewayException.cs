@@ -1,8 +1,0 @@
-namespace RedisInfra.Verification;
-
-/// <summary>A gateway could not connect to a node. Unlike a connection that the server closes, this says nothing about the server's settings.</summary>
-internal sealed class GatewayException(string message, Exception? inner = null) : IOException(message, inner)
-{
-    /// <summary>Whether the gateway's user lacks a right.</summary>
-    public bool IsForbidden { get; init; }
-}
