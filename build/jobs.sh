@@ -20,13 +20,14 @@ CONTAINER_PROJECTS='Kubernetes Docker'
 # These mostly compute, and have no servers that could fail over.
 COMPUTING_PROJECTS='Cli Components Stacks Topology Offline'
 # These start only a few servers at a time.
-LIGHT_PROJECTS='Packages Backups Operations Workloads'
+LIGHT_PROJECTS='Backups Operations Workloads'
 # Only root can raise a priority. For others, nice warns and goes on.
 PRIORITY='nice -n -5'
+LOW_PRIORITY='sh build/low-priority.sh'
 
 # Prints the other projects. Those that use one slot for long come first. Those that fill any free slot come last.
 projects() {
-  first="$COMPUTING_PROJECTS $LIGHT_PROJECTS" last='PulumiEngine EndToEnd NodeScripts'
+  first="$COMPUTING_PROJECTS $LIGHT_PROJECTS Packages" last='PulumiEngine EndToEnd NodeScripts'
   echo "$first"
   for file in tests/RedisInfra.*.Tests/*.csproj; do
     project=$(basename "${file##*/RedisInfra.}" .Tests.csproj)
@@ -35,19 +36,21 @@ projects() {
   echo "$last"
 }
 
+# projects_with NEED: prints the projects that have such a test. Kubernetes comes last.
+projects_with() {
+  for each in $(projects) Docker Kubernetes; do
+    ! grep -rqs --include='*.cs' "$1" "tests/RedisInfra.$each.Tests" || echo "$each"
+  done
+}
+
 other_servers() {
   echo redis-7.0 valkey-9.1
   ! includes thorough || echo redis-7.2
 }
 
-BUILD_SOLUTION='dotnet build RedisInfra.sln -c Release -v quiet --nologo'
-
 # The libraries are compiled once. The CLI, the packages and the images take them from the solution's build.
 build() {
-  # In CI the analyzers run later, in idle time, so that no test waits for them.
-  if includes ci; then analyzes=false; else analyzes=true; fi
-  # shellcheck disable=SC2086 # a list of words
-  job build env RunAnalyzers=$analyzes $BUILD_SOLUTION --artifacts-path artifacts
+  job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release -v quiet --nologo --artifacts-path artifacts
   if includes ci; then
     job images sh tests/images/build.sh redis:8 redis:7.0 exporter:latest haproxy:3.0 node:20
     # With artifacts of its own, because the solution's build restores the same project.
@@ -92,38 +95,33 @@ lint() {
 run_at_low_priority() {
   name=$1
   shift
-  run_job "$name" sh build/low-priority.sh "$@"
+  # shellcheck disable=SC2086 # a list of words
+  run_job "$name" $LOW_PRIORITY "$@"
 }
 
 # The tests that need a quiet machine leave half of its CPU time. One series of jobs would often wait, and not use it.
 fill_idle_time() {
   group=together
-  with_slots 1 build_and_lint "$@"
-  with_slots 1 test_in_turn "$COMPUTING_PROJECTS" 'sh build/low-priority.sh' "$@"
+  with_slots 1 build_and_test_lightly "$@"
+  with_slots 1 compute "$@"
 }
 
-# These builds get a compiler server of their own, because the running one has the normal priority.
-build_and_lint() {
-  # A test that needs the release sooner waits for this build.
+build_and_test_lightly() {
+  # A test that needs the release sooner waits for this build. The running compiler server has the normal priority.
   run_at_low_priority released env SharedCompilationId=idle sh build/released.sh
-  [ $# -eq 0 ] || return 0
-  lint run_at_low_priority
-  # shellcheck disable=SC2086 # a list of words
-  run_at_low_priority analyzers env SharedCompilationId=idle RunAnalyzers=true $BUILD_SOLUTION --artifacts-path artifacts/analyzed
+  [ $# -gt 0 ] || lint run_at_low_priority
+  for project in $LIGHT_PROJECTS; do run_tests "$project" "$project" "$LOW_PRIORITY" "$@"; done
 }
 
-# test_in_turn PROJECTS PREFIX [OPTION...]
-test_in_turn() {
-  series=$1 series_prefix=$2
-  shift 2
-  for project in $series; do
-    run_tests "$project" "$project" "$series_prefix" "$@"
-  done
+compute() {
+  for project in $COMPUTING_PROJECTS; do run_tests "$project" "$project" "$LOW_PRIORITY" "$@"; done
+  group=idle
+  for project in $(projects_with Needs.OnlyCpu); do run_tests "$project-idle" "$project" "$LOW_PRIORITY" "$@"; done
 }
 
 has_earlier_turn() {
   includes ci || return
-  case " $COMPUTING_PROJECTS $CONTAINER_PROJECTS $LIGHT_PROJECTS " in *" $1 "*) ;; *) false ;; esac
+  case " $COMPUTING_PROJECTS $CONTAINER_PROJECTS $LIGHT_PROJECTS Packages " in *" $1 "*) ;; *) false ;; esac
 }
 
 test_together() {
@@ -145,12 +143,13 @@ test_together() {
 # nodes, containers miss their timeouts. So these projects take turns, before the tests with many local nodes.
 test_containers() {
   group=together
-  with_slots 1 test_in_turn "$LIGHT_PROJECTS" '' "$@"
-  for project in $CONTAINER_PROJECTS; do
-    run_tests "$project" "$project" "$PRIORITY" "$@"
-    # The test cluster would end by itself, but only after waiting for another test.
-    sh tests/cluster/cluster.sh down-if-unused
-  done
+  # Many of the thorough tests start a cluster of their own, and three of those would be too much.
+  if includes thorough; then classes=2; else classes=3; fi
+  run_tests Kubernetes Kubernetes "$PRIORITY" "$@" -- "xUnit.MaxParallelThreads=$classes"
+  # The test cluster would end by itself, but only after waiting for another test.
+  sh tests/cluster/cluster.sh down-if-unused
+  tests Packages Packages '' "$@"
+  run_tests Docker Docker "$PRIORITY" "$@"
 }
 
 test_with_chaos() {
@@ -169,7 +168,7 @@ test_with_chaos() {
 # The servers differ mostly in their replies, data files, file checkers, directives and handling of open slots.
 test_other_servers() {
   formats='installed_server|AofReplayTests|DamageTests|FormatTests|DirectiveTests'
-  depth=everyday
+  depth=everyday group=''
   ! includes thorough || formats="$formats|ClusterIdentityTests|Each_predicate_passes" depth=thorough
   for server in $(other_servers); do
     on_server="sh build/server.sh $server $isolate"
@@ -182,16 +181,15 @@ test_other_servers() {
 test_alone() {
   group=alone
   if [ $# -eq 0 ]; then
-    # These mostly wait, so the servers share one turn.
+    # These mostly wait, so the servers share one turn, and do not wait for the slots of the idle time's jobs.
     for server in default $(other_servers); do
-      tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" --filter Tests.SafetyTests
+      run_tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" --filter Tests.SafetyTests &
     done
     wait
     set -- --filter 'FullyQualifiedName!~Tests.SafetyTests'
   fi
   # The journey comes last, so that the other Kubernetes tests find its cluster running.
-  for project in $(projects) Docker Kubernetes; do
-    grep -rqs --include='*.cs' Needs.QuietMachine "tests/RedisInfra.$project.Tests" || continue
+  for project in $(projects_with Needs.QuietMachine); do
     tests "$project-alone" "$project" "$PRIORITY" "$@"
     wait
   done
