@@ -1,8 +1,9 @@
 using System.Text;
-using k8s;
 using k8s.KubeConfigModels;
 using RedisInfra.Verification;
 using YamlDotNet.Core;
+using YamlDotNet.Serialization;
+using YamlDotNet.Serialization.NamingConventions;
 
 namespace RedisInfra.Operations;
 
@@ -12,6 +13,8 @@ namespace RedisInfra.Operations;
 /// </summary>
 internal static class KubeconfigReader
 {
+    private const char ByteOrderMark = '\uFEFF';
+
     /// <exception cref="CommandException">The text is not a kubeconfig.</exception>
     public static K8SConfiguration Parse(string text, string origin = "the kubeconfig")
     {
@@ -19,8 +22,7 @@ internal static class KubeconfigReader
         {
             // The library neither limits aliases nor finds the line of a syntax error.
             YamlFile.Load(text, origin, YamlRules.Foreign);
-            using var stream = new MemoryStream(Encoding.UTF8.GetBytes(text));
-            return KubernetesClientConfiguration.LoadKubeConfig(stream) ?? new();
+            return Deserialize(text.TrimStart(ByteOrderMark)) ?? new();
         }
         catch (CommandException e)
         {
@@ -75,6 +77,14 @@ internal static class KubeconfigReader
     }
 
     public static CommandException Invalid(string message) => CommandException.Failed(ClusterErrors.InvalidKubeconfig, message);
+
+    // The library's loader has these options too, but it first inspects every type of the Kubernetes API, which is slow.
+    private static K8SConfiguration? Deserialize(string text) => new DeserializerBuilder()
+        .WithNamingConvention(CamelCaseNamingConvention.Instance)
+        .WithAttemptingUnquotedStringTypeDeserialization()
+        .IgnoreUnmatchedProperties()
+        .Build()
+        .Deserialize<K8SConfiguration?>(new MergingParser(new Parser(new StringReader(text))));
 
     private static K8SConfiguration ReadFile(string path)
     {
