@@ -34,6 +34,6 @@ internal static partial class AlertMetrics
     private static IEnumerable<string> NamesIn(string expression) =>
         Selector().Matches(expression).Select(match => match.Groups["name"].Value).Except(s_optional, StringComparer.Ordinal);
 
-    [GeneratedRegex(@"\b(?<name>redis_[a-z_]+)\{", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"\b(?<name>redis_[a-z_]+)\{", RegexOptions.None, matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex Selector();
 }

@@ -108,9 +108,10 @@ internal sealed partial record ConnectedClient
         BufferBytes = (fields.Number("omem") ?? 0) + (fields.Number("qbuf") ?? 0),
     };
 
-    [GeneratedRegex(@"[0-9]+\z", RegexOptions.NonBacktracking)]
+    // From the right, so that a long run of digits inside a name takes linear time.
+    [GeneratedRegex(@"[0-9]+\z", RegexOptions.RightToLeft, matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex FinalNumber();
 
-    [GeneratedRegex(@"^sentinel-[0-9a-f]{8}-(?:cmd|pubsub)\z", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"^sentinel-[0-9a-f]{8}-(?:cmd|pubsub)\z", RegexOptions.None, matchTimeoutMilliseconds: Timeout.Infinite)]
     private static partial Regex SentinelName();
 }
