@@ -9,7 +9,8 @@ namespace RedisInfra.Backups.Tests;
 internal sealed class StorageServer : IDisposable
 {
     private const string S3Version = "s3rver@3.7.1";
-    private const string AzureVersion = "azurite@3.37.0";
+    // Later versions add a telemetry library that takes a minute to install.
+    private const string AzureVersion = "azurite@3.33.0";
 
     /// <summary>The 64-byte key of the emulator's test account.</summary>
     private static readonly string s_key = Convert.ToBase64String([.. Enumerable.Range(1, 64).Select(i => (byte)i)]);
