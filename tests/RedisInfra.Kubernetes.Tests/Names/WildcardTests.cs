@@ -3,7 +3,7 @@ namespace RedisInfra.Kubernetes.Tests;
 /// <summary>A deployment with every kind of pod, in a network whose search domain answers every name.</summary>
 public sealed class WildcardTests
 {
-    private const int GatewayPort = 30200;
+    private const int GatewayPort = 30350;
 
     private const string Settings = $$"""
         {{Stacks.Small}}, monitoring: { enabled: true }, networking: { allow: [198.18.0.0/15] },
