@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using RedisInfra.WarmStart;
 
 namespace RedisInfra.EndToEnd.Tests;
 
@@ -49,7 +50,7 @@ internal sealed class TestProject : IAsyncDisposable
     /// <summary>Whether commands get <c>--stack</c>. Default: true.</summary>
     public bool PassesStackOption { get; set; } = true;
 
-    /// <summary>True for a test in which no command may run in the test's own process. See <see cref="InProcessCli"/>.</summary>
+    /// <summary>True for a test in which no command may run in a process of the <see cref="WarmPool"/>.</summary>
     public bool AlwaysStartsProcess { get; init; }
 
     /// <summary>False for a test that removes its containers in a quicker way.</summary>
@@ -64,29 +65,13 @@ internal sealed class TestProject : IAsyncDisposable
 
     public void WriteStack(string stack) => File.WriteAllText(Path.Combine(Root, $"Pulumi.{_stackName}.yaml"), stack);
 
-    public Process Start(params string[] arguments)
-    {
-        string[] words = [.. CommandPrefix, "dotnet", Cli, .. arguments, .. StackOption];
-        var start = new ProcessStartInfo(words[0], words[1..])
-        {
-            WorkingDirectory = Root,
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            RedirectStandardInput = true,
-        };
-        foreach (var (name, value) in Variables)
-            start.Environment[name] = value;
-        return Process.Start(start)!;
-    }
+    /// <summary>Starts a command in a new process, which the test can signal or kill.</summary>
+    public Process Start(params string[] arguments) => Process.Start(CommandFor(["dotnet"], arguments))!;
 
     public async Task<ProcessResult> Run(params string[] arguments)
     {
-        var needsProcess = AlwaysStartsProcess || CommandPrefix.Length > 0 || Cli != DefaultCli;
-        if (!needsProcess && await InProcessCli.TryRunAsync([.. arguments, .. StackOption], Root, Variables) is { } result)
-            return result;
-
-        using var process = Start(arguments);
+        var needsNewProcess = AlwaysStartsProcess || Cli != DefaultCli;
+        using var process = needsNewProcess ? Start(arguments) : StartWarm(arguments);
         var output = process.StandardOutput.ReadToEndAsync();
         var error = process.StandardError.ReadToEndAsync();
         process.StandardInput.Close();
@@ -150,6 +135,29 @@ internal sealed class TestProject : IAsyncDisposable
 
     /// <summary>Returns the ids of the processes that run a verb of node.sh, with their subshells.</summary>
     public IReadOnlyList<int> ScriptIds(string verb) => [.. Processes().Where(p => p.Value.Contains($"node.sh {verb} ", StringComparison.Ordinal)).Select(p => p.Key)];
+
+    private Process StartWarm(string[] arguments)
+    {
+        var command = CommandFor(WarmPool.Dotnet, arguments);
+        command.Environment[WarmPool.Variable.Key] = WarmPool.Variable.Value;
+        return Process.Start(command)!;
+    }
+
+    private ProcessStartInfo CommandFor(string[] dotnet, string[] arguments)
+    {
+        string[] words = [.. CommandPrefix, .. dotnet, Cli, .. arguments, .. StackOption];
+        var start = new ProcessStartInfo(words[0], words[1..])
+        {
+            WorkingDirectory = Root,
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            RedirectStandardInput = true,
+        };
+        foreach (var (name, value) in Variables)
+            start.Environment[name] = value;
+        return start;
+    }
 
     // A child that a server forks to save its data has the server's title at first.
     private List<KeyValuePair<int, string>> ServerProcesses()

@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using RedisInfra.Tests.Runner;
+using RedisInfra.WarmStart;
 
 namespace RedisInfra.PulumiEngine.Tests;
 
@@ -45,7 +47,7 @@ internal sealed class PulumiStack : IAsyncDisposable
 
     /// <summary>The text of a Pulumi.yaml that runs a prebuilt program, by default this repository's stack program.</summary>
     public static string ProjectFile(string? program = null) =>
-        $"name: redisinfra\nruntime:\n  name: dotnet\n  options:\n    binary: {program ?? StackProgram()}\n";
+        $"name: redisinfra\nruntime:\n  name: dotnet\n  options:\n    binary: {BinaryOf(program ?? StackProgram())}\n";
 
     /// <summary>The variables for build/pulumi.sh, with the given directory as Pulumi's home.</summary>
     public static IEnumerable<KeyValuePair<string, string>> VariablesFor(string home) =>
@@ -81,6 +83,7 @@ internal sealed class PulumiStack : IAsyncDisposable
     {
         var command = CommandFor(arguments);
         command.Environment["PULUMI_SKIP_CHECKPOINTS"] = "true";
+        command.Environment[WarmPool.Variable.Key] = WarmPool.Variable.Value;
         return new PulumiRun(command).Completion;
     }
 
@@ -131,6 +134,13 @@ internal sealed class PulumiStack : IAsyncDisposable
 
     /// <summary>Kills the stack's local processes and removes its directory. It leaves containers to the test.</summary>
     public ValueTask DisposeAsync() => Project.DisposeAsync();
+
+    /// <summary>Only today's programs on the stand-ins are known to run several times in one process.</summary>
+    private static string BinaryOf(string program)
+    {
+        var isTodays = program == StackProgram() || program == Repository.BuildOf("tests/RedisInfra.PulumiSample");
+        return isTodays && Prerequisites.IsPossible(Needs.StandIns) ? WarmPool.ProgramFor(program) : program;
+    }
 
     /// <summary>In CI, the ReadyToRun build beside the CLI, which starts faster.</summary>
     private static string StackProgram() => System.Environment.GetEnvironmentVariable("REDISINFRA_TEST_CLI") is { } cli

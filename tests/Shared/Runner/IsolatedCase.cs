@@ -47,8 +47,6 @@ internal static class IsolatedCase
         using var framework = new XunitTestFramework(new NullMessageSink());
         var executor = framework.GetExecutor(typeof(IsolatedCase).Assembly.GetName());
         var testCase = executor.Deserialize(await File.ReadAllTextAsync(CaseFile(directory), CancellationToken.None));
-        // A test that measures time must not share its threads and garbage collections with the CLI.
-        InProcessCli.IsAllowed = !testCase.HasNeed(Needs.QuietMachine);
         var results = await SingleCase.RunAsync((IXunitTestCase)testCase);
         await File.WriteAllTextAsync(ResultsFile(directory), JsonSerializer.Serialize(results), CancellationToken.None);
         Environment.Exit(0); // a failed test may have left a thread running
