@@ -28,6 +28,8 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
         if (!variant.HasPrimaryService)
             Edit("prod", "platform: { primaryService: { enabled: true } }", "");
         await RunAsync($"pulumi stack init {Dev} && pulumi stack init prod");
+        if (TestRun.HasArtifacts)
+            await PrecompileCliAsync();
     }
 
     /// <summary>Replaces a text that the stack file must contain.</summary>
@@ -64,6 +66,14 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
     public Task CommitAsync() => GitRepository.CommitAsync(PathOf(""));
 
     public void Dispose() => DockerDaemon.RemoveStack(Dev);
+
+    /// <summary>A release has a ReadyToRun CLI for each platform, but the feed of ./test has only the portable one.</summary>
+    private async Task PrecompileCliAsync()
+    {
+        await RunAsync("./redisinfra --version");
+        var tool = workspace.PathOf($"unpacked/redisinfra/{workspace.Version}/tools/net10.0/any");
+        await workspace.Succeeds("", "sh", Repository.Path("build/precompiled.sh"), tool);
+    }
 
     private string PathOf(string file) => workspace.PathOf($"{Name}/{file}");
 
