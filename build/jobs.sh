@@ -53,9 +53,6 @@ build() {
   job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release -v quiet --nologo --artifacts-path artifacts
   if includes ci; then
     job images sh tests/images/build.sh redis:8 redis:7.0 exporter:latest haproxy:3.0 node:20
-    # With artifacts of its own, because the solution's build restores the same project.
-    job bridge dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts/native \
-      -o artifacts/bridge -v quiet --nologo --use-current-runtime -p:PublishAot=true
     [ "$(id -u)" -ne 0 ] || job kubernetes-programs sh tests/cluster/cluster.sh install
   fi
   all_jobs_passed || return
@@ -92,31 +89,37 @@ lint() {
     "$1" shellcheck sh -c "git ls-files -zco --exclude-standard -- '*.sh' redisinfra test .ci/run | xargs -0 shellcheck -x"
 }
 
-run_at_low_priority() {
+# The tests that need a quiet machine leave half of its CPU time. One series of jobs would often wait, and not use it.
+fill_idle_time() {
+  with_slots 1 take_idle_jobs "$@"
+  with_slots 1 take_idle_jobs "$@"
+}
+
+# The longest job comes first. Those with servers follow, so that few of them run beside the journey's drills.
+take_idle_jobs() {
+  group=together
+  for project in Cli $LIGHT_PROJECTS; do take_tests "$project" "$project" '' "$@"; done
+  [ $# -gt 0 ] || test_formats_of_other_servers
+  group=idle
+  for project in $(projects_with Needs.OnlyCpu); do take_tests "$project-idle" "$project" '' "$@"; done
+  group=together
+  for project in $COMPUTING_PROJECTS; do take_tests "$project" "$project" '' "$@"; done
+  [ $# -gt 0 ] || lint take_job
+}
+
+# take_job NAME COMMAND...: runs the job at a low priority, unless another series has taken it.
+take_job() {
   name=$1
   shift
   # shellcheck disable=SC2086 # a list of words
-  run_job "$name" $LOW_PRIORITY "$@"
+  ! claim "$name" || run_job "$name" $LOW_PRIORITY "$@"
 }
 
-# The tests that need a quiet machine leave half of its CPU time. One series of jobs would often wait, and not use it.
-fill_idle_time() {
-  group=together
-  with_slots 1 build_and_test_lightly "$@"
-  with_slots 1 compute "$@"
-}
-
-build_and_test_lightly() {
-  # A test that needs the release sooner waits for this build. The running compiler server has the normal priority.
-  run_at_low_priority released env SharedCompilationId=idle sh build/released.sh
-  [ $# -gt 0 ] || lint run_at_low_priority
-  for project in $LIGHT_PROJECTS; do run_tests "$project" "$project" "$LOW_PRIORITY" "$@"; done
-}
-
-compute() {
-  for project in $COMPUTING_PROJECTS; do run_tests "$project" "$project" "$LOW_PRIORITY" "$@"; done
-  group=idle
-  for project in $(projects_with Needs.OnlyCpu); do run_tests "$project-idle" "$project" "$LOW_PRIORITY" "$@"; done
+# take_tests NAME PROJECT PREFIX [OPTION...]: the same for a test project.
+take_tests() {
+  name=$1 tested=$2 prefix=$3
+  shift 3
+  ! claim "$name" || run_tests "$name" "$tested" "$prefix $LOW_PRIORITY" "$@"
 }
 
 has_earlier_turn() {
@@ -126,6 +129,8 @@ has_earlier_turn() {
 
 test_together() {
   group=together
+  # CI's longer tests wait more, and would leave a fifth of the CPU time unused.
+  ! includes ci || free_slots 1
   for project in $CONTAINER_PROJECTS $(projects); do
     # The passes on other servers use the same ports as NodeScripts.
     if [ "$project" = NodeScripts ]; then wrapper=$isolate; else wrapper=; fi
@@ -133,7 +138,7 @@ test_together() {
   done
   if [ $# -eq 0 ] && includes ci; then
     test_with_chaos
-    test_other_servers
+    test_clusters_of_other_servers
   fi
   [ $# -gt 0 ] || includes ci || lint job
   wait
@@ -166,28 +171,45 @@ test_with_chaos() {
 }
 
 # The servers differ mostly in their replies, data files, file checkers, directives and handling of open slots.
-test_other_servers() {
+test_formats_of_other_servers() {
   formats='installed_server|AofReplayTests|DamageTests|FormatTests|DirectiveTests'
   depth=everyday group=''
-  ! includes thorough || formats="$formats|ClusterIdentityTests|Each_predicate_passes" depth=thorough
+  ! includes thorough || formats="$formats|Each_predicate_passes" depth=thorough
   for server in $(other_servers); do
-    on_server="sh build/server.sh $server $isolate"
-    tests "NodeScripts-on-$server" NodeScripts "TIER=$depth $on_server" --filter "$formats"
-    tests "Resharding-on-$server" NodeScripts "$on_server" --filter 'Slots_left_open|A_new_shard_gets'
-    tests "Backups-on-$server" Backups "TIER=$depth $on_server" --filter 'ServerFormatTests|ArchiveReplayTests'
+    on_server="TIER=$depth sh build/server.sh $server $isolate"
+    take_tests "NodeScripts-on-$server" NodeScripts "$on_server" --filter "$formats"
+    take_tests "Backups-on-$server" Backups "$on_server" --filter 'ServerFormatTests|ArchiveReplayTests'
   done
+}
+
+test_clusters_of_other_servers() {
+  clusters='Slots_left_open|A_new_shard_gets' group=''
+  ! includes thorough || clusters="$clusters|ClusterIdentityTests"
+  for server in $(other_servers); do
+    tests "Resharding-on-$server" NodeScripts "sh build/server.sh $server $isolate" --filter "$clusters"
+  done
+}
+
+# These tests mostly wait, and need neither the release nor the bridge. So all share one turn, without slots.
+test_while_building() {
+  take_job released sh build/released.sh &
+  # With artifacts of its own, because the solution's build has restored the same project.
+  take_job bridge dotnet publish tests/RedisInfra.PulumiBridge -c Release --artifacts-path artifacts/native \
+    -o artifacts/bridge -v quiet --nologo --use-current-runtime -p:PublishAot=true &
+  if [ $# -eq 0 ]; then
+    group=alone
+    for server in default $(other_servers); do
+      run_tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" --filter Tests.SafetyTests &
+    done
+  fi
+  group=together
+  for project in Operations Workloads; do take_tests "$project" "$project" '' "$@"; done
+  wait
 }
 
 test_alone() {
   group=alone
-  if [ $# -eq 0 ]; then
-    # These mostly wait, so the servers share one turn, and do not wait for the slots of the idle time's jobs.
-    for server in default $(other_servers); do
-      run_tests "Safety-on-$server" EndToEnd "sh build/server.sh $server" --filter Tests.SafetyTests &
-    done
-    wait
-    set -- --filter 'FullyQualifiedName!~Tests.SafetyTests'
-  fi
+  [ $# -gt 0 ] || set -- --filter 'FullyQualifiedName!~Tests.SafetyTests'
   # The journey comes last, so that the other Kubernetes tests find its cluster running.
   for project in $(projects_with Needs.QuietMachine); do
     tests "$project-alone" "$project" "$PRIORITY" "$@"

@@ -30,6 +30,9 @@ free_slots() {
   for _ in $(seq "$1"); do echo >&3; done
 }
 
+# claim NAME: succeeds only for the first caller with that name.
+claim() { mkdir "$results/$1.claimed" 2>/dev/null || [ ! -d "$results/$1.claimed" ]; }
+
 # run_job NAME COMMAND...: runs the command in a slot that the caller holds, and records its result.
 run_job() {
   [ ! -e "$results/stopped" ] || return 0

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary><c>redisinfra preview</c>, <c>up</c> and <c>destroy</c> run the real Pulumi CLI for a Kubernetes stack. The provider is a preview-only double.</summary>
-[Runs(Needs.Isolation)]
+[Runs(Needs.Isolation, Needs.OnlyCpu)]
 public sealed class DelegationTests
 {
     private const string Stack = """

@@ -41,14 +41,14 @@ public sealed class ShippedStackTests
         Assert.Empty(Directory.Exists(nodes) ? Directory.GetFiles(nodes, "*", SearchOption.AllDirectories) : []);
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Pulumi)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.OnlyCpu)]
     public Task The_dev_stack_is_previewed() => AssertPreviewHasTypes("dev", "docker:index/container:Container");
 
     // The real providers need a cluster or a subscription even for a preview.
-    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns, Needs.OnlyCpu)]
     public Task The_staging_stack_is_previewed() => AssertPreviewHasTypes("staging", "kubernetes:apps/v1:StatefulSet");
 
-    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns)]
+    [Fact, Runs(Tier.Ci, Needs.Pulumi, Needs.StandIns, Needs.OnlyCpu)]
     public async Task The_prod_stack_is_previewed()
     {
         var preview = await AssertPreviewHasTypes("prod", "azure-native:containerservice:ManagedCluster", "kubernetes:apps/v1:StatefulSet");

@@ -4,7 +4,7 @@ using static RedisInfra.PulumiEngine.Tests.SampleProgram;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Saved plans, <c>--target</c>, and a process that outlives its update.</summary>
-[Runs(Needs.Isolation)]
+[Runs(Needs.Isolation, Needs.OnlyCpu)]
 public sealed class EngineOptionTests
 {
     private const string Replication = "{ kind: replication, replicas: 1 }";

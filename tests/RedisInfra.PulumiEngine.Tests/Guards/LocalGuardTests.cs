@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>The guards of <c>local</c> under Pulumi. <c>PreflightTests</c> tests their rules without servers.</summary>
-[Runs(Needs.Isolation)]
+[Runs(Needs.Isolation, Needs.OnlyCpu)]
 public sealed class LocalGuardTests
 {
     private const string Node = "cache-node-0";

@@ -1,7 +1,7 @@
 namespace RedisInfra.PulumiEngine.Tests;
 
 /// <summary>Neither engine touches nodes that the other one deployed.</summary>
-[Runs(Needs.Isolation)]
+[Runs(Needs.Isolation, Needs.OnlyCpu)]
 public sealed class LocalOwnershipTests
 {
     private const string Refusal = "[owned-by-other-engine]";

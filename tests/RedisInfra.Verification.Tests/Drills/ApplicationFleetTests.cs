@@ -3,6 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification.Tests;
 
 /// <summary>Tests the verdicts on applications with several instances, pools and errors.</summary>
+[Runs(Needs.OnlyCpu)]
 public sealed class ApplicationFleetTests
 {
     private const int Fleets = 300;
