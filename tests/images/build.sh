@@ -170,6 +170,7 @@ verifier() {
   # The compiler server outlives this script, so it must not inherit the lock.
   quietly sh "$root/build/cli.sh" 9>&-
   cp -R "$root/artifacts/command/verifier" "$layer/app"
+  sh "$root/build/precompiled.sh" "$layer/app"
   finish "$1" redis:7.0 'ENV DOTNET_EnableDiagnostics=0 DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1' \
     'ENTRYPOINT ["/usr/share/dotnet/dotnet", "/app/redis-verifier.dll"]'
 }

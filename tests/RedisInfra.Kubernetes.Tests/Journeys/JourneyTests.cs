@@ -74,6 +74,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
         var before = await LastingPartsAsync();
         await AssertHarmlessAsync(() => _project.RunAsync(UpdateProd));
         Assert.Equal(before, await LastingPartsAsync());
+        await _project.KeepBuiltProgramAsync();
 
         // The policies have changed today's images and variables, and not kept those of the release.
         await _project.RunAsync("./redisinfra render --stack prod --out ../today");

@@ -6,6 +6,7 @@ namespace RedisInfra.Kubernetes.Tests;
 internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) : IDisposable
 {
     private const string Name = "shop";
+    private const string ProjectFile = "Pulumi.yaml";
 
     /// <summary>The name of the stack <c>dev</c>. It is unique, because the daemon may have a developer's own.</summary>
     public string Dev { get; } = $"dev-{Guid.NewGuid():N}"[..10];
@@ -28,8 +29,10 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
         if (!variant.HasPrimaryService)
             Edit("prod", "platform: { primaryService: { enabled: true } }", "");
         await RunAsync($"pulumi stack init {Dev} && pulumi stack init prod");
-        if (TestRun.HasArtifacts)
-            await PrecompileCliAsync();
+
+        // A release has a ReadyToRun CLI for each platform, but the feed of ./test has only the portable one.
+        await RunAsync("./redisinfra --version");
+        await PrecompileAsync(workspace.PathOf($"unpacked/redisinfra/{workspace.Version}/tools/net10.0/any"));
     }
 
     /// <summary>Replaces a text that the stack file must contain.</summary>
@@ -55,24 +58,36 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
     /// <summary>Runs a command with a release's stack program, which makes the same calls as the template's.</summary>
     public async Task RunWithReleaseAsync(string release, string command)
     {
-        var file = PathOf("Pulumi.yaml");
-        var own = await File.ReadAllTextAsync(file);
-        var runtime = $"runtime: {{ name: dotnet, options: {{ binary: {await Release.ProgramAsync(release)} }} }}";
-        await File.WriteAllTextAsync(file, own.Replace("runtime: dotnet", runtime, StringComparison.Ordinal));
+        var own = await File.ReadAllTextAsync(PathOf(ProjectFile));
+        await UseBinaryAsync(await Release.ProgramAsync(release));
         await RunAsync(command);
-        await File.WriteAllTextAsync(file, own);
+        await File.WriteAllTextAsync(PathOf(ProjectFile), own);
+    }
+
+    /// <summary>Keeps the program that Pulumi has built. Its sources stay the same, so further builds would show nothing.</summary>
+    public async Task KeepBuiltProgramAsync()
+    {
+        var directory = PathOf("Infra/bin/Debug/net10.0");
+        await PrecompileAsync(directory);
+        await UseBinaryAsync(Path.Combine(directory, "Infra.dll"));
     }
 
     public Task CommitAsync() => GitRepository.CommitAsync(PathOf(""));
 
     public void Dispose() => DockerDaemon.RemoveStack(Dev);
 
-    /// <summary>A release has a ReadyToRun CLI for each platform, but the feed of ./test has only the portable one.</summary>
-    private async Task PrecompileCliAsync()
+    private async Task PrecompileAsync(string directory)
     {
-        await RunAsync("./redisinfra --version");
-        var tool = workspace.PathOf($"unpacked/redisinfra/{workspace.Version}/tools/net10.0/any");
-        await workspace.Succeeds("", "sh", Repository.Path("build/precompiled.sh"), tool);
+        Assert.True(Directory.Exists(directory), $"{directory} is missing");
+        if (TestRun.HasArtifacts)
+            await workspace.Succeeds("", "sh", Repository.Path("build/precompiled.sh"), directory);
+    }
+
+    private async Task UseBinaryAsync(string program)
+    {
+        var own = await File.ReadAllTextAsync(PathOf(ProjectFile));
+        var runtime = $"runtime: {{ name: dotnet, options: {{ binary: {program} }} }}";
+        await File.WriteAllTextAsync(PathOf(ProjectFile), own.Replace("runtime: dotnet", runtime, StringComparison.Ordinal));
     }
 
     private string PathOf(string file) => workspace.PathOf($"{Name}/{file}");
