@@ -57,8 +57,6 @@ internal sealed class PulumiStack : IAsyncDisposable
         // The program lives for seconds. Recompiling its hot methods costs more than it saves.
         new("DOTNET_TC_CallCounting", "0"),
         new("DOTNET_EnableDiagnostics", "0"),
-        // Less garbage collection in the engine, in exchange for memory.
-        new("GOGC", "400"),
     ];
 
     /// <summary>Replaces the stack file, but keeps the salt that Pulumi added to it.</summary>
