@@ -93,6 +93,9 @@ lint() {
 fill_idle_time() {
   with_slots 1 take_idle_jobs "$@"
   with_slots 1 take_idle_jobs "$@"
+  # Both begin with jobs that often wait. This one ends before the journey's drills.
+  group=together
+  take_tests Components Components '' "$@" &
 }
 
 # The longest job comes first. Those with servers follow, so that few of them run beside the journey's drills.
