@@ -22,6 +22,7 @@ public sealed class SlowHostTests
             """)
         {
             CommandPrefix = cgroup!.CommandPrefix,
+            AlwaysStartsProcess = true,
         };
 
         var up = await project.Run("up", "--skip-drills");
