@@ -5,11 +5,14 @@ public sealed class WarmStartTests
 {
     private const string Setting = "deployments.cache.topology.kind";
 
+    // Without namespaces, the other tests' processes are in the same pool. A variable of the runtime keeps these apart.
+    private readonly string _mark = $"DOTNET_MARK_{Guid.NewGuid():N}";
+
     [Fact]
     public async Task Commands_share_a_process_but_not_their_directory_variables_or_output()
     {
-        await using var first = new TestProject(LocalStacks.Cache("{ kind: standalone }", ""));
-        await using var second = new TestProject(LocalStacks.Cache("{ kind: cluster }", ""));
+        await using var first = Project("{ kind: standalone }");
+        await using var second = Project("{ kind: cluster }");
         first.Variables["GITHUB_ACTIONS"] = "true";
 
         var annotated = await first.Run("preview", "--config", $"{Setting}=two words");
@@ -27,7 +30,7 @@ public sealed class WarmStartTests
     [Fact]
     public async Task A_setting_of_the_runtime_gets_a_process_of_its_own()
     {
-        await using var project = new TestProject(LocalStacks.Standalone);
+        await using var project = Project("{ kind: standalone }");
         await project.Succeeds("config", "get", Setting);
 
         project.Variables["DOTNET_GCHeapHardLimit"] = "0xC000000";
@@ -36,12 +39,14 @@ public sealed class WarmStartTests
         Assert.Equal(2, Hosts().Count());
     }
 
-    private static IEnumerable<int> Hosts() =>
+    private TestProject Project(string topology) => new(LocalStacks.Cache(topology, "")) { Variables = { [_mark] = "true" } };
+
+    private IEnumerable<int> Hosts() =>
         from directory in Directory.EnumerateDirectories("/proc")
         let name = Path.GetFileName(directory)
         where name.All(char.IsAsciiDigit)
         let id = int.Parse(name)
         where TestProject.ReadProc(id, "cmdline") == $"dotnet\0{TestProject.DefaultCli}\0"
-        where TestProject.ReadProc(id, "environ").Contains(WarmStart.WarmPool.Variable.Value, StringComparison.Ordinal)
+        where TestProject.ReadProc(id, "environ").Contains(_mark, StringComparison.Ordinal)
         select id;
 }
