@@ -108,7 +108,10 @@ internal sealed class TestProject : IAsyncDisposable
     }
 
     /// <summary>Returns the processes whose command line contains this directory, by process id.</summary>
-    public IReadOnlyDictionary<int, string> Processes()
+    public IReadOnlyDictionary<int, string> Processes() => ProcessesNaming(Root);
+
+    /// <summary>Returns the processes whose command line contains a text, by process id.</summary>
+    public static IReadOnlyDictionary<int, string> ProcessesNaming(string text)
     {
         var commandLines = new Dictionary<int, string>();
         foreach (var entry in Directory.EnumerateDirectories("/proc"))
@@ -116,7 +119,7 @@ internal sealed class TestProject : IAsyncDisposable
             if (!int.TryParse(Path.GetFileName(entry), out var pid))
                 continue;
             var commandLine = ReadProc(pid, "cmdline");
-            if (commandLine.Contains(Root, StringComparison.Ordinal))
+            if (commandLine.Contains(text, StringComparison.Ordinal))
                 commandLines.Add(pid, commandLine.Replace('\0', ' '));
         }
 

@@ -42,10 +42,7 @@ public sealed class WarmStartTests
     private TestProject Project(string topology) => new(LocalStacks.Cache(topology, "")) { Variables = { [_mark] = "true" } };
 
     private IEnumerable<int> Hosts() =>
-        from directory in Directory.EnumerateDirectories("/proc")
-        let name = Path.GetFileName(directory)
-        where name.All(char.IsAsciiDigit)
-        let id = int.Parse(name)
+        from id in TestProject.ProcessesNaming(TestProject.DefaultCli).Keys
         where TestProject.ReadProc(id, "cmdline") == $"dotnet\0{TestProject.DefaultCli}\0"
         where TestProject.ReadProc(id, "environ").Contains(_mark, StringComparison.Ordinal)
         select id;
