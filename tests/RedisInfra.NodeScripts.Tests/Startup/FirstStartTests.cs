@@ -50,7 +50,10 @@ public sealed class FirstStartTests
     [Fact, Runs(Needs.Redis)]
     public async Task A_cluster_has_each_shard_on_its_planned_nodes()
     {
-        using var lab = await Lab.Cluster().Up();
+        // As in containers, the nodes are not told that the cluster is new.
+        using var lab = Lab.Cluster();
+        lab.Start();
+        await lab.Form();
         foreach (var shard in lab.Nodes.Chunk(2))
         {
             Assert.Equal("master", shard[0].Role);

@@ -110,7 +110,7 @@ internal sealed class Lab : IDisposable, IAsyncDisposable
             if (Sentinels.Count > 0)
                 await StartNodesThenSentinels();
             else
-                Start();
+                Nodes.ForEach(node => node.Start(isBootstrap: true));
             await Form();
             // Cluster nodes learn about replicas up to a second later. A primary that is killed earlier would not remember its replica.
             await Eventually.Equal(expected: true, () => _failover is not "cluster" || Nodes.Where(n => n.Role is "master").All(KnowsItsReplica), story: Logs);

@@ -36,13 +36,16 @@ internal sealed class Node(string name, int port, string home, string shell)
     /// <summary>The log of the node's script and server, across all starts.</summary>
     public string LogFile => Path.Combine(home, "log");
 
-    public void Start()
+    /// <param name="isBootstrap">Tells a cluster's node that no peer knows it yet, as <c>local</c> does.</param>
+    public void Start(bool isBootstrap = false)
     {
         _process?.Dispose();
         Directory.CreateDirectory(home);
         var command = NodeScript.Logged(home, ["start"], Shell, LogFile, ScriptsFolder);
         foreach (var (variable, value) in Environment)
             command.Environment[variable] = value;
+        if (isBootstrap)
+            command.Environment["PEERS_MAY_KNOW_ID"] = "no";
         _process = Process.Start(command)!;
         Directory.CreateDirectory(Path.Combine(home, "run"));
         File.WriteAllText(Path.Combine(home, "run", "pid"), _process.Id.ToString(CultureInfo.InvariantCulture));

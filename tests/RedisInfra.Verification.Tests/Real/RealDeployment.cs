@@ -42,7 +42,8 @@ public sealed class RealDeployment : IAsyncDisposable
         try
         {
             deployment.WriteFiles();
-            await Task.WhenAll(plan.Nodes.Select(n => ShAsync(deployment.StartCommand(n))));
+            // As on the platform `local`: new nodes do not ask for an earlier identity, and `form` waits for them.
+            await Task.WhenAll(plan.Nodes.Select(n => ShAsync($"PEERS_MAY_KNOW_ID=no {deployment.Launch(n)}")));
             await ShAsync(deployment.NodeCommand(deployment._root, "form"));
             return deployment;
         }
