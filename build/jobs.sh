@@ -21,13 +21,15 @@ CONTAINER_PROJECTS='Kubernetes Docker'
 COMPUTING_PROJECTS='Cli Components Stacks Topology Offline'
 # These start only a few servers at a time.
 LIGHT_PROJECTS='Backups Operations Workloads'
+# These deploy too few local nodes to disturb containers.
+SMALL_PROJECTS='Packages Examples'
 # Only root can raise a priority. For others, nice warns and goes on.
 PRIORITY='nice -n -5'
 LOW_PRIORITY='sh build/low-priority.sh'
 
 # Prints the other projects. Those that use one slot for long come first. Those that fill any free slot come last.
 projects() {
-  first="$COMPUTING_PROJECTS $LIGHT_PROJECTS Packages" last='PulumiEngine EndToEnd NodeScripts'
+  first="$COMPUTING_PROJECTS $LIGHT_PROJECTS $SMALL_PROJECTS" last='PulumiEngine EndToEnd NodeScripts'
   echo "$first"
   for file in tests/RedisInfra.*.Tests/*.csproj; do
     project=$(basename "${file##*/RedisInfra.}" .Tests.csproj)
@@ -93,9 +95,9 @@ lint() {
 fill_idle_time() {
   with_slots 1 take_idle_jobs "$@"
   with_slots 1 take_idle_jobs "$@"
-  # Both begin with jobs that often wait. This one ends before the journey's drills.
+  # Both begin with jobs that often wait. These end before the journey's drills.
   group=together
-  take_tests Components Components '' "$@" &
+  for project in Components Stacks Offline; do take_tests "$project" "$project" '' "$@"; done &
 }
 
 # The longest job comes first. Those with servers follow, so that few of them run beside the journey's drills.
@@ -127,7 +129,7 @@ take_tests() {
 
 has_earlier_turn() {
   includes ci || return
-  case " $COMPUTING_PROJECTS $CONTAINER_PROJECTS $LIGHT_PROJECTS Packages " in *" $1 "*) ;; *) false ;; esac
+  case " $COMPUTING_PROJECTS $CONTAINER_PROJECTS $LIGHT_PROJECTS $SMALL_PROJECTS " in *" $1 "*) ;; *) false ;; esac
 }
 
 test_together() {
@@ -156,7 +158,7 @@ test_containers() {
   run_tests Kubernetes Kubernetes "$PRIORITY" "$@" -- "xUnit.MaxParallelThreads=$classes"
   # The test cluster would end by itself, but only after waiting for another test.
   sh tests/cluster/cluster.sh down-if-unused
-  tests Packages Packages '' "$@"
+  for project in $SMALL_PROJECTS; do tests "$project" "$project" '' "$@"; done
   run_tests Docker Docker "$PRIORITY" "$@"
 }
 
