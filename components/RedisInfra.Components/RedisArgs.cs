@@ -27,8 +27,8 @@ public sealed class RedisArgs : ResourceArgs
         ImmutableSortedDictionary.Create<string, Input<string>>(StringComparer.Ordinal);
 
     /// <summary>
-    /// The password before <see cref="Password"/>, if your vault keeps both, as Pulumi ESC does. It works for as long as it is set. Default: the
-    /// password that <see cref="Password"/> last replaced. <see cref="AuthSettings.AcceptFormer"/> revokes either.
+    /// The password before <see cref="Password"/>, if your vault keeps both, as Pulumi ESC does. It works for <see cref="AuthSettings.OverlapDays"/>,
+    /// like the password that <see cref="Password"/> last replaced, or until you remove it. <see cref="AuthSettings.AcceptFormer"/> revokes both.
     /// </summary>
     public Input<string>? PreviousPassword { get; init; }
 

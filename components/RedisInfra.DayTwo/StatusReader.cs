@@ -51,10 +51,12 @@ internal sealed class StatusReader(Func<RunningDeployment, Task<DeploymentStatus
             return current with { CodedProblems = [gone] };
         var stopped = silent.Count > 0 ? await NodeMaintenance.Of(deployment, time).FindStoppedAsync(silent) : [];
         StatusProblem[] lost = loss is null ? [] : [StatusProblem.OfMessage(loss.Detail, code: "keys-lost")];
+        var answering = deployment.DataNodes.ExceptBy(silent, node => node.Name, StringComparer.Ordinal);
+        var warnings = current.Warnings.AddRange(await PreviousPasswords.ReadAsync(deployment, answering, time));
         return current with
         {
             CodedProblems = [.. stopped, .. current.CodedProblems, .. lost],
-            Warnings = deployment.HasBothPorts ? current.Warnings.Add(await DescribePlainTextAsync(deployment, time)) : current.Warnings,
+            Warnings = deployment.HasBothPorts ? warnings.Add(await DescribePlainTextAsync(deployment, time)) : warnings,
         };
     }
 

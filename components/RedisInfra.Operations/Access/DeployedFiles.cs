@@ -56,6 +56,17 @@ internal sealed class DeployedFiles(IReadOnlyDictionary<string, string> texts)
         }
     }
 
+    /// <summary>Returns the files of a deployment of which only the Secret with the accepted hashes is known.</summary>
+    public static DeployedFiles OfAccepted(string accepted) => new(new Dictionary<string, string>(StringComparer.Ordinal)
+    {
+        [$"form/{DeploymentFacts}"] = "AUTH='yes'",
+        [$"form/secrets/{SecretLayout.AcceptedKey}"] = accepted,
+    });
+
+    /// <summary>Returns an application's password as the pods read it. Null outside Kubernetes, and if it cannot be read.</summary>
+    public string? MountedPasswordOf(string user) =>
+        Secret(SecretLayout.MountedNameOf(user))?.TrimEnd('\n') is { Length: > 0 } password ? password : null;
+
     /// <summary>Returns null unless the node has a certificate file of its own.</summary>
     public string? CertificateOf(string node) => texts.GetValueOrDefault($"{node}/secrets/tls.crt");
 

@@ -113,6 +113,7 @@ internal sealed class Preflight
         if (previous is not null)
         {
             errors.AddRange(RotationRules.Validate(previous.Applied, previous.Record.Pending, spec));
+            errors.AddRange(RotationRules.ValidateReturning(previous.Record.RemovedUsers, next));
             errors.AddRange(ClusterPortRules.Validate(previous.Applied, previous.Record.Pending, spec));
             errors.AddRange(TlsStepRules.Validate(previous.Applied, previous.Record.Pending, spec));
             errors.AddRange(SlotMoveRules.Validate(previous.Record, spec, counted));

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Topology;
 
@@ -29,11 +30,47 @@ internal static class RotationRules
                 yield return new(path, found, $"the rotation from {deployed} to {begun} has not finished, so some nodes would be left behind. Set {begun} and finish that update first")
                 { Code = Unfinished };
             }
+            else if (planned < deployed && begun != planned && path != DeploymentSpec.CaRotation)
+            {
+                yield return SecretReuseErrors.Behind(path, planned, deployed).Errors[0];
+            }
             else if (begun != planned && DescribeSkip(path, deployed, planned, StepOfAllPasswords(applied, next)) is { } message)
             {
                 yield return new(path, found, message) { Code = "rotation-skipped" };
             }
         }
+    }
+
+    /// <summary>Refuses to add a removed user again with a generated password that it has had.</summary>
+    /// <param name="removed">See <see cref="DeploymentRecord.RemovedUsers"/>.</param>
+    public static IEnumerable<SettingError> ValidateReturning(IReadOnlyDictionary<string, int>? removed, PlannedDeployment next)
+    {
+        var auth = next.Settings.Auth;
+        foreach (var (name, user) in auth.Users.Where(_ => auth is { Enabled: true, ExistingSecret: null }))
+        {
+            var generation = PasswordReuse.GenerationOf(auth, name);
+            if (generation == 0 || next.Passwords.ContainsKey(name) || removed?.GetValueOrDefault(name) is not { } last || generation > last)
+                continue;
+            yield return new(
+                RotationCounters.PathOfUser(name),
+                user.Rotation.ToString(CultureInfo.InvariantCulture),
+                $"would give the user a password that it had before it was removed. Set {last + 1 - auth.Rotation}")
+            { Code = "rotation-behind" };
+        }
+    }
+
+    /// <summary>Returns <see cref="DeploymentRecord.RemovedUsers"/> after an update.</summary>
+    public static ImmutableSortedDictionary<string, int>? RemovedAfter(DeploymentRecord? before, DeploymentSpec next)
+    {
+        var counters = before?.Applied.Rotations ?? ImmutableSortedDictionary<string, int>.Empty;
+        var removed = (before?.RemovedUsers ?? ImmutableSortedDictionary<string, int>.Empty)
+            .SetItems(RotationCounters.UsersIn(counters).Select(user => KeyValuePair.Create(user, RotationCounters.GenerationOf(counters, user) ?? 0)))
+            .RemoveRange(RotationCounters.UsersIn(next.Rotations));
+
+        // A first password is a resource of its own, which is deleted with its user. Later ones are derived from auth.rotation's generation or a newer one.
+        var lowest = Math.Max(1, next.Rotations.GetValueOrDefault(RotationCounters.Passwords));
+        removed = removed.RemoveRange(removed.Where(user => user.Value < lowest).Select(user => user.Key));
+        return removed.IsEmpty ? null : removed;
     }
 
     private static int StepOfAllPasswords(DeploymentSpec applied, DeploymentSpec next) =>

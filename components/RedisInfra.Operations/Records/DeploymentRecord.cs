@@ -39,6 +39,9 @@ internal sealed record DeploymentRecord
     /// <summary>The objects that the platform stored with other values than the applied ones, by resource.</summary>
     public ImmutableSortedDictionary<string, AdmittedObject>? Admitted { get; init; }
 
+    /// <summary>The last generation of each removed user's password, as long as the counters could derive it again. Null if there is none.</summary>
+    public ImmutableSortedDictionary<string, int>? RemovedUsers { get; init; }
+
     /// <summary>The key counts that the next verification compares with.</summary>
     public KeyCensus? Keys { get; init; }
 

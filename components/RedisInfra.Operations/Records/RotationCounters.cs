@@ -9,6 +9,9 @@ internal static class RotationCounters
 {
     public const string Passwords = "auth.rotation";
 
+    private const string UserPrefix = "auth.users.";
+    private const string UserSuffix = ".rotation";
+
     public static ImmutableSortedDictionary<string, int> Of(RedisSettings settings)
     {
         var counters = ImmutableSortedDictionary.CreateBuilder<string, int>(StringComparer.Ordinal);
@@ -44,5 +47,9 @@ internal static class RotationCounters
     public static int? GenerationOf(IReadOnlyDictionary<string, int> counters, string user) =>
         counters.TryGetValue(Passwords, out var ofAll) ? ofAll + counters.GetValueOrDefault(PathOfUser(user)) : null;
 
-    private static string PathOfUser(string name) => $"auth.users.{name}.rotation";
+    public static string PathOfUser(string name) => $"{UserPrefix}{name}{UserSuffix}";
+
+    /// <summary>Returns the users who have a counter of their own.</summary>
+    public static IEnumerable<string> UsersIn(IReadOnlyDictionary<string, int> counters) =>
+        from path in counters.Keys where path.StartsWith(UserPrefix, StringComparison.Ordinal) select path[UserPrefix.Length..^UserSuffix.Length];
 }

@@ -5,21 +5,29 @@ namespace RedisInfra.Operations;
 
 /// <summary>
 /// The hashes of one user's passwords, in the order in which the nodes' files list them: the current, the next and the
-/// previous one. Nobody knows the next value of a supplied password, so that position repeats one of the others.
+/// previous ones. Nobody knows the next value of a supplied password, so that position repeats one of the others.
 /// </summary>
-internal sealed class AcceptedPasswords(ImmutableArray<string> hashes)
+/// <param name="words">The hashes, and then each <see cref="PasswordEnd"/>.</param>
+internal sealed class AcceptedPasswords(ImmutableArray<string> words)
 {
-    public ImmutableArray<string> Hashes => hashes;
+    /// <summary>How many of a user's revoked passwords are remembered. Each makes every node's ACL longer.</summary>
+    public const int MaxRevoked = 20;
 
-    public string Current => hashes[0];
+    public ImmutableArray<string> Words => words;
 
-    /// <summary>Null if the nodes accept no previous password.</summary>
-    public string? Previous => hashes is [var current, _, var previous, ..] && previous != current ? previous : null;
+    public ImmutableArray<string> Hashes { get; } = words.RemoveAll(word => PasswordEnd.Parse(word) is not null);
 
-    public bool IsSupplied => hashes.Length == 1 || hashes[1] == Current || StatesPrevious;
+    public ImmutableArray<PasswordEnd> Ends { get; } = [.. words.Select(PasswordEnd.Parse).OfType<PasswordEnd>()];
 
-    /// <summary>Whether the user has supplied the previous password too, so that it ends with that setting.</summary>
-    private bool StatesPrevious => hashes is [_, var next, var previous, ..] && next == previous;
+    public string Current => Hashes[0];
+
+    /// <summary>The passwords that were replaced, whether or not their end has passed.</summary>
+    public ImmutableArray<string> Previous => [.. Hashes.Skip(2).Where(hash => hash != Current)];
+
+    public bool IsSupplied => Hashes.Length == 1 || Hashes[1] == Current || Stated is not null;
+
+    /// <summary>The previous password, if the user has supplied that too, so that it also ends with that setting.</summary>
+    private string? Stated => Hashes is [_, var next, var previous, ..] && next == previous ? previous : null;
 
     /// <param name="passwords">The current password, followed by the other passwords or their hashes.</param>
     public static AcceptedPasswords Of(ImmutableArray<string> passwords) => new([.. AclUsers.Hashes(passwords).Split(' ')]);
@@ -27,20 +35,48 @@ internal sealed class AcceptedPasswords(ImmutableArray<string> hashes)
     public static string HashOf(string password) => AclUsers.Hashes([password]);
 
     /// <summary>
-    /// Adds the password that applications may still use: the deployed one if the update replaces it, or else the one
-    /// that an earlier update replaced.
+    /// Returns what the nodes accept once these planned passwords have replaced the deployed ones. A previous password comes only from
+    /// what is deployed or stated, so no setting brings back one that has gone.
     /// </summary>
     /// <param name="deployed">Null for a new user.</param>
-    public AcceptedPasswords KeepPrevious(AcceptedPasswords? deployed)
+    /// <param name="overlapEnd">The end of a password that this update replaces. Null to revoke all previous passwords.</param>
+    public AcceptedPasswords After(DeployedPasswords? deployed, DateTimeOffset? overlapEnd)
     {
-        if (deployed is null || StatesPrevious)
-            return this;
+        var before = deployed?.Accepted;
+        var inUse = IsSupplied ? [Current] : Hashes[..2];
+        var revoked = before?.Ends.Where(end => end.IsRevocation) ?? [];
+        ImmutableArray<string> previous =
+        [
+            .. ReplacedIn(deployed).Prepend(Stated).OfType<string>().Except(inUse, StringComparer.Ordinal)
+                .Where(hash => before?.HasRevoked(hash) != true),
+        ];
+        if (overlapEnd is not { } end)
+        {
+            var ending = (before?.Previous ?? []).Union(previous, StringComparer.Ordinal).Except(inUse, StringComparer.Ordinal);
+            return new([.. inUse, .. revoked.Union(ending.Select(PasswordEnd.RevocationOf)).TakeLast(MaxRevoked).Select(each => each.Word)]);
+        }
 
-        var previous = deployed.Current;
-        if (previous == Current && deployed is { StatesPrevious: false, Previous: { } earlier })
-            previous = earlier;
-        return Accepts(previous) ? this : new([Current, hashes.ElementAtOrDefault(1) ?? Current, previous]);
+        // The time of the password that the outputs show starts again, because the update that replaced it did not finish.
+        var ends = previous.Select(hash =>
+            (hash == deployed?.Published ? null : before?.Ends.FirstOrDefault(each => each.Concerns(hash))) ?? PasswordEnd.Of(hash, end));
+        if (IsSupplied && previous is [var first, ..])
+            inUse = [Current, first == Stated ? first : Current];
+        return new([.. inUse, .. previous, .. revoked.Concat(ends).Select(each => each.Word)]);
     }
 
-    public bool Accepts(string hash) => hashes.Contains(hash, StringComparer.Ordinal);
+    public bool Accepts(string hash) => Hashes.Contains(hash, StringComparer.Ordinal);
+
+    public bool HasRevoked(string hash) => Ends.Any(end => end.IsRevocation && end.Concerns(hash));
+
+    /// <summary>Returns whether a password has an end that the deployed ones lack, so that these words depend on the update's time.</summary>
+    public bool StartsOverlapAfter(DeployedPasswords? deployed) => Ends.Except(deployed?.Accepted.Ends ?? []).Any(end => !end.IsRevocation);
+
+    /// <summary>Returns the passwords that applications may still use: those that this update replaces, or else those that an earlier one did.</summary>
+    private IEnumerable<string> ReplacedIn(DeployedPasswords? deployed)
+    {
+        if (deployed is not { Accepted: var before, Published: var published })
+            return [];
+        var unfinished = before.Hashes.Where(hash => hash == published);
+        return before.Current == Current ? before.Previous.Where(hash => hash != before.Stated) : [before.Current, .. unfinished];
+    }
 }

@@ -11,6 +11,8 @@ namespace RedisInfra.Operations;
 /// <param name="remembered">Null if the engine has no outputs of the deployment.</param>
 internal sealed class DeployedAccess(DeployedFiles files, RunningDeployment? remembered)
 {
+    private readonly List<ExternalPassword> _external = [.. ExternalPassword.ParseAll(files.Users ?? remembered?.Logins ?? "")];
+
     /// <summary>The users in the platform's files, and then those of the last update that succeeded, as far as known.</summary>
     public ImmutableArray<ImmutableSortedDictionary<string, DeployedUser>> Versions { get; } =
         [.. new[] { files.Users, remembered?.Logins }.OfType<string>().Select(DeployedUser.ParseAll)];
@@ -27,7 +29,19 @@ internal sealed class DeployedAccess(DeployedFiles files, RunningDeployment? rem
     }
 
     /// <summary>Returns null for a new user, and if the passwords are not known.</summary>
-    public AcceptedPasswords? PasswordsOf(string user) => Versions.FirstOrDefault()?.GetValueOrDefault(user)?.Passwords;
+    public DeployedPasswords? PasswordsOf(string user)
+    {
+        if (Versions.FirstOrDefault()?.GetValueOrDefault(user)?.Passwords is { } listed)
+            return new(listed, Versions[^1].GetValueOrDefault(user)?.Passwords?.Current);
+        if (ExternalOf(user) is not { } external || files.MountedPasswordOf(user) is not { } password)
+            return null;
+        var hash = AcceptedPasswords.HashOf(password);
+        return new(new([hash, hash, .. external.Kept]));
+    }
+
+    /// <summary>Returns null unless an existing Secret has the user's password.</summary>
+    public ExternalPassword? ExternalOf(string user) => _external.Find(external => external.User == user)
+        ?? (Versions.FirstOrDefault()?.GetValueOrDefault(user) is { Passwords: null } ? new(user, TimeSpan.Zero, Source: "", []) : null);
 
     /// <summary>Returns a node's PEM certificate, or else the clients', which was issued with the first nodes'.</summary>
     public string? CertificateOf(string node) =>

@@ -18,6 +18,11 @@ internal sealed record DeployedSecrets(JsonObject? Auth, JsonObject? Internal, J
     /// <summary>The Secrets that exist.</summary>
     public IEnumerable<JsonObject> All => new[] { Auth, Internal, Certificate }.OfType<JsonObject>();
 
+    /// <summary>The users' accepted passwords.</summary>
+    public DeployedAccess ToAccess() => new(Accepted is { } text ? DeployedFiles.OfAccepted(text) : DeployedFiles.None, remembered: null);
+
+    private string? Accepted => SecretContent.Of(Internal).GetValueOrDefault(SecretLayout.AcceptedKey);
+
     /// <summary>The sum of the known generations. Of two renderings, the later one has the higher sum.</summary>
     public int RotationCount
     {
@@ -71,13 +76,6 @@ internal sealed record DeployedSecrets(JsonObject? Auth, JsonObject? Internal, J
         _ => SecretContent.Of(Auth).GetValueOrDefault(SecretLayout.PasswordKeyOf(user)),
     })?.TrimEnd('\n'); // the scripts drop a final newline too
 
-    /// <summary>Returns the hashes that the nodes accept for a user: the current password's, the next one's and perhaps the previous one's.</summary>
-    public ImmutableArray<string> HashesOf(string user) =>
-        [.. AcceptedLines().Where(words => words[0] == user).SelectMany(words => words.Skip(1))];
-
-    /// <summary>Returns null if the Secrets list no hashes for the user.</summary>
-    public AcceptedPasswords? PasswordsOf(string user) => HashesOf(user) is { IsEmpty: false } hashes ? new(hashes) : null;
-
     /// <summary>Returns how often a user's password was rotated, or null if the Secrets do not tell.</summary>
     public int? GenerationOf(string user) =>
         SecretLayout.GenerationIn(Internal, user) ?? (PasswordOf(user)?.Length == FirstPasswordLength ? 0 : null);
@@ -87,9 +85,5 @@ internal sealed record DeployedSecrets(JsonObject? Auth, JsonObject? Internal, J
         this with { Auth = Auth ?? other.Auth, Internal = Internal ?? other.Internal, Certificate = Certificate ?? other.Certificate };
 
     /// <summary>Returns the words of each line of accepted hashes: a user's name, followed by its hashes.</summary>
-    private IEnumerable<string[]> AcceptedLines()
-    {
-        var accepted = SecretContent.Of(Internal).GetValueOrDefault(SecretLayout.AcceptedKey, "");
-        return accepted.Split('\n').Select(line => line.Split(' '));
-    }
+    private IEnumerable<string[]> AcceptedLines() => (Accepted ?? "").Split('\n').Select(line => line.Split(' '));
 }

@@ -5,20 +5,21 @@ namespace RedisInfra.Operations;
 
 /// <summary>
 /// Chooses between a deployed password and the one that this machine generated. The deployed one stays unless the stack file asks for a rotation.
-/// The cluster has only hashes of the next and the previous password, so those entries of the result may be hashes.
+/// The cluster has only hashes of the next password, so that entry of the result may be a hash.
 /// </summary>
 internal static class PasswordReuse
 {
-    /// <param name="generated">This machine's passwords for the planned generation: the current, the next and perhaps the previous one.</param>
+    /// <param name="listed">The user's deployed hashes, or null if there are none.</param>
+    /// <param name="generated">This machine's passwords for the planned generation: the current and the next one.</param>
     /// <param name="replacesNext">Whether this machine's next password replaces the one that the nodes accept in advance.</param>
     /// <exception cref="SettingsException">The planned generation would lock the nodes out, or undo a rotation.</exception>
     public static ImmutableArray<string> Choose(
-        DeployedSecrets deployed, string user, ImmutableArray<string> generated, AuthSettings auth, bool replacesNext)
+        DeployedSecrets deployed, AcceptedPasswords? listed, string user, ImmutableArray<string> generated, AuthSettings auth, bool replacesNext)
     {
         var generation = GenerationOf(auth, user);
-        var accepted = deployed.HashesOf(user);
+        var accepted = listed?.Hashes ?? [];
         var isUsedByNodes = user is AclUsers.Operator or AclUsers.Replication;
-        var wasSupplied = !isUsedByNodes && deployed.PasswordsOf(user) is { IsSupplied: true };
+        var wasSupplied = !isUsedByNodes && listed is { IsSupplied: true };
         if (deployed.PasswordOf(user) is not { } current || AcceptedPasswords.Of(generated).IsSupplied || wasSupplied)
             return generated;
 
@@ -43,20 +44,11 @@ internal static class PasswordReuse
             if (generation > deployedGeneration + 1 && auth.Users.ContainsKey(user) && !allUsersSkip)
                 throw SecretReuseErrors.Skipped(path, generation - offset, deployedGeneration - offset);
 
-            // The deployed password becomes the previous one, if the settings accept a previous one. It has the form that the next
-            // run will find, which otherwise would see a change.
-            return [.. generated.Take(2), .. generated.Skip(2).Select(previous => previous == current ? current : HashOf(current))];
+            return generated;
         }
 
-        return [current, replacesNext ? generated[1] : Keep(1), .. generated.Skip(2).Select(_ => Keep(2))];
-
-        // Returns the deployed entry: the password if this machine has it, and otherwise its hash.
-        string Keep(int index)
-        {
-            if (index >= accepted.Length)
-                return generated[index];
-            return generated.FirstOrDefault(password => HashOf(password) == accepted[index]) ?? accepted[index];
-        }
+        var keepsNext = !replacesNext && accepted is [_, var next, ..] && next != HashOf(generated[1]);
+        return [current, keepsNext ? accepted[1] : generated[1]];
     }
 
     /// <summary>Returns how often the settings say that a user's password was rotated.</summary>

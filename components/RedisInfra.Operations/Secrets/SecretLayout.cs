@@ -14,15 +14,15 @@ internal static class SecretLayout
     /// <summary>The key that lists the hashes of all passwords that the nodes accept, one line per user.</summary>
     public const string AcceptedKey = "accepted";
 
-    /// <summary>Starts a line in <see cref="AcceptedKey"/> with a user of an existing Secret whose previous password does not expire.</summary>
-    public const string KeepsPrevious = "!keeps-previous";
-
     /// <summary>The name of the CA in the generations annotation.</summary>
     public const string Authority = "authority";
 
     private const string GenerationsAnnotation = "redisinfra.io/generations";
 
     public static string PasswordKeyOf(string user) => $"{PasswordKey}-{AclUsers.FileNameOf(user)}";
+
+    /// <summary>Returns the name of the file in which a pod finds an application's password.</summary>
+    public static string MountedNameOf(string user) => user == AclUsers.Application ? user : PasswordKeyOf(user);
 
     /// <summary>Returns the annotation that says how often each secret was rotated. Empty if none was.</summary>
     public static ImmutableSortedDictionary<string, string> Annotate(IEnumerable<KeyValuePair<string, int>> generations)

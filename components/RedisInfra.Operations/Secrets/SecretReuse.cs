@@ -11,8 +11,8 @@ internal sealed class SecretReuse(DeployedSecrets deployed, SecretReuseMode mode
 
     public DeployedSecrets Deployed => deployed;
 
-    /// <summary>Null unless the embedded engine updates the deployment, whose state has the generated secrets.</summary>
-    private DeployedAccess? Access { get; init; }
+    /// <summary>The passwords that the deployment's nodes accept.</summary>
+    public DeployedAccess Access { get; private init; } = deployed.ToAccess();
 
     /// <summary>Whether any result so far differs from the generated secret.</summary>
     public bool HasKeptAny { get; private set; }
@@ -23,13 +23,11 @@ internal sealed class SecretReuse(DeployedSecrets deployed, SecretReuseMode mode
     /// <summary>Returns a reuse that substitutes nothing, and only knows the deployed passwords' hashes.</summary>
     public static SecretReuse Of(DeployedAccess access) => new(new(null, null, null)) { Access = access };
 
-    public AcceptedPasswords? DeployedPasswordsOf(string user) => Access?.PasswordsOf(user) ?? deployed.PasswordsOf(user);
-
     /// <inheritdoc cref="PasswordReuse.Choose"/>
     public ImmutableArray<string> Passwords(string user, ImmutableArray<string> generated, AuthSettings auth) => mode == SecretReuseMode.Read
         ? [deployed.PasswordOf(user) ?? generated[0]]
         : Try(
-            () => PasswordReuse.Choose(deployed, user, generated, auth, Replaces(SecretReuseMode.ReplaceNextPasswords)),
+            () => PasswordReuse.Choose(deployed, Access.PasswordsOf(user)?.Accepted, user, generated, auth, Replaces(SecretReuseMode.ReplaceNextPasswords)),
             generated,
             chosen => chosen.SequenceEqual(generated, StringComparer.Ordinal));
 

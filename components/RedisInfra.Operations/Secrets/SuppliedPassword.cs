@@ -12,9 +12,9 @@ internal sealed class SuppliedPassword(string current, string? previous)
     public string Current => current;
 
     /// <summary>Returns the password and the previous one's hash, in the order of <see cref="AcceptedPasswords"/>.</summary>
-    public ImmutableArray<string> ToAccepted(bool acceptsPrevious)
+    public ImmutableArray<string> ToAccepted()
     {
-        if (!acceptsPrevious || string.IsNullOrEmpty(previous))
+        if (string.IsNullOrEmpty(previous))
             return [current];
         var hash = AcceptedPasswords.HashOf(previous);
         return [current, hash, hash];

@@ -187,6 +187,7 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
             StateDirectory = request.StateDirectory,
             Parents = request.Parents,
             Applied = Protect(next, key),
+            RemovedUsers = RotationRules.RemovedAfter(previous?.Record, next),
             Keys = Expected,
             IsCreating = IsCreatingAtEnd,
             Admitted = Admitted,

@@ -43,6 +43,22 @@ internal sealed class UpdateSequence(PreflightRequest request, UpdateVerifier ve
         var report = await verifier.VerifyAsync(applied, Updates, stop);
         var isApplied = applied.Completion == UpdateCompletion.Complete || (applied.Completion == UpdateCompletion.IfVerified && report.Passed);
         await Task.WhenAll(Updates.Select(update => Task.Run(() => update.FinishAsync(report.Deployments.GetValueOrDefault(update.Name), isApplied))));
+        await Task.WhenAll(Updates.Select(RevokeExternalPasswordsAsync));
+        verifier.PrintPreviousPasswords(applied);
         return report;
+    }
+
+    // An existing Secret changes without an update, so no resource shows that there is a password to revoke.
+    private async Task RevokeExternalPasswordsAsync(DeploymentUpdate update)
+    {
+        var auth = request.Deployments.Single(next => next.Name == update.Name).Settings.Auth;
+        var users = auth is { Enabled: true, ExistingSecret: not null } ? auth.ApplicationUsers.Where(user => !auth.AcceptsPreviousOf(user)).ToList() : [];
+        if (users.Count == 0 || update.Previous is null || !request.InspectsHosts)
+            return;
+        using var revocation = await PasswordRevocation.OpenAsync(update.Access, update.Next, TimeProvider.System);
+        if (revocation is null)
+            request.Warn($"{update.Name}: the pods cannot be reached from here, so a password that the Secret had before works for up to an hour [not-revoked]");
+        else
+            await revocation.CloseConnectionsAsync(await revocation.RemovePreviousAsync(users));
     }
 }

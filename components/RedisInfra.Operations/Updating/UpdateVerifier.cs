@@ -45,6 +45,16 @@ internal sealed class UpdateVerifier(VerificationRun run, DrillJournal journal, 
         return ShowAsync("verifying", () => run.RunAsync(requests, reporter, stop));
     }
 
+    /// <summary>Says until when the replaced passwords keep working.</summary>
+    public void PrintPreviousPasswords(AppliedUpdate applied)
+    {
+        foreach (var running in applied.Deployments.Select(deployment => deployment.Running))
+        {
+            foreach (var line in PreviousPasswords.Describe(running.Logins ?? "", TimeProvider.System.GetUtcNow()))
+                print($"{running.Name}: {line}");
+        }
+    }
+
     private Task<T> ShowAsync<T>(string title, Func<Task<T>> step) => View is null ? step() : View.WhileAsync(title, step);
 
     // The platform's files are the fallback. A component in a user's program has no previous outputs, and neither has a first update that was killed.

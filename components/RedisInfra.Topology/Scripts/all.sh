@@ -88,12 +88,14 @@
 . "$SCRIPTS/migrated-keys.sh"
 . "$SCRIPTS/monitor-sentinel.sh"
 . "$SCRIPTS/monitor-pod.sh"
+. "$SCRIPTS/monitor-passwords.sh"
 . "$SCRIPTS/spread.sh"
 . "$SCRIPTS/ready.sh"
 
 # Apply
 . "$SCRIPTS/apply.sh"
 . "$SCRIPTS/users.sh"
+. "$SCRIPTS/password-ends.sh"
 . "$SCRIPTS/certificates.sh"
 . "$SCRIPTS/memory-limit.sh"
 

@@ -110,6 +110,7 @@ case ${1-} in
     ;;
   monitor-pod | tend)
     load node
+    if [ -f "${PASSWORDS-}/accepted" ]; then monitor_passwords "${2-$$}" & fi
     monitor_pod "${2-$$}"
     ;;
   ready)

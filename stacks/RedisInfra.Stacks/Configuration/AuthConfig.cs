@@ -24,8 +24,8 @@ public sealed record AuthConfig
     public string? Password { get; init; }
 
     /// <summary>
-    /// The password before <see cref="Password"/>, if your vault keeps both, as Pulumi ESC does. It works for as long as it is set. Default: the
-    /// password that <see cref="Password"/> last replaced. <see cref="AcceptFormer"/> revokes either.
+    /// The password before <see cref="Password"/>, if your vault keeps both, as Pulumi ESC does. It works for <c>auth.overlapDays</c>,
+    /// like the password that <see cref="Password"/> last replaced, or until you remove it. <see cref="AcceptFormer"/> revokes both.
     /// </summary>
     [Secret]
     public string? PreviousPassword { get; init; }

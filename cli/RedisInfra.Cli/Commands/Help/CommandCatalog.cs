@@ -45,6 +45,7 @@ internal static class CommandCatalog
             new(RepairCommand.Create, "Recover nodes with damaged data files",
                 "repair", "repair --node cache-node-0 --accept-loss"),
             new(RotateCommand.Create, "Rotate passwords or certificates", "rotate --grace 10m", "rotate --certificates"),
+            new(RevokeCommand.Create, "Revoke a leaked password", "revoke --deployment sessions --user default"),
         ]),
         new("Back up and move data",
         [

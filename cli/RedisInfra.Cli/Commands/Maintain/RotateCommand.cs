@@ -12,7 +12,7 @@ internal static class RotateCommand
         var deployment = new Option<string?>("--deployment") { Description = "Rotate only this deployment's secrets", HelpName = "NAME" };
         var user = new Option<string?>("--user") { Description = "Rotate only the password of this user from auth.users", HelpName = "NAME" };
         var certificates = new Option<bool>("--certificates") { Description = "Rotate the CA and all certificates instead of passwords" };
-        var grace = DurationOption.Create("--grace", "Wait this long, then revoke the previous passwords. By default they work until the next rotation", "10m");
+        var grace = DurationOption.Create("--grace", "Wait this long, then revoke the previous passwords and close their users' connections. By default they work for auth.overlapDays", "10m");
         var command = new Command("rotate", "Rotate generated passwords or certificates while servers and clients keep working") { deployment, user, certificates, grace };
         command.Validators.Add(result =>
         {

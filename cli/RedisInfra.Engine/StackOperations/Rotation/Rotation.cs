@@ -15,16 +15,17 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
 {
     /// <summary>Returns the edits that start the rotation. Their paths are relative to <c>redisinfra:deployments</c>.</summary>
     /// <exception cref="CommandException">The deployment is unknown, or no selected deployment has such secrets to rotate.</exception>
-    public ImmutableArray<SettingEdit> Edits(StackConfig config)
-    {
-        var chosen = Chosen(config);
-        chosen.ForEach(RefuseToReviveRevokedPassword);
-        return [.. chosen.SelectMany(d => AcceptFormerEdits(d, accepted: true).Prepend(IncrementCounter(d)))];
-    }
+    public ImmutableArray<SettingEdit> Edits(StackConfig config) => [.. Chosen(config).SelectMany(d => OverlapEdits(d).Prepend(IncrementCounter(d)))];
 
-    /// <summary>Returns the edits that revoke the previous passwords.</summary>
-    public ImmutableArray<SettingEdit> RevocationEdits(StackConfig config) =>
-        [.. Chosen(config).SelectMany(d => AcceptFormerEdits(d, accepted: false))];
+    /// <summary>Returns the edits that restore each <c>acceptFormer: false</c> that the rotation turns on.</summary>
+    public ImmutableArray<SettingEdit> ClosingEdits(StackConfig config) =>
+        [.. Chosen(config).SelectMany(OverlapEdits).Select(edit => edit with { Value = "false" })];
+
+    /// <summary>Returns the users who get a new password, by deployment.</summary>
+    public Dictionary<string, string[]> UsersOf(StackConfig config) => Chosen(config).ToDictionary(
+        d => d.Name,
+        d => User is null ? [.. PasswordSource.ListUsers(d).Where(user => PasswordSource.IsGenerated(d, user))] : new[] { User },
+        StringComparer.Ordinal);
 
     /// <summary>Returns each password's total rotation count as text, which is compared to detect a concurrent rotation.</summary>
     public string RotationCounts(StackConfig config)
@@ -108,23 +109,6 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
         return reason is null;
     }
 
-    // A rotation of all passwords turns `auth.acceptFormer` on, which is also what revokes a stated previous password.
-    private void RefuseToReviveRevokedPassword(DeploymentConfig deployment)
-    {
-        var auth = deployment.Settings.Auth;
-        if (Certificates || User is not null || auth.AcceptFormer)
-            return;
-        var revived = auth.ListUsers()
-            .Where(each => each.Previous is not null && auth.Users.GetValueOrDefault(each.User)?.AcceptFormer is null)
-            .Select(each => each.User)
-            .ToList();
-        if (revived.Count == 0)
-            return;
-        throw CommandException.Usage(
-            $"{deployment.Name}: a rotation sets `auth.acceptFormer: true`, so the revoked `previousPassword` of "
-            + $"{string.Join(", ", revived)} would work again. Remove that setting first [password-revived]");
-    }
-
     private SettingEdit IncrementCounter(DeploymentConfig deployment)
     {
         static string Next(int counter) => (counter + 1).ToString(CultureInfo.InvariantCulture);
@@ -137,24 +121,18 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
         return new([deployment.Name, "auth", "rotation"], Next(settings.Auth.Rotation));
     }
 
-    /// <summary>Returns the edits that set <c>acceptFormer</c> where it differs. Without <see cref="User"/>, that includes the users that override it.</summary>
-    private IEnumerable<SettingEdit> AcceptFormerEdits(DeploymentConfig deployment, bool accepted)
+    /// <summary>Returns the edits that turn <c>acceptFormer</c> on. Without <see cref="User"/>, that includes the users that override it.</summary>
+    private IEnumerable<SettingEdit> OverlapEdits(DeploymentConfig deployment)
     {
         if (Certificates)
             yield break;
         var auth = deployment.Settings.Auth;
-        var value = accepted ? "true" : "false";
-        if (User is null && auth.AcceptFormer != accepted)
-            yield return new SettingEdit([deployment.Name, "auth", "acceptFormer"], value);
-
-        // A supplied password does not change here, so its revoked predecessor must stay revoked.
-        foreach (var (name, user) in auth.Users.Where(each => each.Value.Password is null && auth.ExistingSecret is null))
+        if (User is null && !auth.AcceptFormer)
+            yield return new SettingEdit([deployment.Name, "auth", "acceptFormer"], "true");
+        foreach (var (name, user) in auth.Users.Where(each => PasswordSource.IsGenerated(deployment, each.Key)))
         {
-            var needsEdit = User is null
-                ? user.AcceptFormer == !accepted
-                : name == User && (user.AcceptFormer ?? auth.AcceptFormer) != accepted;
-            if (needsEdit)
-                yield return new SettingEdit([deployment.Name, "auth", "users", name, "acceptFormer"], value);
+            if (User is null ? user.AcceptFormer == false : name == User && !(user.AcceptFormer ?? auth.AcceptFormer))
+                yield return new SettingEdit([deployment.Name, "auth", "users", name, "acceptFormer"], "true");
         }
     }
 }

@@ -10,8 +10,6 @@ set -- functions
 . "$SCRIPTS/node.sh"
 # shellcheck source-path=SCRIPTDIR source=dns.sh
 . "$SCRIPTS/dns.sh"
-# shellcheck source-path=SCRIPTDIR source=passwords.sh
-. "$SCRIPTS/passwords.sh"
 # shellcheck source-path=SCRIPTDIR source=teams.sh
 . "$SCRIPTS/teams.sh"
 LOG_PREFIX=$POD_NAME LOG_TIME=yes
@@ -33,7 +31,6 @@ watch_cluster_inputs() {
     # Before the pause, so that the first verification gets the result. In the background, because a DNS outage would hold up the rounds.
     [ $((rounds % 10)) != 0 ] || [ -f "$CONFIG/sentinel.conf" ] || { watch_wildcard "$POD_NAME.$POD_DOMAIN" </etc/resolv.conf & }
     sleep "$pause" || return 0
-    [ ! -f "$CONFIG/users" ] || watch_passwords || :
     [ -z "${TEAMS-}" ] || watch_teams || :
     [ -z "${HOSTS_FILE-}" ] || watch_dns || :
     # Each round starts processes. Only a sentinel must notice an outage soon, and only a new pod's peers may still be starting.
@@ -140,9 +137,14 @@ AUTHORITIES='$NODE_HOME/secrets/authorities.crt'
 EOF
 
 if [ -f "$CONFIG/users" ]; then
+  external=$(external_users)
   while read -r user rules; do
     file=$(password_of "$user") || continue
-    acl_line "$user" "$file" "$rules"
+    if within "$user" "$external"; then
+      printf 'user %s reset on %s%s\n' "$user" "$(external_hashes "$user" "$file" "$SHORT_OVERLAP_SECONDS" '' '')" "$rules"
+    else
+      acl_line "$user" "$file" "$rules"
+    fi
   done <"$CONFIG/users" >"$NODE_HOME/secrets/users.acl"
   [ -z "${TEAMS-}" ] || read_declarations | grep '^user ' >>"$NODE_HOME/secrets/users.acl" || :
   for user in operator replication; do ln -sf "$PASSWORDS/$user" "$NODE_HOME/secrets/$user"; done

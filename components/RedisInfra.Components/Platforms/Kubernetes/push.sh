@@ -13,13 +13,12 @@ load deployment
 # shellcheck disable=SC2034
 REQUEST_TIMEOUT=$MAX_REQUEST_TIMEOUT
 
-# own_passwords: prints the ACL commands that set the passwords of the built-in users. Their rules stay as they were when the pod started.
+# own_passwords: prints ACL lines with the passwords of the built-in users. Their rules stay as they were when the pod started.
 own_passwords() {
-  local user file reset
+  local user file
   for user in $BUILT_IN_USERS; do
-    file=$SECRETS_DIR/$user reset=resetpass
-    ! within "$user" "$KEEPING_PREVIOUS" || reset=on
-    [ ! -f "$file" ] || echo "ACL SETUSER $user $reset $(hashes_of "$user" "$file")"
+    file=$SECRETS_DIR/$user
+    within "$user" "$EXTERNAL_USERS" || [ ! -f "$file" ] || echo "user $user resetpass $(hashes_of "$user" "$file")"
   done
 }
 
@@ -33,23 +32,27 @@ send_or_exit() {
 
 if [ -f "$SECRETS_DIR/operator" ]; then
   ACCEPTED=$SECRETS_DIR/accepted
-  KEEPING_PREVIOUS=$(users_keeping_previous) || :
-  passwords=$(own_passwords)
+  EXTERNAL_USERS=$(external_users)
+  planned=$(own_passwords)
+  passwords=$(without_ended "$planned" | sed 's/^user /ACL SETUSER /')
   replication=$(cat "$SECRETS_DIR/replication")
-  used=$(hashes_of replication "$SECRETS_DIR/replication" | cut -d ' ' -f 1)
+  used=$(hash_of "$SECRETS_DIR/replication")
   for node in $NODES; do
+    users=$(list_users "$node")
     printf '%s\nCONFIG SET masterauth "%s"\n' "$passwords" "$replication" | send_or_exit "$node"
+    close_ended "$node" "$users" "$planned"
   done
   for sentinel in $SENTINELS; do
     # A user's first password is the one in use. If the sentinel already has it, the sentinel need not reconnect. The ACL changes are sent last, so that this
     # test stays valid after an interruption.
-    users=$(call "$sentinel" ACL LIST) || { log "cannot list the ACL users of $sentinel" && exit 1; }
+    users=$(list_users "$sentinel")
     has=$(echo "$users" | hashes_in replication | cut -d ' ' -f 1)
     {
       [ "$has" = "$used" ] ||
         printf 'SENTINEL SET %s auth-pass "%s"\nSENTINEL CONFIG SET sentinel-pass "%s"\n' "$MASTER_NAME" "$replication" "$replication"
       if echo "$users" | is_anonymous default; then echo "$passwords" | grep -v '^ACL SETUSER default '; else echo "$passwords"; fi
     } | send_or_exit "$sentinel"
+    close_ended "$sentinel" "$users" "$planned"
   done
 fi
 
@@ -60,8 +63,8 @@ acl_of() {
   while read -r user rules; do
     file=$(mounted_password_of "$user")
     [ -f "$file" ] || { log "the Secret has no key ${file##*/}" && exit 1; }
-    if within "$user" "$KEEPING_PREVIOUS"; then
-      acl_line "$user" "$file" "$rules" | sed 's/ reset on / resetkeys resetchannels clearselectors -@all on /'
+    if within "$user" "$EXTERNAL_USERS"; then
+      printf 'user %s resetkeys resetchannels clearselectors -@all on %s\n' "$user" "$rules"
     else
       acl_line "$user" "$file" "$rules"
     fi
@@ -77,7 +80,7 @@ apply_application_users() {
   for node in $2; do
     # A removed user must not keep its access, so the Job fails and retries.
     # shellcheck disable=SC2086
-    apply_acl "$node" "$acl" $BUILT_IN_USERS $KEEPING_PREVIOUS $teams || exit 1
+    apply_acl "$node" "$acl" $BUILT_IN_USERS $EXTERNAL_USERS $teams || exit 1
   done
 }
 
@@ -85,3 +88,7 @@ if [ -n "${APPLICATIONS-}" ]; then
   apply_application_users data "$NODES"
   apply_application_users sentinel "$SENTINELS"
 fi
+
+for node in ${EXTERNAL_USERS:+$NODES $SENTINELS}; do
+  set_external_passwords "$node" 0 || { log "$node did not accept the passwords of the existing Secret" && exit 1; }
+done

@@ -48,12 +48,11 @@ internal sealed class Credentials
         var review = (request.Parent as Redis)?.Review;
         var existing = Output.Create(review?.FindSecretsAsync() ?? Task.FromResult(request.Args.Secrets));
         var generated = Output.All(users.Select(u => (Input<ImmutableArray<string>>)u.Accepted));
-        Accepted = Output.CreateSecret(Output.Tuple(generated, existing).Apply(t => users.Zip(t.Item1).ToImmutableSortedDictionary(
-            pair => pair.First.Name,
-            pair => Choose(request.Args, pair.First.Name, pair.Second, t.Item2),
-            StringComparer.Ordinal)));
+        var logins = Output.CreateSecret(Output.Tuple(generated, existing).Apply(t => OutputGuard.RunAsync(() =>
+            Task.FromResult(new LoginPlan(request, t.Item2).Resolve(users.Select(user => user.Name).Zip(t.Item1))))).Apply(resolved => resolved));
+        Accepted = logins.Apply(resolved => resolved.Accepted);
         _certificates = Certificates.Of(request, hosts, existing);
-        Secrets = Output.Tuple(Accepted, _certificates).Apply(t => new NodeSecrets(t.Item1, t.Item2, auth));
+        Secrets = Output.Tuple(logins, _certificates).Apply(t => new NodeSecrets(t.Item1.Accepted, t.Item2, auth) { External = t.Item1.External });
     }
 
     /// <summary>For each user (<see cref="AclUsers"/>), the current password and then the others that nodes accept. Empty with auth off. Secret.</summary>
@@ -92,19 +91,6 @@ internal sealed class Credentials
     private static string Fingerprint(string key, string text) =>
         Placeholder.OrHash(text, known => Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(known)))[..16]);
 
-    /// <summary>Returns the planned passwords, adjusted to those that the deployment already has.</summary>
-    private static ImmutableArray<string> Choose(RedisArgs args, string user, ImmutableArray<string> planned, SecretReuse? existing)
-    {
-        var auth = args.Settings.Auth;
-        var chosen = existing?.Passwords(user, planned, auth) ?? planned;
-        if (!auth.ApplicationUsers.Contains(user, StringComparer.Ordinal) || !auth.AcceptsPreviousOf(user))
-            return chosen;
-        var deployed = args.Checked?.Update.Deployed?.PasswordsOf(user) ?? existing?.DeployedPasswordsOf(user);
-        var accepted = AcceptedPasswords.Of(chosen);
-        var extended = accepted.KeepPrevious(deployed);
-        return extended == accepted ? chosen : extended.Hashes.SetItem(0, chosen[0]);
-    }
-
     // The password is validated only when it resolves, because it may be the output of another resource.
     private static Output<ImmutableArray<string>>? Supplied(PlatformRequest request, string user) =>
         request.Args.SuppliedPasswordOf(user)?.Apply(supplied => OutputGuard.RunAsync(() =>
@@ -117,6 +103,6 @@ internal sealed class Credentials
             var warnings = args.IsFromStackFile ? [] : ProductionRules.AdviseOnPassword($"{request.Name}.{path}", text, args.Settings);
             foreach (var warning in warnings)
                 AdviceLog.Write(warning);
-            return Task.FromResult(supplied.ToAccepted(args.Settings.Auth.AcceptsPreviousOf(user)));
+            return Task.FromResult(supplied.ToAccepted());
         }));
 }

@@ -16,8 +16,11 @@ internal sealed record NodeSecrets(
     public ImmutableSortedDictionary<string, string> Passwords { get; } =
         Accepted.ToImmutableSortedDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
 
+    /// <summary>The users whose passwords are in an existing Secret.</summary>
+    public ImmutableArray<ExternalPassword> External { get; init; } = [];
+
     /// <inheritdoc cref="RunningDeployment.Logins"/>
-    public string? Logins => Auth.Enabled ? DeployedUser.FormatAll(Auth, Accepted) : null;
+    public string? Logins => Auth.Enabled ? DeployedUser.FormatAll(Auth, Accepted) + string.Concat(External.Select(user => $"{user}\n")) : null;
 
     /// <summary>The owner of the client certificate, which bootstrap, verification, monitoring and applications use.</summary>
     public const string Client = "client";

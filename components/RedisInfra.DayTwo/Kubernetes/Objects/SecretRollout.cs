@@ -12,6 +12,11 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
     // Prints the mounted password hashes and CA certificates. Two files are enough, because the kubelet replaces all files of the volume together.
     private const string PrintMounted = $"""cat "$PASSWORDS/{SecretLayout.AcceptedKey}" "$PASSWORDS/ca.crt" 2>/dev/null; true""";
 
+    // An existing Secret changes by itself, and the named users' passwords are in a volume of their own.
+    private const string PrintPasswordHashes = """
+        for file in "$PASSWORDS/default" "${APPLICATIONS-}"/redis-password-*; do printf %s "$(cat "$file" 2>/dev/null)" | sha256sum; done
+        """;
+
     // A node writes tls.sum when it loads its certificate.
     private const string IsCertificateLoaded = """cd "$PASSWORDS" && [ "$(cat tls.crt tls.key ca.crt | cksum)" = "$(cat "$DATA_DIR/tls.sum")" ]""";
 
@@ -41,11 +46,23 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
     {
         var secrets = await _objects.ReadSecretsAsync(stop);
         var accepted = SecretContent.Of(secrets.Internal).GetValueOrDefault(SecretLayout.AcceptedKey, "");
-        var authorities = (await MountedSecrets.ReadAsync(access)).GetValueOrDefault("ca.crt", "");
+        var files = await MountedSecrets.ReadAsync(access);
+        var authorities = files.GetValueOrDefault("ca.crt", "");
+        var hashes = ExternalPassword.ParseAll(accepted)
+            .Select(external => files.GetValueOrDefault(SecretLayout.MountedNameOf(external.User)))
+            .OfType<string>()
+            .Select(password => AcceptedPasswords.HashOf(password.TrimEnd('\n'))[1..])
+            .ToList();
         await WaitForPodsAsync("has not received the current Secrets", async (pod, isFirstTry) =>
         {
             var mounted = (await access.Pods.ExecAsync(pod, ["sh", "-c", PrintMounted], stop)).Output;
             var isCurrent = mounted.StartsWith(accepted, StringComparison.Ordinal) && mounted.EndsWith(authorities, StringComparison.Ordinal);
+            if (isCurrent && hashes.Count > 0)
+            {
+                var found = (await access.Pods.ExecAsync(pod, ["sh", "-c", PrintPasswordHashes], stop)).Output;
+                isCurrent = hashes.CountBy(hash => hash, StringComparer.Ordinal).All(same => found.AsSpan().Count(same.Key) >= same.Value);
+            }
+
             if (!isCurrent && isFirstTry)
                 await RequestSyncAsync(pod, stop);
             return isCurrent;

@@ -8,11 +8,11 @@ internal sealed record AccessChange
 {
     public ImmutableArray<Lockout> Lockouts { get; init; } = [];
 
-    /// <summary>The users who get a supplied password, or lose one, while their deployed password keeps working.</summary>
+    /// <summary>The users who get a new password, while their deployed password keeps working.</summary>
     public ImmutableArray<string> Rotated { get; init; } = [];
 
-    /// <summary>The users who keep their password, and whose previous one starts to work again.</summary>
-    public ImmutableArray<string> Restored { get; init; } = [];
+    /// <summary>How long the deployed passwords of <see cref="Rotated"/> keep working.</summary>
+    public TimeSpan Overlap { get; init; }
 
     /// <summary>The nodes that get a new certificate.</summary>
     public ImmutableArray<string> Renewed { get; init; } = [];
@@ -26,7 +26,7 @@ internal sealed record AccessChange
     /// <summary>Null if no node was asked, or none answered.</summary>
     public ConnectedApplications? Connected { get; init; }
 
-    public bool IsEmpty => Lockouts.IsEmpty && Rotated.IsEmpty && Restored.IsEmpty && Renewed.IsEmpty;
+    public bool IsEmpty => Lockouts.IsEmpty && Rotated.IsEmpty && Renewed.IsEmpty;
 
     /// <summary>Compares a running deployment with its planned settings.</summary>
     public static AccessChange Between(
@@ -39,13 +39,13 @@ internal sealed record AccessChange
         // A managed service has its own access rules, and on another platform the clients start again anyway.
         if (previous.Nodes.IsEmpty || previous.Platform != next.Platform)
             return new();
-        var users = new UserChanges(previous, deployed, next, settings);
+        var users = new UserChanges(previous, deployed, next, settings, now);
         var tls = new TlsChanges(previous, deployed, next.Settings.Tls, settings);
         return new()
         {
             Lockouts = [.. tls.FindLockouts().Concat(users.FindLockouts()).Distinct()],
             Rotated = [.. users.FindRotated()],
-            Restored = [.. users.FindRestored()],
+            Overlap = next.Settings.Auth.Overlap,
             Renewed = [.. tls.FindRenewed(now)],
             IsUncertain = previous.Auth && deployed.Versions.IsEmpty,
             PlannedUsers = next.Settings.Auth is { Enabled: true } auth && !deployed.Versions.IsEmpty ? auth : null,

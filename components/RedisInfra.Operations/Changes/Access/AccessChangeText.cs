@@ -30,10 +30,11 @@ internal static class AccessChangeText
             yield return (name, DescribeConnections(change.Connected, ofUser.First().Concerns));
         }
 
-        foreach (var user in change.Rotated)
-            yield return ($"user {user}", "gets a new password. The deployed one keeps working until you revoke it");
-        foreach (var user in change.Restored)
-            yield return ($"user {user}", "can log in with its previous password again. If that one has leaked, keep `acceptFormer: false`");
+        if (change.Rotated is [var first, .. var others])
+        {
+            yield return (others.IsEmpty ? $"user {first}" : $"users {List(change.Rotated)}",
+                $"a new password. The deployed one keeps working for {Plural.Count(change.Overlap.Days, "day")}, unless you revoke it");
+        }
     }
 
     /// <summary>Joins the first few items, and counts the rest.</summary>

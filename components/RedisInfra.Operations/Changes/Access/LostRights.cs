@@ -7,23 +7,22 @@ namespace RedisInfra.Operations;
 /// <summary>Compares two versions of one user's ACL rules and passwords.</summary>
 internal static class LostRights
 {
-    public const string Reconnecting = "Open connections stay, but cannot log in again";
+    public const string Closing = "Its connections are closed";
+
+    private const string Reconnecting = "Open connections stay, but cannot log in again";
 
     /// <summary>Describes the password that was handed out and stops working. Returns null if there is none.</summary>
-    public static string? OfPasswords(string user, AcceptedPasswords before, AcceptedPasswords after)
+    public static string? OfPasswords(string user, AcceptedPasswords before, AcceptedPasswords after, DateTimeOffset now)
     {
         var isUnknown = after.Current == AcceptedPasswords.HashOf(SuppliedPassword.Unknown.Current);
         var condition = isUnknown ? ", if the password that is not known yet is a new one" : "";
-        if (!after.Accepts(before.Current))
-        {
-            // users.sh has the same rule.
-            var keepsConnections = user == AclUsers.Application || before.Hashes.Any(after.Accepts);
-            return $"loses its current password{condition}. {(keepsConnections ? Reconnecting : "Its connections are closed")}";
-        }
+        var working = before.Previous.Where(hash => !before.Ends.Any(end => end.Concerns(hash) && end.At <= now)).Prepend(before.Current);
+        if (working.FirstOrDefault(hash => !after.Accepts(hash)) is not { } lost)
+            return null;
 
-        return before.Previous is { } earlier && !after.Accepts(earlier)
-            ? $"loses its previous password{condition}. Connections that use it stay open, but cannot log in again"
-            : null;
+        // users.sh has the same rule.
+        var keepsConnections = !after.HasRevoked(lost) && (user == AclUsers.Application || before.Hashes.Any(after.Accepts));
+        return $"loses its {(lost == before.Current ? "current" : "previous")} password{condition}. {(keepsConnections ? Reconnecting : Closing)}";
     }
 
     /// <summary>Describes the keys, channels and commands that only the earlier rules allow.</summary>

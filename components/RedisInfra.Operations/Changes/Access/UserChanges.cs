@@ -6,7 +6,7 @@ namespace RedisInfra.Operations;
 
 /// <summary>Finds what a change under <c>auth</c> does to the applications' users.</summary>
 internal sealed class UserChanges(
-    DeploymentSpec previous, DeployedAccess deployed, PlannedDeployment next, ImmutableArray<SettingChange> settings)
+    DeploymentSpec previous, DeployedAccess deployed, PlannedDeployment next, ImmutableArray<SettingChange> settings, DateTimeOffset now)
 {
     private readonly AuthSettings _auth = next.Settings.Auth;
 
@@ -26,6 +26,7 @@ internal sealed class UserChanges(
         var ofUsers =
             from version in deployed.Versions
             from user in version
+            where DeployedUser.IsOfApplication(user.Key)
             from cause in CausesFor(user.Key, user.Value)
             select new Lockout(user.Key, cause);
         return ofUsers.Concat(FindOnSentinels());
@@ -34,19 +35,10 @@ internal sealed class UserChanges(
     /// <inheritdoc cref="AccessChange.Rotated"/>
     public IEnumerable<string> FindRotated() =>
         from user in UsersWithKnownPasswords
-        let before = deployed.PasswordsOf(user)
+        let before = deployed.PasswordsOf(user)?.Accepted
         where before is not null && next.Passwords.GetValueOrDefault(user) != SuppliedPassword.Unknown
         let after = PlannedPasswordsOf(user)
-        where (before.IsSupplied || after.IsSupplied) && after.Current != before.Current && after.Accepts(before.Current)
-        select user;
-
-    /// <inheritdoc cref="AccessChange.Restored"/>
-    public IEnumerable<string> FindRestored() =>
-        from user in UsersWithKnownPasswords
-        let before = deployed.PasswordsOf(user)
-        where before is not null
-        let after = PlannedPasswordsOf(user)
-        where after.Current == before.Current && after.Previous is { } earlier && !before.Accepts(earlier)
+        where after.Current != before.Current && after.Accepts(before.Current)
         select user;
 
     private IEnumerable<Lockout> FindOnSentinels()
@@ -70,7 +62,7 @@ internal sealed class UserChanges(
         var rules = AclUsers.RulesOf(user, NodeKind.Data, _auth).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var lostRights = LostRights.Between(before.Rules, [.. rules]);
         var lostPassword = before.Passwords is { } passwords && _auth.ExistingSecret is null
-            ? LostRights.OfPasswords(user, passwords, PlannedPasswordsOf(user))
+            ? LostRights.OfPasswords(user, passwords, PlannedPasswordsOf(user), now)
             : DescribeLostSecret(user, wasInSecret: before.Passwords is null);
         return lostPassword is null ? lostRights : lostRights.Prepend(lostPassword);
     }
@@ -86,30 +78,29 @@ internal sealed class UserChanges(
             yield return FormattableString.Invariant($"is removed if the team's Secret has it in an entry after user-{team.MaxUsers}");
     }
 
-    // The preview does not read an existing Secret, and only the nodes know the password that it had before.
+    // The preview does not read the planned Secret, and only the nodes know the password that it had before.
     private string? DescribeLostSecret(string user, bool wasInSecret)
     {
         var path = AuthSettings.PathOf(user);
-        var changesSource = wasInSecret != (_auth.ExistingSecret is not null) || Changes("auth.existingSecret");
-        if (changesSource || Changes($"{path}.passwordKey"))
+        var changesSource = wasInSecret != (_auth.ExistingSecret is not null) || Changes("auth.existingSecret") || Changes($"{path}.passwordKey");
+        if (changesSource && (!KeepsPrevious(user) || deployed.PasswordsOf(user) is null))
             return "takes its password from another source, so its clients cannot log in unless that has the same one";
-        var revokes = !_auth.AcceptsPreviousOf(user) && (Changes("auth.acceptFormer") || Changes($"{path}.acceptFormer"));
-        return revokes ? $"loses any password that its Secret had before. {LostRights.Reconnecting}" : null;
+        var revokes = !KeepsPrevious(user) && (Changes("auth.acceptFormer") || Changes($"{path}.acceptFormer"));
+        return revokes ? $"loses any password that its Secret had before. {LostRights.Closing}" : null;
     }
+
+    private bool KeepsPrevious(string user) => RevokedUsers.KeepsPrevious(next.Name, _auth, user);
 
     private bool Changes(string path) => settings.Any(setting => setting.Path == path);
 
     private AcceptedPasswords PlannedPasswordsOf(string user)
     {
-        var acceptsPrevious = _auth.AcceptsPreviousOf(user);
-        var planned = next.Passwords.TryGetValue(user, out var supplied)
-            ? AcceptedPasswords.Of(supplied.ToAccepted(acceptsPrevious))
-            : new(GeneratedPasswordsOf(user, acceptsPrevious));
-        return acceptsPrevious ? planned.KeepPrevious(deployed.PasswordsOf(user)) : planned;
+        var planned = next.Passwords.TryGetValue(user, out var supplied) ? AcceptedPasswords.Of(supplied.ToAccepted()) : new(GeneratedPasswordsOf(user));
+        return planned.After(deployed.PasswordsOf(user), KeepsPrevious(user) ? now + _auth.Overlap : null);
     }
 
     /// <summary>Returns the hashes that the counters select among the applied ones, and stand-ins for new ones.</summary>
-    private ImmutableArray<string> GeneratedPasswordsOf(string user, bool acceptsPrevious)
+    private ImmutableArray<string> GeneratedPasswordsOf(string user)
     {
         var applied = deployed.Versions[^1].GetValueOrDefault(user)?.Passwords;
         var generation = PasswordReuse.GenerationOf(_auth, user);
@@ -118,10 +109,9 @@ internal sealed class UserChanges(
         {
             ({ IsSupplied: false }, 0) => applied.Current,
             ({ IsSupplied: false }, 1) => applied.Hashes[1],
-            ({ IsSupplied: false, Previous: { } earlier }, -1) => earlier,
             var (_, other) => AcceptedPasswords.HashOf(FormattableString.Invariant($"generation {other}")),
         };
 
-        return acceptsPrevious && generation > 0 ? [HashAt(0), HashAt(1), HashAt(-1)] : [HashAt(0), HashAt(1)];
+        return [HashAt(0), HashAt(1)];
     }
 }

@@ -8,14 +8,17 @@ BUILT_IN_USERS='default operator replication monitor'
 # stands for every user that starts like that. Logs the reason and fails if the server refuses a change.
 apply_acl() {
   local before
-  before=$(call "$1" ACL LIST) || { log "cannot list the ACL users of $1" && return 1; }
+  before=$(list_users "$1") || return 1
   apply_acl_over "$before" "$@"
 }
 
+# list_users HOST:PORT: prints the server's ACL, or logs that it cannot and fails.
+list_users() { call "$1" ACL LIST || { log "cannot list the ACL users of $1" && return 1; }; }
+
 # apply_acl_over LISTING HOST:PORT ACL [USER...]: like apply_acl, but deletes only users of that reply to ACL LIST.
 apply_acl_over() (
-  local server acl before planned old new user answers refused
-  before=$1 server=$2 acl=$3
+  local server acl whole before planned old new user answers refused
+  before=$1 server=$2 whole=$3 acl=$(without_ended "$3")
   shift 3
   planned=$(printf '%s\n' "$acl" | user_names_in)
   old=$(password_pairs "$before") new=$(password_pairs "$acl")
@@ -28,6 +31,7 @@ apply_acl_over() (
   answers=$(printf '%s\n' "$acl" | sed 's/^user /ACL SETUSER /' | call "$server") || :
   refused=$(printf '%s\n' "$answers" | grep . | grep -vx OK) && log "$server rejected the ACL users: $refused [acl-rejected]" && exit 1
   [ "$(printf '%s\n' "$answers" | grep -cx OK)" -eq "$(printf '%s\n' "$acl" | grep -c .)" ] || { log "$server did not confirm all ACL user changes" && exit 1; }
+  close_ended "$server" "$before" "$whole"
 )
 
 # keeps_password USER OLD_PAIRS NEW_PAIRS: whether the user's connections may stay open. An application user's may if one of its old passwords is still accepted.
@@ -36,7 +40,7 @@ keeps_password() {
   local pair
   within "$1" "$BUILT_IN_USERS" && return
   for pair in $2; do
-    case $pair in "$1#"*) ! within "$pair" "$3" || return 0 ;; esac
+    case $pair in *"$END_MARK"*) ;; "$1#"*) ! within "$pair" "$3" || return 0 ;; esac
   done
   return 1
 }
@@ -62,10 +66,10 @@ acl_line() { printf 'user %s reset on %s %s\n' "$1" "$(hashes_of "$1" "$2")" "$3
 
 # hashes_of USER FILE: prints the hash of the password in that file, then the user's hashes in the file $ACCEPTED. Both are needed, because one file may be
 # read before a rotation and the other after it.
-hashes_of() { printf '#%s %s' "$(printf %s "$(cat "$2")" | sha256sum | cut -d ' ' -f 1)" "$(lines_after "$1" 2>/dev/null <"$ACCEPTED")"; }
+hashes_of() { printf '%s %s' "$(hash_of "$2")" "$(lines_after "$1" 2>/dev/null <"$ACCEPTED")"; }
 
-# users_keeping_previous: prints the users of an existing Secret whose previous password stays valid until the Secret changes again. Only the servers know it.
-users_keeping_previous() { lines_after '!keeps-previous' 2>/dev/null <"$ACCEPTED" | tr '\n' ' '; }
+# hash_of FILE: prints the hash of the password in that file.
+hash_of() { printf '#%s' "$(printf %s "$(cat "$1")" | sha256sum | cut -d ' ' -f 1)"; }
 
 # lines_after WORDS: reads lines, and prints the rest of those that start with these words. A user's name is no pattern,
 # although it can have a dot. grep comes first, because `read` makes a system call for each character.

@@ -2,6 +2,7 @@
 # Keeps a server's loops running, and running the installed scripts.
 
 SUPERVISOR_SECONDS=5
+PASSWORD_END_ROUNDS=12
 
 # start_supervisor PID: starts the supervisor of that server. It must not be a child of the server, which would log it as an unknown child. It must not hold
 # the lock either, or it would pass for the server.
@@ -16,10 +17,10 @@ protect() {
   [ $# -eq 0 ] || [ -n "$(processes_of supervise "$1")" ] || start_supervisor "$1"
 }
 
-# supervise PID: restarts the loops if one has died or is stuck, until that server exits. Replaces itself when the
+# supervise PID: restarts the loops if one has died or is stuck, and ends passwords on time, until that server exits. Replaces itself when the
 # scripts change. Sets SILENT_ROUNDS, the number of rounds since the monitor loop last reported a sample.
 supervise() {
-  local checksum
+  local checksum round=0
   # The start of an earlier release exports this.
   unset EMPTY
   exec 5<"$SCRIPTS/node.sh"
@@ -38,6 +39,8 @@ supervise() {
       log "restarting the loops with the updated scripts"
       exec sh "$SCRIPTS/node.sh" supervise "$1"
     fi
+    [ $((round % PASSWORD_END_ROUNDS)) != 0 ] || end_passwords || :
+    round=$((round + 1))
     if [ "$SILENT_ROUNDS" = 0 ] || gives_samples; then SILENT_ROUNDS=$((SILENT_ROUNDS + 1)); fi
     if ! loops_work; then
       log "a loop has died or is stuck; restarting the loops [loops-restarted]"

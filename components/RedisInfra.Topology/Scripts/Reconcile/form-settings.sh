@@ -32,7 +32,9 @@ user_queries() {
   while read -r _ user _ _ rules; do
     echo "ACL SETUSER planned:$user reset off $rules"
     copies="$copies planned:$user"
-  done <"$acl"
+  done <<USERS
+$(without_ended "$(cat "$acl")")
+USERS
   printf '%s\n' 'ACL LIST' "ACL DELUSER$copies"
 }
 

@@ -97,7 +97,7 @@ write_sentinel_conf() {
   {
     printf %s "$PLANNED_CONF" | grep -v -e '^sentinel ' -e "^$END_LINE\$"
     echo "dir \"$DATA_DIR\""
-    [ "$AUTH" != yes ] || echo "aclfile \"$SECRETS_DIR/users.acl\""
+    [ "$AUTH" != yes ] || acl_directive
     tls_directives
     state '/^sentinel myid /p'
     echo "sentinel monitor $MASTER_NAME ${PRIMARY%:*} ${PRIMARY##*:} $QUORUM"

@@ -90,7 +90,7 @@ write_conf() {
     memory_directives
     echo "dir \"$DATA_DIR\""
     if [ "$AUTH" = yes ]; then
-      echo "aclfile \"$SECRETS_DIR/users.acl\""
+      acl_directive
       echo "masteruser replication"
       echo "masterauth \"$(cat "$SECRETS_DIR/replication")\""
     fi

@@ -51,17 +51,29 @@ public sealed record AuthSettings
     internal ImmutableSortedDictionary<string, TeamSettings> AllTeams => Teams ?? ImmutableSortedDictionary<string, TeamSettings>.Empty;
 
     /// <summary>
-    /// The password rotation counter. Raise it by one to rotate all generated passwords, but only after the previous rotation has been applied. Nodes
-    /// accept the previous passwords until the next rotation. Default: 0.
+    /// The password rotation counter. Raise it by one to rotate all generated passwords, but only after the previous rotation has been applied. It
+    /// cannot be lowered. Nodes accept the previous passwords for <see cref="OverlapDays"/>. Default: 0.
     /// </summary>
     [Between(0, SettingsRules.MaxRotation, Because = SettingsRules.RotationRangeReason)]
     public int Rotation { get; init; }
 
     /// <summary>
-    /// Whether nodes still accept each user's previous password, after a rotation or after you have changed a password that you supply. Set it to
-    /// false to revoke them. Default: true.
+    /// Whether nodes still accept each user's previous password, after a rotation or after you have changed a password that you supply. With
+    /// false, each update revokes the previous passwords for good, and closes their users' connections. Default: true.
     /// </summary>
     public bool AcceptFormer { get; init; } = true;
+
+    /// <summary>
+    /// For how many days a replaced password keeps working, unless it is revoked or the password changes again. Default 7; 1 to 90.
+    /// </summary>
+    /// <remarks>
+    /// <para>The end is fixed when the password is replaced, so a later change of this setting does not move it.</para>
+    /// </remarks>
+    [Between(1, 90)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int? OverlapDays { get; init; }
+
+    internal TimeSpan Overlap => TimeSpan.FromDays(OverlapDays ?? 7);
 
     /// <summary>The default user, and then the names in <see cref="Users"/>.</summary>
     internal IEnumerable<string> ApplicationUsers => Users.Keys.Prepend(AclUsers.Application);

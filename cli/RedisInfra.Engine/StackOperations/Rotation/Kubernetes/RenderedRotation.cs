@@ -6,7 +6,7 @@ namespace RedisInfra.Engine;
 
 /// <summary>Rotates the secrets of deployments that <c>render</c> and <c>kubectl apply</c> made. It changes only their Secrets, and runs the form Job.</summary>
 /// <param name="deployments">The deployments that are rotated. The caller holds their Leases.</param>
-internal sealed class RenderedRotation(EngineSession session, DeployedStack stack, IReadOnlyList<RunningDeployment> deployments, Rotation rotation)
+internal sealed class RenderedRotation(EngineSession session, DeployedStack stack, IReadOnlyList<RunningDeployment> deployments)
 {
     private IEnumerable<KubernetesAccess> Accesses => deployments.Select(PlatformAccess.Of).Cast<KubernetesAccess>();
 
@@ -16,15 +16,8 @@ internal sealed class RenderedRotation(EngineSession session, DeployedStack stac
     /// </summary>
     /// <returns>Whether the clients must get a new CA bundle before the rotation can go on.</returns>
     /// <exception cref="CommandException">Pulumi manages a deployment, or the stack file has other changes to its Secrets.</exception>
-    public async Task<bool> PrepareAsync(CancellationToken stop)
+    public async Task<bool> PrepareAsync(Rotation rotation, CancellationToken stop)
     {
-        if (!stack.IsRendered)
-        {
-            throw CommandException.Failed(
-                "needs-pulumi-state",
-                $"stack '{session.Stack}' was deployed with `pulumi up`, whose next update would undo a rotation that its state lacks. Run `rotate` where `pulumi stack output --stack {session.Stack}` works");
-        }
-
         foreach (var deployment in deployments)
             await NodeMaintenance.Of(deployment, session.Time).RequireSteadyAsync(stop);
         var mode = rotation switch
@@ -48,6 +41,13 @@ internal sealed class RenderedRotation(EngineSession session, DeployedStack stac
     /// <param name="inspect">Gets each deployment's name, live Secrets and new Secrets before anything is changed.</param>
     private async Task ApplyAsync(SecretReuseMode mode, Action<string, DeployedSecrets, DeployedSecrets> inspect, CancellationToken stop)
     {
+        if (!stack.IsRendered)
+        {
+            throw CommandException.Failed(
+                "needs-pulumi-state",
+                $"stack '{session.Stack}' was deployed with `pulumi up`, whose next update would undo a rotation that its state lacks. Run this command where `pulumi stack output --stack {session.Stack}` works");
+        }
+
         var (file, _) = session.ReadConfiguration();
         file.Export();
         session.Servers = await ClusterServers.ReadAsync(Accesses);

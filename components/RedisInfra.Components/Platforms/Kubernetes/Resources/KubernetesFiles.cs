@@ -101,11 +101,12 @@ internal sealed class KubernetesFiles(
 
     private static IEnumerable<string> AcceptedLines(NodeSecrets secrets)
     {
-        var auth = secrets.Auth;
         foreach (var (user, passwords) in secrets.Accepted)
             yield return $"{user} {AclUsers.Hashes(passwords)}\n";
-        foreach (var user in auth.ExistingSecret is null ? [] : auth.ApplicationUsers.Where(auth.AcceptsPreviousOf))
-            yield return $"{SecretLayout.KeepsPrevious} {user}\n";
+
+        // A pod that an earlier release started has a loop of its own for the users without a line, which would take an end for a password.
+        foreach (var external in secrets.External)
+            yield return $"{external.User} on\n{external}\n";
     }
 
     // `render` marks its own manifests.

@@ -38,7 +38,7 @@ public sealed class RedisTeamUser : ComponentResource
                 Namespace = declaration.Apply(d => d.Namespace),
                 Name = declaration.Apply(d => d.SecretName),
             },
-            Data = Output.CreateSecret(entry.Apply(e => e.Data)),
+            Data = Output.CreateSecret(entry.Apply(e => LoginPlan.AtUpdate(e.Data, e.StartsOverlap))),
         }, new() { Parent = this });
 
         var working = Output.Unsecret(

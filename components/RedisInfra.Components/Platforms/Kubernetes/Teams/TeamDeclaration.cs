@@ -7,8 +7,8 @@ namespace RedisInfra.Components.Kubernetes;
 /// <summary>The name and the permissions of a team's user, which are within the team's limits.</summary>
 internal sealed class TeamDeclaration
 {
-    // What an entry has besides: the name, the revision and three hashes.
-    private const int ReservedLength = 350;
+    // What an entry has besides: the name, the revision, four hashes and two ends. Revocations get the room that is left.
+    private const int ReservedLength = 550;
 
     /// <summary>A null list stands for everything that the team may get.</summary>
     /// <exception cref="Pulumi.RunException">The user is invalid, or exceeds the team's limits.</exception>
@@ -63,11 +63,11 @@ internal sealed class TeamDeclaration
     public ImmutableList<string> EntryKeys => [.. TeamSecrets.EntriesOf(Access.Teams[Team])];
 
     /// <summary>Returns the passwords that the nodes accept after the update.</summary>
-    public AcceptedPasswords PasswordsAfter(SuppliedPassword password, TeamSecretContent stored)
-    {
-        var planned = AcceptedPasswords.Of(password.ToAccepted(AcceptsPrevious));
-        return AcceptsPrevious ? planned.KeepPrevious(stored.UserOf(this)?.Passwords) : planned;
-    }
+    public AcceptedPasswords PasswordsAfter(SuppliedPassword password, TeamSecretContent stored) => AcceptedPasswords.Of(password.ToAccepted())
+        .After(DeployedIn(stored), AcceptsPrevious ? TimeProvider.System.GetUtcNow() + new AuthSettings().Overlap : null);
+
+    /// <summary>Returns null for a new user.</summary>
+    public DeployedPasswords? DeployedIn(TeamSecretContent stored) => stored.UserOf(this)?.Passwords is { } passwords ? new(passwords) : null;
 
     /// <summary>Returns what the update takes from the user's clients, or that the user is another stack's.</summary>
     public IEnumerable<string> FindWarnings(SuppliedPassword password, TeamSecretContent stored)
@@ -85,7 +85,7 @@ internal sealed class TeamDeclaration
         if (stored.UserOf(this) is not { Passwords: { } passwords } before)
             return [];
         var losses = LostRights.Between(before.Rules, [.. Rules.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
-        if (LostRights.OfPasswords(User, passwords, PasswordsAfter(password, stored)) is { } lostPassword)
+        if (LostRights.OfPasswords(User, passwords, PasswordsAfter(password, stored), TimeProvider.System.GetUtcNow()) is { } lostPassword)
             losses = losses.Prepend(lostPassword);
         return losses.Select(loss => $"{subject} {loss} [clients-cut-off]");
     }

@@ -9,6 +9,9 @@ namespace RedisInfra.Components.Kubernetes;
 /// <param name="IsUnchanged">Whether the Secret had this value before the update.</param>
 internal sealed record TeamEntry(TeamDeclaration Declaration, string Key, string Value, string Revision, bool IsUnchanged)
 {
+    /// <inheritdoc cref="AcceptedPasswords.StartsOverlapAfter"/>
+    public bool StartsOverlap { get; init; }
+
     /// <summary>The part of the Secret's data that this user's patch owns.</summary>
     public ImmutableDictionary<string, string> Data => ImmutableDictionary<string, string>.Empty
         .Add(Key, Value)
@@ -35,11 +38,24 @@ internal sealed record TeamEntry(TeamDeclaration Declaration, string Key, string
             ?? throw new RunException(
                 $"{deployment}.{path}: the team has all its {keys.Count} users. Remove one in an update of its own, or ask the "
                 + $"deployment's owner to raise `auth.teams.{declaration.Team}.maxUsers` [team-limit-exceeded]");
-        var words = $"{string.Join(' ', declaration.PasswordsAfter(password, stored).Hashes)} {declaration.Rules}";
+        var passwords = declaration.PasswordsAfter(password, stored);
+        if (passwords.HasRevoked(passwords.Current))
+            DeploymentRules.ThrowIfErrors(deployment, [LoginPlan.Revoked($"{path}.password")]);
+        var words = $"{string.Join(' ', passwords.Hashes.Concat(EndsThatFit(passwords, declaration)))} {declaration.Rules}";
 
         // Pods log the revision. It covers the Secret's UID, so that a reader of the log cannot test guessed passwords.
         var revision = Digest.Of($"{stored.Uid} {declaration.User} {words}");
         var encoded = TeamSecretContent.Encode($"{declaration.User} {revision} {words}");
-        return new(declaration, key, encoded, revision, stored.Data.GetValueOrDefault(key) == encoded);
+        return new(declaration, key, encoded, revision, stored.Data.GetValueOrDefault(key) == encoded)
+        {
+            StartsOverlap = passwords.StartsOverlapAfter(declaration.DeployedIn(stored)),
+        };
+    }
+
+    // The oldest revocations come first. A word has 65 characters and a space, and the revision has 16.
+    private static IEnumerable<string> EndsThatFit(AcceptedPasswords passwords, TeamDeclaration declaration)
+    {
+        var room = TeamLimits.MaxDeclarationLength - declaration.User.Length - declaration.Rules.Length - 18;
+        return passwords.Ends.TakeLast((room / 66) - passwords.Hashes.Length).Select(end => end.Word);
     }
 }
