@@ -4,37 +4,10 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Tests;
 
-/// <summary>Which passwords stay valid in an update, and what the preview says of users and certificates.</summary>
+/// <summary>What the preview says of users and certificates.</summary>
 public sealed class AccessChangeTests
 {
     private static readonly SentinelTopology s_topology = new() { Replicas = 1, Sentinels = 3 };
-
-    /// <param name="updates">Each is a password, with its stated predecessor after a slash. <c>!</c> revokes.</param>
-    [Theory]
-    [InlineData("a", "a")]
-    [InlineData("a b b", "a b")]
-    [InlineData("a b c", "b c")]
-    [InlineData("a b a", "a b")]
-    [InlineData("a b b! b", "b")]
-    [InlineData("a b! b", "b")]
-    [InlineData("a c/b", "b c")]
-    [InlineData("a b/ b/", "a b")]
-    [InlineData("a b/a b", "b")]
-    [InlineData("a b/a c", "b c")]
-    [InlineData("a b/b", "b")]
-    [InlineData("a b/a!", "b")]
-    public void A_replaced_password_works_until_it_is_revoked_or_the_next_one_is_replaced(string updates, string valid)
-    {
-        AcceptedPasswords? deployed = null;
-        foreach (var update in updates.Split(' '))
-        {
-            var (pair, acceptsPrevious) = (update.TrimEnd('!').Split('/'), !update.EndsWith('!'));
-            var planned = AcceptedPasswords.Of(new SuppliedPassword(pair[0], pair.ElementAtOrDefault(1)).ToAccepted(acceptsPrevious));
-            deployed = acceptsPrevious ? planned.KeepPrevious(deployed) : planned;
-        }
-
-        Assert.Equal(valid, string.Join(' ', "a b c".Split(' ').Where(text => deployed!.Accepts(AcceptedPasswords.HashOf(text)))));
-    }
 
     [Theory]
     [InlineData("~shop:* +get", "~* +@read", "")]
@@ -60,7 +33,6 @@ public sealed class AccessChangeTests
     [InlineData(1, false, 2, true, false)]
     [InlineData(1, true, 1, false, true)]
     [InlineData(0, true, 1, false, true)]
-    [InlineData(1, true, 0, true, false)]
     public void A_rotation_locks_out_only_if_a_generation_that_was_handed_out_ends(int from, bool accepted, int to, bool accepts, bool locksOut)
     {
         var before = new RedisSettings { Auth = new() { Rotation = from, AcceptFormer = accepted } };
@@ -69,18 +41,6 @@ public sealed class AccessChangeTests
         var change = Compare(before, new() { Auth = new() { Rotation = to, AcceptFormer = accepts } }, FilesWith([.. passwords]));
 
         Assert.Equal(locksOut, !change.Lockouts.IsEmpty);
-    }
-
-    [Theory]
-    [InlineData(1, true)]
-    [InlineData(2, false)]
-    public void The_preview_says_if_a_revoked_password_works_again(int rotation, bool worksAgain)
-    {
-        var revoked = new RedisSettings { Auth = new() { Rotation = 1, AcceptFormer = false } };
-
-        var change = Compare(revoked, new() { Auth = new() { Rotation = rotation } }, FilesWith(["generated-1", "generated-2"]));
-
-        Assert.Equal(worksAgain, change.Restored is ["default"]);
     }
 
     [Theory]

@@ -33,7 +33,7 @@ public sealed record UserConfig
     [Secret]
     public string? Password { get; init; }
 
-    /// <summary>The password before <see cref="Password"/>. It works like <c>auth.previousPassword</c>. Default: the password last replaced.</summary>
+    /// <summary>The password before <see cref="Password"/>. It works like <c>auth.previousPassword</c>.</summary>
     [Secret]
     public string? PreviousPassword { get; init; }
 

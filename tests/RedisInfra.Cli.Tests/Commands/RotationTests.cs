@@ -3,7 +3,7 @@ using RedisInfra.Stacks;
 
 namespace RedisInfra.Cli.Tests.Commands;
 
-/// <summary>The stack file edits that <c>redisinfra rotate</c> makes.</summary>
+/// <summary>The stack file edits that <c>redisinfra rotate</c> makes, and the users that <c>revoke</c> accepts.</summary>
 public sealed class RotationTests
 {
     private const string Deployments = """
@@ -29,24 +29,22 @@ public sealed class RotationTests
         Assert.Equal(["cache.auth.users.shop.rotation=2", "cache.auth.users.shop.acceptFormer=true"], Edits(new("cache", "shop", Certificates: false)));
 
     [Fact]
-    public void Only_rotated_passwords_are_revoked()
+    public void A_grace_period_revokes_the_rotated_passwords_and_restores_the_settings()
     {
-        Assert.Equal(["cache.auth.acceptFormer=false"], Format(new Rotation(null, null, Certificates: false).RevocationEdits(s_config)));
-        Assert.Empty(new Rotation("cache", "shop", Certificates: false).RevocationEdits(s_config)); // already revoked
+        var rotation = new Rotation(null, null, Certificates: false);
+
+        Assert.Equal(["default", "operator", "replication", "shop"], rotation.UsersOf(s_config)["cache"]);
+        Assert.Equal(["cache.auth.users.shop.acceptFormer=false", "events.auth.acceptFormer=false"], Format(rotation.ClosingEdits(s_config)));
     }
 
-    [Fact]
-    public void A_rotation_does_not_revive_a_revoked_previous_password()
-    {
-        const string Pair = """ "password": "sixteen-characters-long", "previousPassword": "the-password-that-leaked" """;
-        var deployments = Deployments.Replace("""{ "acceptFormer": false }""", $$"""{ "acceptFormer": false, {{Pair}} }""");
-        var config = StackConfig.Read(
-            new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = deployments }, "/tmp", "dev");
-
-        var refusal = Assert.Throws<CommandException>(() => new Rotation(null, null, Certificates: false).Edits(config));
-
-        MessageAssert.Contains("events: ... default ... [password-revived]", refusal.Message);
-    }
+    [Theory]
+    [InlineData(null, "default", "cache, events ... --deployment ... [missing-option]")]
+    [InlineData(null, "shopp", "`shop` ... [unknown-user]")]
+    [InlineData("events", "monitor", "[unknown-user]")]
+    [InlineData("open", "default", "[needs-auth]")]
+    [InlineData("other", "default", "[unknown-deployment]")]
+    public void A_revocation_needs_one_user_of_one_deployment(string? deployment, string user, string reason) =>
+        MessageAssert.Contains(reason, Assert.Throws<CommandException>(() => RevocationRun.Choose(s_config, deployment, user)).Message);
 
     [Fact]
     public void Certificate_rotation_covers_deployments_with_their_own_CA() =>

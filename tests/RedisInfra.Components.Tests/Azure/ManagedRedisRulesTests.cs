@@ -126,6 +126,7 @@ public sealed class ManagedRedisRulesTests
         new("A12", "bundledModules", ManagedPlan(settings: Small with { BundledModules = true }), ManagedPlan()),
         new("A12", "networking.allow", ManagedPlan(settings: Small with { Networking = new() { Allow = ["10.0.0.0/8"] } }), ManagedPlan()),
         new("A12", "auth.rotation", ManagedPlan(settings: Small with { Auth = new() { Rotation = 1 } }), ManagedPlan()),
+        new("A12", "auth.overlapDays", ManagedPlan(settings: Small with { Auth = new() { OverlapDays = 1 } }), ManagedPlan()),
         new("A12", "auth.disabledCommands", ManagedPlan(settings: Small with { Auth = new() { DisabledCommands = ["eval"] } }), ManagedPlan()),
         new(
             "A12",

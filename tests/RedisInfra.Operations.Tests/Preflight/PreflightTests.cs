@@ -20,7 +20,8 @@ public sealed class PreflightTests : IDisposable
     [InlineData("tls", 0, 1, 0, null)]
     [InlineData("auth", 0, null, 1, null)]
     [InlineData("auth", 0, null, 2, "rotation-skipped")]
-    [InlineData("auth", 3, null, 0, "rotation-skipped")]
+    [InlineData("auth", 3, null, 0, "rotation-behind")]
+    [InlineData("auth", 3, null, 2, "rotation-behind")]
     [InlineData("auth", 0, 1, 2, "rotation-unfinished")]
     [InlineData("auth", 0, 1, 0, null)]
     public async Task A_rotation_may_be_finished_or_reverted_but_not_skipped(string secret, int applied, int? begun, int next, string? code)
@@ -52,6 +53,27 @@ public sealed class PreflightTests : IDisposable
         var result = await _rig.Check(Rotated(all, own));
 
         Assert.Equal(path is null ? [] : [($"cache.{path}", "rotation-skipped")], result.Errors.Select(error => (error.Path, error.Code!)));
+    }
+
+    [Theory]
+    [InlineData(0, 0, 0, true)]
+    [InlineData(0, 2, 0, true)]
+    [InlineData(1, 1, 0, false)]
+    [InlineData(1, 1, 1, false)]
+    [InlineData(1, 1, 2, true)]
+    public async Task A_removed_user_does_not_get_one_of_its_passwords_again(int all, int before, int again, bool isAllowed)
+    {
+        PlannedDeployment With(int? own) => _rig.Plan(settings: new()
+        {
+            Auth = new() { Rotation = all, Users = own is { } number ? new AuthSettings().Users.Add("shop", new() { Keys = ["*"], Rotation = number }) : new AuthSettings().Users },
+        });
+        await _rig.Deploy(With(before));
+        await _rig.Deploy(With(null));
+        await _rig.Deploy(With(null));
+
+        var result = await _rig.Check(With(again));
+
+        Assert.Equal(isAllowed ? [] : [("cache.auth.users.shop.rotation", "rotation-behind")], result.Errors.Select(error => (error.Path, error.Code!)));
     }
 
     [Theory]

@@ -79,7 +79,7 @@ public sealed class LockoutTests
             Writer Application() => new("shop", Password(1), uri.Host, uri.Port);
             await ChangeAsync(stack, File(2), Application(), Fate.Unaffected);
             await stack.AssertNoChanges(File(2));
-            await ChangeAsync(stack, File(2, ", acceptFormer: false"), Application(), Fate.CannotReconnect);
+            await ChangeAsync(stack, File(2, ", acceptFormer: false"), Application(), Fate.CutOff);
         }
         finally
         {
@@ -121,7 +121,7 @@ public sealed class LockoutTests
         await ChangeAsync(stack, Shop(3, keys: "sh*"), AsShop(1), Fate.CannotReconnect);
 
         // A vault's pair, and a leak.
-        await ChangeAsync(stack, Shop(5, $"previousPassword: {Password(4)}"), AsShop(3), Fate.CutOff);
+        await ChangeAsync(stack, Shop(5, $"previousPassword: {Password(4)}"), AsShop(3), Fate.Unaffected);
         await ChangeAsync(stack, Shop(6, "acceptFormer: false"), AsShop(4), Fate.CutOff);
 
         await ChangeAsync(stack, Shop(6, "commands: read"), AsShop(6), Fate.CutOff);
@@ -132,7 +132,7 @@ public sealed class LockoutTests
         var generated = (string)(await stack.Outputs())["deployments"]!["cache"]!["password"]!;
         var supplied = $"password: {Password(7)}";
         await ChangeAsync(stack, File(supplied), new("default", generated), Fate.Unaffected);
-        await ChangeAsync(stack, File($"{supplied}, acceptFormer: false"), new("default", generated), Fate.CannotReconnect);
+        await ChangeAsync(stack, File($"{supplied}, acceptFormer: false"), new("default", generated), Fate.CutOff);
         await stack.Project.RedisCli("cache-node-0", "cache", "ACL", "SETUSER", "manual", "on", $">{Password(8)}", "~*", "+@all");
         await ChangeAsync(stack, File($"{supplied}, rotation: 1"), new("manual", Password(8)), Fate.CutOff);
         await ChangeAsync(

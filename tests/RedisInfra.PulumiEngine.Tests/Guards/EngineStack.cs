@@ -25,6 +25,14 @@ internal sealed class EngineStack(TestProject project, PulumiStack? pulumi) : IA
         return new(stack.Project, stack);
     }
 
+    public void Write(string file)
+    {
+        if (pulumi is null)
+            project.WriteStack(file);
+        else
+            pulumi.WriteStack(file);
+    }
+
     public Task<ProcessResult> Preview(string file) => Run(file, ["preview"], ["preview"]);
 
     public Task<ProcessResult> Up(string file) => Run(file, ["up", "--yes", "--skip-preview"], ["up"]);
@@ -72,8 +80,10 @@ internal sealed class EngineStack(TestProject project, PulumiStack? pulumi) : IA
         Assert.True(mismatches.Count == 0, string.Join("\n\n", mismatches));
     }
 
-    /// <summary>Runs <c>redisinfra verify</c>, which finds the stack of either engine by its name.</summary>
-    public Task<ProcessResult> Verify(params string[] options) => (pulumi?.WithPulumiOnPath() ?? project).Run(["verify", .. options]);
+    /// <summary>Runs a day-two command, which finds the stack of either engine by its name.</summary>
+    public Task<ProcessResult> Command(params string[] arguments) => (pulumi?.WithPulumiOnPath() ?? project).Run(arguments);
+
+    public Task<ProcessResult> Verify(params string[] options) => Command(["verify", .. options]);
 
     /// <summary>Returns the options that make a command use the saved <c>targets</c> output. None for the embedded engine, which does not export it.</summary>
     public async Task<string[]> TargetsOptions()
@@ -104,13 +114,7 @@ internal sealed class EngineStack(TestProject project, PulumiStack? pulumi) : IA
 
     private Task<ProcessResult> Run(string file, string[] underPulumi, string[] underEmbedded)
     {
-        if (pulumi is null)
-        {
-            project.WriteStack(file);
-            return project.Run(underEmbedded);
-        }
-
-        pulumi.WriteStack(file);
-        return pulumi.Run(underPulumi);
+        Write(file);
+        return pulumi?.Run(underPulumi) ?? project.Run(underEmbedded);
     }
 }

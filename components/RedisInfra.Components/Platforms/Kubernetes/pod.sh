@@ -143,7 +143,7 @@ if [ -f "$CONFIG/users" ]; then
     if within "$user" "$external"; then
       printf 'user %s reset on %s%s\n' "$user" "$(external_hashes "$user" "$file" "$SHORT_OVERLAP_SECONDS" '' '')" "$rules"
     else
-      acl_line "$user" "$file" "$rules"
+      acl_line "$user" "$file" "$(revocations_of "$user")$rules"
     fi
   done <"$CONFIG/users" >"$NODE_HOME/secrets/users.acl"
   [ -z "${TEAMS-}" ] || read_declarations | grep '^user ' >>"$NODE_HOME/secrets/users.acl" || :

@@ -30,6 +30,19 @@ send_or_exit() {
   [ "$(printf '%s\n' "$answers" | sort -u)" = OK ] || { log "$1 did not accept the new passwords" && exit 1; }
 }
 
+# refuse_revoked LISTING ACL: exits if the ACL has a password that is revoked in that reply to ACL LIST.
+refuse_revoked() {
+  local pair listed
+  case $1 in *"$END_MARK$REVOKED"*) listed=$(password_pairs "$1") ;; *) return 0 ;; esac
+  for pair in $(password_pairs "$(without_ended "$2")"); do
+    case $pair in *"$END_MARK"*) continue ;; esac
+    # shellcheck disable=SC2295
+    within "${pair%$HALF_HASH}$END_MARK$REVOKED" "$listed" || continue
+    log "the Secrets have a revoked password of user ${pair%#*}. Render the current stack file, and apply that [password-revoked]"
+    exit 1
+  done
+}
+
 if [ -f "$SECRETS_DIR/operator" ]; then
   ACCEPTED=$SECRETS_DIR/accepted
   EXTERNAL_USERS=$(external_users)
@@ -39,6 +52,7 @@ if [ -f "$SECRETS_DIR/operator" ]; then
   used=$(hash_of "$SECRETS_DIR/replication")
   for node in $NODES; do
     users=$(list_users "$node")
+    refuse_revoked "$users" "$planned"
     printf '%s\nCONFIG SET masterauth "%s"\n' "$passwords" "$replication" | send_or_exit "$node"
     close_ended "$node" "$users" "$planned"
   done
@@ -73,14 +87,16 @@ acl_of() {
 
 # apply_application_users KIND NODES: applies the application users to those nodes, or exits. The built-in users stay as they were when the pod started.
 apply_application_users() {
-  local acl node teams
+  local acl node teams users
   # Each pod applies the teams' users itself.
   teams=$(sed 's/[^ ][^ ]*/& &./g' "$CONF_DIR/teams" 2>/dev/null) || :
   acl=$(acl_of "$1") || exit 1
   for node in $2; do
+    users=$(list_users "$node") || exit 1
+    refuse_revoked "$users" "$acl"
     # A removed user must not keep its access, so the Job fails and retries.
     # shellcheck disable=SC2086
-    apply_acl "$node" "$acl" $BUILT_IN_USERS $EXTERNAL_USERS $teams || exit 1
+    apply_acl_over "$users" "$node" "$acl" $BUILT_IN_USERS $EXTERNAL_USERS $teams || exit 1
   done
 }
 

@@ -64,18 +64,24 @@ change_passwords() {
   close_ended "$@"
 }
 
-# end_passwords: removes the passwords that have ended from this node's server. A pod also notes the revocations on its volume, because no file has those of
-# an existing Secret's passwords.
+# end_passwords: removes the passwords that have ended from this node's server. A pod also notes the revocations on its volume, because its Secrets may lack
+# them: an existing Secret never has them, and outdated manifests may be applied.
 end_passwords() (
-  local acl pair
+  local acl pair revoked
   [ -n "${IN_POD-}" ] || grep -qs "$END_MARK" "$SECRETS_DIR/users.acl" || exit 0
   load node
-  acl=$(call "$LOOPBACK:$PORT" ACL LIST | grep "$END_MARK") || exit 0
-  change_passwords "$LOOPBACK:$PORT" "$acl" "$acl" || :
-  for pair in ${IN_POD:+$(password_pairs "$acl")}; do
-    case $pair in *"$END_MARK$REVOKED") grep -Fqsx -e "${pair%#*} #${pair##*#}" "$DATA_DIR/revoked" || echo "${pair%#*} #${pair##*#}" >>"$DATA_DIR/revoked" ;; esac
-  done
+  acl=$(call "$LOOPBACK:$PORT" ACL LIST) || exit 0
+  case $acl in *"$END_MARK"*) change_passwords "$LOOPBACK:$PORT" "$acl" "$acl" || : ;; *) acl='' ;; esac
+  [ -n "${IN_POD-}" ] && { [ -n "$acl" ] || [ -s "$DATA_DIR/revoked" ]; } || exit 0
+  revoked=$(for pair in $(password_pairs "$acl"); do
+    case $pair in operator#* | replication#*) ;; *"$END_MARK$REVOKED") echo "${pair%#*} #${pair##*#}" ;; esac
+  done)
+  [ "$revoked" = "$(cat "$DATA_DIR/revoked" 2>/dev/null)" ] ||
+    { echo "$revoked" >"$DATA_DIR/revoked.new" && mv "$DATA_DIR/revoked.new" "$DATA_DIR/revoked"; }
 )
+
+# revocations_of USER: prints the user's revocations that end_passwords has noted, on one line.
+revocations_of() { [ ! -f "${DATA_DIR-}/revoked" ] || lines_after "$1" <"$DATA_DIR/revoked" | tr '\n' ' '; }
 
 # acl_directive: prints the directive for the users with which a server starts, or exits. If a planned password has ended, they are in a copy without it.
 acl_directive() {

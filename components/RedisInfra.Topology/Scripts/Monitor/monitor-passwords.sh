@@ -85,7 +85,7 @@ LINE
   [ "$seconds" != 0 ] || seconds=$3
   end=$END_MARK$(printf %012d $((seconds == 0 ? 0 : $(date +%s) + seconds)))
   kept=$(without_ended "user $user $kept" | hashes_in "$user")
-  all="$kept $(cat "${DATA_DIR-}/revoked" 2>/dev/null | lines_after "$user" | tr '\n' ' ') $4 $5"
+  all="$kept $(revocations_of "$user") $4 $5"
   if within "${current%$HALF_HASH}$END_MARK$REVOKED" "$all"; then
     log "the Secret has a revoked password for user $user, which stays refused. Store a new one [password-revoked]"
     previous=$4 end=''

@@ -59,7 +59,7 @@ public sealed class RenderedSecretsTests : IDisposable
 
         await RenderAsync(Stack(passwords: 1, ca: 1));
         var after = Secrets();
-        Assert.Equal((before.HashesOf("operator")[1], before.HashesOf("operator")[0]), (after.HashesOf("operator")[0], after.HashesOf("operator")[2]));
+        Assert.Equal((PasswordsIn(before, "operator").Hashes[1], PasswordsIn(before, "operator").Hashes[0]), (PasswordsIn(after, "operator").Hashes[0], PasswordsIn(after, "operator").Hashes[2]));
         Assert.NotEqual(before.Certificates!.Certificate, after.Certificates!.Certificate);
 
         DeleteState();
@@ -77,9 +77,9 @@ public sealed class RenderedSecretsTests : IDisposable
 
         await RenderAsync(Stack(passwords: 1, more: "acceptFormer: false, users: { shop: { keys: ['*'], rotation: 1, acceptFormer: true } }"));
         var after = Secrets();
-        Assert.Equal(before.HashesOf("operator").Take(2), after.HashesOf("operator"));
+        Assert.Equal(PasswordsIn(before, "operator").Hashes.Take(2), PasswordsIn(after, "operator").Hashes);
         Assert.NotEqual(before.PasswordOf("shop"), after.PasswordOf("shop"));
-        Assert.Equal(before.HashesOf("shop")[0], after.HashesOf("shop")[2]);
+        Assert.Equal(PasswordsIn(before, "shop").Hashes[0], PasswordsIn(after, "shop").Hashes[2]);
     }
 
     [Fact]
@@ -106,14 +106,17 @@ public sealed class RenderedSecretsTests : IDisposable
 
         await RenderAsync(Stack());
         Assert.NotEqual(Chosen, Secrets().PasswordOf("default"), StringComparer.Ordinal);
-        Assert.Equal(AcceptedPasswords.HashOf(Chosen), Secrets().PasswordsOf("default")!.Previous);
+        Assert.Equal([AcceptedPasswords.HashOf(Chosen)], PasswordsIn(Secrets(), "default").Previous);
 
         DeleteState();
         await RenderAsync(Stack());
-        Assert.Equal(AcceptedPasswords.HashOf(Chosen), Secrets().PasswordsOf("default")!.Previous);
+        Assert.Equal([AcceptedPasswords.HashOf(Chosen)], PasswordsIn(Secrets(), "default").Previous);
         await RenderAsync(Stack(more: "acceptFormer: false"));
-        Assert.Null(Secrets().PasswordsOf("default")!.Previous);
+        Assert.Empty(PasswordsIn(Secrets(), "default").Previous);
+        await RefusedAsync(Stack(more: $"password: {Chosen}"), "auth.password: ", "[password-revoked]");
     }
+
+    private static AcceptedPasswords PasswordsIn(DeployedSecrets secrets, string user) => secrets.ToAccess().PasswordsOf(user)!.Accepted;
 
     private static string Stack(int passwords = 0, int ca = 0, string alias = "null", string more = "users: { shop: { keys: ['*'] } }") => $$"""
         config:

@@ -47,7 +47,7 @@ internal sealed class TeamPod : IDisposable
     public async Task<ProcessResult> RunAsync(string steps)
     {
         var sources = InstalledScripts.Sources;
-        Write("script", sources["lib.sh"] + sources["users.sh"] + sources["teams.sh"] + Prelude + steps);
+        Write("script", sources["lib.sh"] + sources["users.sh"] + sources["password-ends.sh"] + sources["teams.sh"] + Prelude + steps);
         var run = await ChildProcess.RunAsync(["sh", "-eu", Path.Combine(_directory.FullName, "script"), _directory.FullName]);
         Assert.True(run.ExitCode == 0, run.ToString());
         return run;

@@ -25,18 +25,18 @@ public sealed class RedisTeamUserArgs
     [NotNull]
     public InputList<string>? Commands { get => field ??= OptionalList.CreateUnset(); init; }
 
-    /// <summary>The user's password. If you change it, the previous one works until the next change. Default: generated.</summary>
+    /// <summary>The user's password. If you change it, the previous one works for seven days, or until the next change. Default: generated.</summary>
     public Input<string>? Password { get; init; }
 
     /// <summary>
-    /// The password before <see cref="Password"/>, if your vault keeps both. It works for as long as it is set. Default: the password
-    /// last replaced.
+    /// The password before <see cref="Password"/>, if your vault keeps both. It works for seven days, like the password last
+    /// replaced, or until you remove it.
     /// </summary>
     public Input<string>? PreviousPassword { get; init; }
 
-    /// <summary>Raise this by one to replace the generated password. The previous one works until the next rotation. Default: 0.</summary>
+    /// <summary>Raise this by one to replace the generated password. The previous one works for seven days, or until the next rotation. Default: 0.</summary>
     public int Rotation { get; init; }
 
-    /// <summary>Whether the nodes still accept the previous password. Default: true.</summary>
+    /// <summary>Whether the nodes still accept the previous password. False revokes it for good, and closes the user's connections. Default: true.</summary>
     public bool AcceptFormer { get; init; } = true;
 }
