@@ -70,10 +70,11 @@ copy_lines() {
 # transport_of FILE: prints "AUTH/TLS" from that .env file.
 transport_of() { echo "$(fact "$1" AUTH)/$(fact "$1" TLS)"; }
 
-# home_at HOST:PORT: prints the home directory of the node with that address, if there is one.
+# home_at HOST:PORT: prints the home directory of the node with that address, by either of its ports, if there is one.
 home_at() {
-  local facts
+  local facts BOTH_PORTS TLS
   for facts in "$DEPLOYMENT_DIR"/*/conf/node.env; do
-    [ "$(address_of "${facts%/conf/node.env}")" != "$1" ] || { echo "${facts%/conf/node.env}" && return; }
+    BOTH_PORTS=$(fact "$facts" BOTH_PORTS) TLS=$(fact "$facts" TLS)
+    [ "$(address_of "${facts%/conf/node.env}")" != "$(on_used_ports "$1")" ] || { echo "${facts%/conf/node.env}" && return; }
   done
 }

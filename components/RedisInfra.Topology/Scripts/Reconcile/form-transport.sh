@@ -10,7 +10,7 @@ prepare_transport_switch() {
     current=$current$(replicates_with_tls "$node")
   done
   case $current in '' | *"${TLS:-no}"*) return 0 ;; esac
-  (adopt_transport "$NODES" && reconcile) || return 1
+  has_switched_sentinel || (adopt_transport "$NODES" && reconcile) || return 1
   for node in $NODES $SENTINELS; do
     [ "$(call_within 5 "$node" PING)" != PONG ] || continue
     log "$node does not answer, so the nodes keep their transport. Restart that node if it still has earlier" \
@@ -18,6 +18,16 @@ prepare_transport_switch() {
     return 1
   done
 }
+
+# has_switched_sentinel: whether a sentinel announces the planned port. The update then reverts a switch that did not finish.
+has_switched_sentinel() {
+  local sentinel
+  for sentinel in $SENTINELS; do [ "$(announced_port_of "$sentinel")" != "${sentinel##*:}" ] || return 0; done
+  return 1
+}
+
+# announced_port_of SENTINEL: prints nothing if it does not answer.
+announced_port_of() { pair "$(call "$1" SENTINEL CONFIG GET announce-port)" announce-port; }
 
 # unmet_transport: prints a line for each node that answered in the last inspection, and does not use the planned ports.
 unmet_transport() {
@@ -48,7 +58,7 @@ has_other_transport() {
   reply=$(last_reply "$1")
   [ -n "$reply" ] || return 1
   is_used_port "$(pair "$reply" port)" || return 0
-  ! is_used_port "$(pair "$(call "$1" SENTINEL CONFIG GET announce-port)" announce-port)"
+  ! is_used_port "$(announced_port_of "$1")"
 }
 
 # switch_data_nodes: gives all data nodes the planned transport. Their loops then reconnect the replicas. Sets REFUSED if
