@@ -7,16 +7,17 @@ namespace RedisInfra.Components.Tests;
 
 /// <summary>An external CA that writes the certificates it issues to files.</summary>
 /// <param name="isIntermediate">Whether a root signed this CA. No file has that root.</param>
-internal sealed class TestAuthority(string directory, bool isIntermediate = false) : IDisposable
+/// <param name="days">The number of days until the CA expires.</param>
+internal sealed class TestAuthority(string directory, bool isIntermediate = false, int days = 3000) : IDisposable
 {
     public const string ServerAuth = "1.3.6.1.5.5.7.3.1";
 
-    private readonly X509Certificate2 _own = Self(isIntermediate);
+    private readonly X509Certificate2 _own = Self(isIntermediate, days);
 
     /// <summary>The OID of the certificates' only extended key usage. Null allows any usage.</summary>
     public string? Usage { get; set; }
 
-    /// <summary>Issues a certificate that is valid from two days ago.</summary>
+    /// <summary>Issues a certificate that is valid from two days ago, and may outlast its CA.</summary>
     /// <param name="name">The base name of the files.</param>
     /// <param name="days">The number of days until the certificate expires.</param>
     public TlsFiles Issue(string name, int days, params string[] hosts)
@@ -35,8 +36,9 @@ internal sealed class TestAuthority(string directory, bool isIntermediate = fals
         request.CertificateExtensions.Add(names.Build());
         if (Usage is { } usage)
             request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], critical: false));
+        using var signer = _own.GetECDsaPrivateKey()!;
         using var certificate = request.Create(
-            _own, DateTimeOffset.UtcNow.AddDays(-2), DateTimeOffset.UtcNow.AddDays(days), RandomNumberGenerator.GetBytes(8));
+            _own.SubjectName, X509SignatureGenerator.CreateForECDsa(signer), DateTimeOffset.UtcNow.AddDays(-2), DateTimeOffset.UtcNow.AddDays(days), RandomNumberGenerator.GetBytes(8));
         var files = new TlsFiles
         {
             Certificate = Write($"{name}.crt", certificate.ExportCertificatePem()),
@@ -56,15 +58,15 @@ internal sealed class TestAuthority(string directory, bool isIntermediate = fals
         return path;
     }
 
-    private static X509Certificate2 Self(bool isIntermediate)
+    private static X509Certificate2 Self(bool isIntermediate, int days)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN=authority {Guid.NewGuid()}", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(
             new X509BasicConstraintsExtension(certificateAuthority: true, hasPathLengthConstraint: false, pathLengthConstraint: 0, critical: true));
         if (!isIntermediate)
-            return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-30), DateTimeOffset.UtcNow.AddDays(3000));
-        using var root = Self(isIntermediate: false);
+            return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-30), DateTimeOffset.UtcNow.AddDays(days));
+        using var root = Self(isIntermediate: false, days);
         using var signed = request.Create(root, new DateTimeOffset(root.NotBefore), new DateTimeOffset(root.NotAfter), [1]);
         return signed.CopyWithPrivateKey(key);
     }

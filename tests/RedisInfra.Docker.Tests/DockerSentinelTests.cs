@@ -1,3 +1,5 @@
+using RedisInfra.Components.Tests;
+
 namespace RedisInfra.Docker.Tests;
 
 /// <summary>Changes and damage to a deployment with sentinels.</summary>
@@ -54,6 +56,28 @@ public sealed class DockerSentinelTests(SharedDeployment shared) : IClassFixture
         Assert.Equal(running, cache.StartedAt(cache.DataNodes));
         await DeployAsync("require");
         cache.AssertHasAllKeys(6479);
+    }
+
+    [Fact, Runs(Tier.Thorough, Needs.Docker)]
+    public async Task A_new_CA_with_client_certificates_restarts_no_data_node()
+    {
+        await using var cache = await CacheStack.DeployAsync(CacheStack.Sentinel);
+        cache.Settings = "tls: { enabled: true, issuer: files, clientCertificates: required, files: { certificate: tls.crt, key: tls.key, authority: tls-ca.crt } }";
+        var addresses = Enumerable.Range(1, 254).Select(host => cache.Reservation.Subnet(0).Replace("0/24", $"{host}", StringComparison.Ordinal));
+        string[] names = [.. cache.DataNodes, "cache-sentinel-0", "cache-sentinel-1", "cache-sentinel-2"];
+
+        async Task DeployNewCaAsync()
+        {
+            using var authority = new TestAuthority(cache.Project.Root);
+            authority.Issue("tls", days: 100, ["localhost", "127.0.0.1", .. addresses, .. names, .. names.Select(cache.Container)]);
+            await cache.Succeeds("up", "--skip-drills", "--yes");
+        }
+
+        await DeployNewCaAsync();
+        var running = cache.StartedAt(cache.DataNodes);
+        await DeployNewCaAsync();
+        Assert.Equal(running, cache.StartedAt(cache.DataNodes));
+        cache.AssertHasAllKeys();
     }
 
     private Task WithTls(Func<CacheStack, Task> test) =>

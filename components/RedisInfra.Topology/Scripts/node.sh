@@ -27,7 +27,7 @@
 #   node.sh progress [all]  print how far the data files are read or written; with "all", also what the servers load, synchronize and save
 #   node.sh apply OLD_CONF  apply the configuration changes since OLD_CONF; exit 3 if a restart is needed
 #   node.sh secrets         apply changed users, passwords and certificates without disconnecting the users that remain
-#   node.sh certificate     if the server's certificate has expired or is from another CA, load the new one
+#   node.sh certificate     load a changed certificate into the running server
 #   node.sh client          open redis-cli on the node; you still have to send AUTH
 #   node.sh form            bootstrap, repair or rescale the deployment; safe to repeat
 #   node.sh formed          exit 0 if form has nothing to do, else print the differences from the plan
@@ -141,7 +141,7 @@ case ${1-} in
   certificate)
     load node
     tolerate_replaced_certificate
-    [ -z "$UNVERIFIED" ] || ! connect_as_started || reload_certificate
+    [ "$(last_conf_has tls-cert-file)" != yes ] || ! certificate_changed || ! connect_as_started || reload_certificate
     ;;
   secrets)
     load node

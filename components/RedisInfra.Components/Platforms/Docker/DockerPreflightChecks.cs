@@ -10,7 +10,7 @@ internal sealed class DockerPreflightChecks(RedisPlan plan, DockerPlatform platf
         string.Concat(plan.DataNodes.Select(n => $"--volume {names.Data(n.Name)}:{DockerFiles.DataOf(n.Name)}:ro ")),
         $"readable {string.Join(' ', plan.DataNodes.Select(n => DockerFiles.DataOf(n.Name)))}");
 
-    /// <summary>Replaces the expired certificates of running nodes. No check or later step can reach such a node.</summary>
+    /// <summary>Gives the running nodes their new certificates. Later steps cannot reach a node whose certificate has expired or is from another CA.</summary>
     public string Reachable => ForEachRunning(InNode("certificate"));
 
     /// <summary>Checks that each running node can save any data that no other node has.</summary>

@@ -193,7 +193,8 @@ restart() {
 # has_unverifiable_peer: whether the certificate of another data node has expired or is from another CA.
 has_unverifiable_peer() (
   [ "$(fact "$NODE_HOME/conf/node.env" TLS 2>/dev/null)" = yes ] && load node || exit 1
-  for peer in $PEERS; do ! has_invalid_certificate "$peer" || exit 0; done
+  # The starting node is about to replace its copy of the files.
+  for peer in $PEERS; do ! USES_NEW_TLS=yes has_invalid_certificate "$peer" || exit 0; done
   exit 1
 )
 

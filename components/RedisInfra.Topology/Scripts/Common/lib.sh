@@ -71,8 +71,8 @@ load() {
   prepare_client
 }
 
-# load_facts node|deployment: sources that .env file of $NODE_HOME. Sets CONF_DIR, SECRETS_DIR, DATA_DIR, LOG_PREFIX, ME, LOOPBACK, ORDER, PERSISTENCE_MODE
-# and PLANNED_FILES, and removes ME from PEERS and SENTINELS.
+# load_facts node|deployment: sources that .env file of $NODE_HOME. Sets CONF_DIR, SECRETS_DIR, DATA_DIR, LOG_PREFIX, ME, LOOPBACK, ORDER, PERSISTENCE_MODE,
+# PLANNED_FILES and LOADED_TLS, and removes ME from PEERS and SENTINELS.
 load_facts() {
   NODE_HOME=${NODE_HOME:?must be set to the home directory of a node or deployment}
   CONF_DIR=${CONF_DIR:-$NODE_HOME/conf}
@@ -85,6 +85,12 @@ load_facts() {
   ME=${HOST-}:${PORT-}
   # Reach the node's own server on the loopback interface, because the network between nodes may be cut.
   case ${HOST-} in 127.*) LOOPBACK=$HOST ;; *) LOOPBACK=127.0.0.1 ;; esac
+  # See copy_loaded_certificate. On Docker the home is read-only.
+  case $1/${AUTHORITIES:+pod}/$DATA_DIR in
+    deployment/*) LOADED_TLS='' ;;
+    node/pod/* | "node//$NODE_HOME"/*) LOADED_TLS=$NODE_HOME/loaded ;;
+    *) LOADED_TLS=/tmp/${NODE_NAME-}-loaded ;;
+  esac
   ORDER=${PEERS-}
   SENTINELS=$(without "$ME" "$SENTINELS")
   PEERS=$(without "$ME" "${PEERS-}")
@@ -167,9 +173,13 @@ client() {
   prefix=$1
   shift
   ! within "${2-}:${4-}" "${UNVERIFIED-}" || set -- --insecure "$@"
-  [ "${TLS-}" != yes ] || [ -z "${AUTHORITIES-}" ] || mark_authorities
   # Present the node's own certificate, because servers may require a client certificate.
-  [ "${TLS-}" != yes ] || set -- --tls --cacert "${AUTHORITIES:-$SECRETS_DIR/ca.crt}" --cert "$SECRETS_DIR/tls.crt" --key "$SECRETS_DIR/tls.key" "$@"
+  if [ "${TLS-}" = yes ] && [ -z "${USES_NEW_TLS-}" ] && [ -s "${LOADED_TLS:+$LOADED_TLS.key}" ]; then
+    set -- --tls --cacert "$LOADED_TLS.crt" --cert "$LOADED_TLS.key" --key "$LOADED_TLS.key" "$@"
+  elif [ "${TLS-}" = yes ]; then
+    [ -z "${AUTHORITIES-}" ] || mark_authorities
+    set -- --tls --cacert "${AUTHORITIES:-$SECRETS_DIR/ca.crt}" --cert "$SECRETS_DIR/tls.crt" --key "$SECRETS_DIR/tls.key" "$@"
+  fi
   if [ "$AUTH" = yes ]; then
     # shellcheck disable=SC2086
     REDISCLI_AUTH=$OPERATOR $prefix "$CLI" --user operator --no-auth-warning "$@"
@@ -232,10 +242,20 @@ has_certificates() { [ "${TLS-}" = yes ] || [ -n "${BOTH_PORTS-}" ]; }
 # TLS handshake.
 plain_ping() { "$TIMEOUT" "$REQUEST_TIMEOUT" "$CLI" -h "${1%:*}" -p "${1##*:}" PING 2>&1 || :; }
 
-# has_invalid_certificate HOST:PORT: whether the server's certificate has expired or is from another CA.
+# has_invalid_certificate HOST:PORT: whether the server's certificate has expired or is from another CA, or the server refuses ours.
 has_invalid_certificate() {
   [ "${TLS-}" = yes ] || return 1
-  case $(UNVERIFIED='' AUTH=no cli -h "${1%:*}" -p "${1##*:}" PING 2>&1) in *'certificate verify failed'*) ;; *) return 1 ;; esac
+  is_certificate_error "$(trap '' PIPE && UNVERIFIED='' AUTH=no cli -h "${1%:*}" -p "${1##*:}" PING 2>&1)"
+}
+
+# is_certificate_error ANSWER: with TLS 1.3, a server refuses a client's certificate by closing the connection after the handshake.
+is_certificate_error() {
+  case $1 in
+    *'certificate verify failed'* | *' alert unknown ca'* | *' alert cert'*) ;;
+    *SSL_connect*) return 1 ;;
+    *'reset by peer'* | *'closed the connection'* | *'Broken pipe'*) ;;
+    *) return 1 ;;
+  esac
 }
 
 # without WORD LIST: prints the list without that word.

@@ -26,7 +26,11 @@ diagnose() {
 }
 
 # check_serving: diagnoses this node's server, and fails unless it accepts administrative commands. Sets ANSWER and CONDITION.
-check_serving() { diagnose "$HOST:$PORT" && [ "$CONDITION" = serving ]; }
+check_serving() {
+  diagnose "$HOST:$PORT"
+  [ "${TLS-}/$CONDITION" != yes/silent ] || ! is_certificate_error "$ANSWER" || ! certificate_changed || CONDITION=denied
+  [ "$CONDITION" = serving ]
+}
 
 # is_overload CONDITION: whether a server in that condition is certainly alive, but cannot say what data it has.
 is_overload() { case $1 in busy | full) ;; *) return 1 ;; esac }

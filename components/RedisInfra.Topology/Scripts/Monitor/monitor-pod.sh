@@ -35,7 +35,7 @@ monitor_pod() {
 }
 
 # load_renewed_certificate: reloads a certificate that was renewed between updates. A sentinel cannot reload one, so it shuts down and is restarted. Sentinels
-# take turns by the minute.
+# take turns by the minute, once the data nodes accept the new certificate.
 load_renewed_certificate() {
   local turn
   certificate_changed || return 0
@@ -45,7 +45,7 @@ load_renewed_certificate() {
   set -- $(printf '%s\n' "$ME" $SENTINELS | sort)
   turn=$(($(date +%s) / 60 % $#))
   shift "$turn"
-  [ "$1" = "$ME" ] || return 0
+  [ "$1" = "$ME" ] && ! find_peer_of_other_ca >/dev/null || return 0
   log "restarting to load the new certificate"
   call "$ME" SHUTDOWN >/dev/null
 }

@@ -25,6 +25,8 @@ supervise() {
   unset EMPTY
   exec 5<"$SCRIPTS/node.sh"
   checksum=$(cksum <&5)
+  # An earlier release made no copy.
+  [ -e "$LOADED_TLS.key" ] || ! has_certificates || certificate_changed || copy_loaded_certificate
   [ ! -e "$FAILED_STARTS" ] || await_load "$1" || return 0
   trap 'SILENT_ROUNDS=0' URG
   # The loops come first, because a restarted primary refuses writes until they run.

@@ -80,6 +80,8 @@ report_causes() {
     diagnose "$node"
     answer=${ANSWER%%"$NL"*}
     [ "$answer" = PONG ] || log "PING to $node: ${answer:-no reply in time} [ping-failed]"
+    [ "${TLS-}" != yes ] || ! is_certificate_error "$ANSWER" ||
+      log "$node may still have a certificate that has expired or is from another CA. Restart it, or restore the previous CA [other-ca]"
   done
   case $UNMET in *'[link-down]'* | *'[loading]'*) ;; *) return 0 ;; esac
   for node in $NODES; do

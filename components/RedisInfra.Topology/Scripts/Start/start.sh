@@ -5,12 +5,13 @@
 start() {
   umask 077
   mkdir -p "$DATA_DIR"
-  rm -f "$NODE_HOME/stopping" "$NODE_HOME/sample" "$NODE_HOME/ready" "$NODE_HOME/named"
+  rm -f "$NODE_HOME/stopping" "$NODE_HOME/sample" "$NODE_HOME/ready" "$NODE_HOME/named" "$LOADED_TLS.key"
   end_start_wait
   trap 'exit 143' TERM INT # as process 1 of a container the shell would ignore them while it waits
   SERVER=$(installed server) || { log "redis-server (or valkey-server) is not installed"; exit 127; }
   adopt_transport "$PEERS"
   [ -z "${IN_POD-}" ] || [ -n "${BOTH_PORTS-}" ] || wait_for_old_transport_peers
+  [ -z "${IN_POD-}" ] || wait_for_peers_of_other_ca
   drop_temporary_files
   discard_incomplete_copy
   remember_address
@@ -170,5 +171,5 @@ allow_plain_bus() {
 # remember_secrets: records checksums of the users and certificates that the server starts with, so that apply can detect changes.
 remember_secrets() {
   [ "$AUTH" != yes ] || remember_users
-  ! has_certificates || certificate_sum >"$DATA_DIR/tls.sum"
+  ! has_certificates || { certificate_sum >"$DATA_DIR/tls.sum" && copy_loaded_certificate; }
 }

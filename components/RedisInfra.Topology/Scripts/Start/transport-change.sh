@@ -28,6 +28,17 @@ wait_for_old_transport_peers() {
   done
 }
 
+# wait_for_peers_of_other_ca: does the same for new certificates that a data node does not accept.
+wait_for_peers_of_other_ca() {
+  local other logged=''
+  while certificate_changed && other=$(find_peer_of_other_ca); do
+    [ -n "$logged" ] || log "waiting for $other, whose certificate has expired or is from another CA." \
+      "Unless it gets this pod's Secret, delete all Redis and Sentinel pods at once. Their volumes are kept [other-ca]"
+    logged=yes
+    sleep 2
+  done
+}
+
 # find_old_transport_peer PEERS: prints the first of them that still has the old settings, or fails.
 find_old_transport_peer() {
   local peer
