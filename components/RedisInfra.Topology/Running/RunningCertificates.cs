@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Serialization;
 
@@ -24,12 +23,31 @@ public sealed record RunningCertificates
     /// <summary>Returns only a CA, for the verifier. Every release of it reads an explicit null as "show no certificate", but refuses a missing field.</summary>
     internal static RunningCertificates WithoutIdentity(string authority) => new() { Authority = authority, Certificate = null!, Key = null! };
 
-    /// <summary>Returns a certificate's expiry time, or null if the text holds no certificate, as in a test without an engine.</summary>
+    /// <summary>When the certificate, or a CA in its chain, expires first.</summary>
+    internal DateTimeOffset? End => EndOf($"{Certificate}\n{Authority}");
+
+    /// <summary>
+    /// Returns the earliest expiry time in the chain of the first certificate, or null if the text holds no certificate, as in a test without an engine.
+    /// The other certificates may be in any order, and count only if the chain uses them.
+    /// </summary>
     public static DateTimeOffset? EndOf(string pem)
     {
-        if (!PemEncoding.TryFind(pem, out _))
+        var all = new X509Certificate2Collection();
+        all.ImportFromPem(pem);
+        if (all.Count == 0)
             return null;
-        using var certificate = X509Certificate2.CreateFromPem(pem);
-        return new DateTimeOffset(certificate.NotAfter);
+
+        // A renewed or cross-signed CA has several certificates with one name and key. A client needs only the best.
+        var issuers = all.Skip(1)
+            .OrderByDescending(ca => ca.Subject == ca.Issuer && new DateTimeOffset(ca.NotAfter) >= new DateTimeOffset(all[0].NotAfter))
+            .ThenByDescending(ca => ca.NotAfter)
+            .DistinctBy(ca => (ca.Subject, ca.GetPublicKeyString()));
+        using var chain = new X509Chain();
+        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
+        chain.ChainPolicy.DisableCertificateDownloads = true;
+        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        chain.ChainPolicy.CustomTrustStore.AddRange(issuers.ToArray());
+        _ = chain.Build(all[0]); // the chain is filled even if it has expired, or lacks its root
+        return chain.ChainElements.Select(element => element.Certificate).Append(all[0]).Min(certificate => new DateTimeOffset(certificate.NotAfter));
     }
 }

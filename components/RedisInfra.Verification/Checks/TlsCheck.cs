@@ -4,7 +4,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Checks that no TLS port accepts plain text, and warns if a certificate expires soon.</summary>
+/// <summary>Checks that no TLS port accepts plain text, and warns if a certificate or its CA expires soon.</summary>
 internal sealed class TlsCheck(TimeProvider time) : Check("tls")
 {
     /// <summary>
@@ -39,7 +39,7 @@ internal sealed class TlsCheck(TimeProvider time) : Check("tls")
             return finding;
         return finding with
         {
-            Warning = $"a certificate expires on {until}; renew it. `up` renews certificates issued by the deployment's own CA [certificate-expires-soon]",
+            Warning = $"a certificate, or a CA in its chain, expires on {until}; renew it. `up` renews certificates issued by the deployment's own CA [certificate-expires-soon]",
         };
     }
 }

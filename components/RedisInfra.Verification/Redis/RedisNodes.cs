@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Globalization;
-using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using RedisInfra.Client;
@@ -125,10 +123,19 @@ internal sealed class RedisNodes(RunningDeployment deployment, TimeProvider time
 
     public async Task<DateTimeOffset> ReadCertificateExpiryAsync(RunningNode node)
     {
+        var served = "";
+        var encryption = RawConnectionFactory.EncryptionFor(deployment, node);
+        encryption.RemoteCertificateValidationCallback = (_, _, chain, errors) =>
+        {
+            served = string.Concat(chain?.ChainElements.Select(element => element.Certificate.ExportCertificatePem() + "\n") ?? []);
+            return TrustedAuthorities.Demand(chain, errors);
+        };
         try
         {
-            await using var stream = (SslStream)await OpenAsync(node, TimeoutFor(node), encrypted: true);
-            return DateTimeOffset.Parse(stream.RemoteCertificate!.GetExpirationDateString(), CultureInfo.CurrentCulture);
+            using var timeout = new CancellationTokenSource(TimeoutFor(node) + ConnectAllowance, time);
+            var plain = await RawConnectionFactory.OpenAsync(deployment, node, encrypted: false, timeout.Token);
+            await using var stream = await RawConnectionFactory.EncryptAsync(plain, encryption, timeout.Token);
+            return RunningCertificates.EndOf(served + deployment.Certificates?.Authority)!.Value;
         }
         catch (Exception e) when (IsNetworkFailure(e))
         {

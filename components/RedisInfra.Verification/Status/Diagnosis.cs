@@ -118,15 +118,15 @@ internal sealed partial class Diagnosis(VerificationContext context, IReadOnlyLi
             var failure = e is RedisNodeException ? e.InnerException ?? e : e;
             if (failure is AuthenticationException
                 && failure.GetBaseException().Message.Contains(nameof(X509ChainStatusFlags.NotTimeValid), StringComparison.Ordinal))
-                return Silent("has a certificate that has expired or is not valid yet. Renew the certificate, and run the update", ExpiredCertificate);
+                return Silent("has a certificate, or a CA in its chain, that has expired or is not valid yet. Renew it, and run the update", ExpiredCertificate);
             if (failure is TunnelException && await FindOwnReasonAsync(node) is { } reason)
                 return Silent($"doesn't answer, and its last message is: {reason}");
             var cause = failure switch
             {
                 _ when RedisFailure.IsTimedOut(failure) => "The node is frozen, overloaded or cut off, or a long command blocks it",
-                AuthenticationException => "The TLS handshake failed. Check the certificates' CA and expiry",
+                AuthenticationException => "The TLS handshake failed. Check the certificates' CA, names and expiry",
                 TunnelException => "The server is not running, or the machine that runs it is down",
-                IOException => "It closes the connection. It is at maxclients, or its TLS settings differ from the plan",
+                IOException => "It closes the connection. It is at maxclients, or its TLS settings or its CA differ from the plan",
                 _ => "Run the update to start it",
             };
             return Silent($"doesn't answer at {node.Address}: {RedisFailure.ReasonOf(failure).TrimEnd('.')}. {cause}");

@@ -54,7 +54,7 @@ internal static class MonitorCommand
         var certificates = running.FirstOrDefault(r => r.Name == deployment.Name)?.Certificates;
         return deployment.Watch(stack) with
         {
-            CertificatesEnd = certificates is null ? null : RunningCertificates.EndOf(certificates.Certificate),
+            CertificatesEnd = certificates?.End,
         };
     }
 

@@ -62,7 +62,7 @@ internal sealed class RenderedSecrets(EngineSession session, StateStore store, I
 
     private void WarnIfCertificateExpiresSoon(string deployment, DeployedSecrets rendered)
     {
-        if (rendered.Certificates is not { } certificates || RunningCertificates.EndOf(certificates.Certificate) is not { } expiry)
+        if (rendered.Certificates is not { } certificates || certificates.End is not { } expiry)
             return;
         if (expiry - session.Time.GetUtcNow() < RunningCertificates.RenewalWindow)
             session.Warn($"{deployment}: its certificate expires at {expiry:u}, and this machine lacks the CA's key to renew it. Run `redisinfra rotate --stack {session.Stack} --certificates` [ca-key-missing]");

@@ -8,13 +8,12 @@ namespace RedisInfra.Verification;
 internal static class RawConnectionFactory
 {
     /// <summary>Connects to a deployment's node, through the deployment's tunnel if it has one.</summary>
-    public static async Task<Stream> OpenAsync(RunningDeployment deployment, RunningNode node, bool encrypted, CancellationToken stop)
-    {
-        // A managed service announces its shards by IP address, but its certificate names only the endpoint.
-        var certifiedHost = deployment.Service is null ? node.Host : deployment.Nodes[0].Host;
-        var encryption = encrypted ? ClientTlsOptions.OptionsFor(certifiedHost, deployment.Certificates) : null;
-        return await OpenAsync(HostToOpen(deployment, node.Host), node.Port, encryption, deployment.Gateway, stop);
-    }
+    public static async Task<Stream> OpenAsync(RunningDeployment deployment, RunningNode node, bool encrypted, CancellationToken stop) =>
+        await OpenAsync(HostToOpen(deployment, node.Host), node.Port, encrypted ? EncryptionFor(deployment, node) : null, deployment.Gateway, stop);
+
+    // A managed service announces its shards by IP address, but its certificate names only the endpoint.
+    public static SslClientAuthenticationOptions EncryptionFor(RunningDeployment deployment, RunningNode node) =>
+        ClientTlsOptions.OptionsFor(deployment.Service is null ? node.Host : deployment.Nodes[0].Host, deployment.Certificates);
 
     /// <summary>Returns whether the nodes' hosts could lead to another server, unless they are opened through <see cref="HostToOpen"/>.</summary>
     public static bool MayReachStranger(RunningDeployment deployment) => deployment.Subnet is not null || ClusterNames.Of(deployment) is not null;

@@ -62,10 +62,16 @@ class Certificates {
     this.options = optionsOf(settings, this.#files);
   }
 
-  /** When the gateway's own certificate expires, in seconds since 1970. */
+  /** When the gateway's own certificate, or a CA in its chain, expires first, in seconds since 1970. */
   get ownExpiry() {
     const own = this.#files.get(OWN_CERTIFICATE);
-    return own === undefined ? undefined : Date.parse(new X509Certificate(own).validTo) / 1000;
+    if (own === undefined) return undefined;
+    const [first, ...others] = own.match(CERTIFICATE).map(pem => new X509Certificate(pem));
+    const endOf = (certificate, issuers) => {
+      const ends = issuers.filter(ca => certificate.checkIssued(ca)).map(ca => endOf(ca, issuers.filter(other => other !== ca)));
+      return Math.min(certificate.validToDate / 1000, ends.length > 0 ? Math.max(...ends) : Infinity);
+    };
+    return endOf(first, others);
   }
 
   /** Returns whether the files had changed. The old ones stay if this throws. */

@@ -37,12 +37,28 @@ local function decode_base64(text)
 end
 
 -- A certificate's validity is two times in a row. They have two digits for the year until 2049, and then four.
-local function expiry_of(certificates)
-  local body = certificates and certificates:match("%-\r?\n([^-]+)")
-  local digits = body and decode_base64(body):match("\23\13%d+Z[\23\24].(%d+)Z")
+-- The issuer's name comes right before the validity, and the subject's right after it.
+local function parse_certificate(body)
+  local der = decode_base64(body)
+  local head, digits, at = der:match("^(.-)\48.\23\13%d+Z[\23\24].(%d+)Z()")
   if not digits then return nil end
+  local length, start = der:byte(at + 1), at + 2
+  if length > 128 then length, start = string.unpack(">I" .. length - 128, der, start) end
   local year, month, day, hour, min, sec = digits:match("^(%d+)(%d%d)(%d%d)(%d%d)(%d%d)(%d%d)$")
-  return os.time({ year = #year == 2 and 2000 + year or year, month = month, day = day, hour = hour, min = min, sec = sec })
+  local expiry = os.time({ year = #year == 2 and 2000 + year or year, month = month, day = day, hour = hour, min = min, sec = sec })
+  return { head = head, subject = der:sub(at, start + length - 1), expiry = expiry }
+end
+
+-- Returns the earliest expiry in the chain of the first certificate. A server sends each issuer after what it signed.
+local function expiry_of(certificates)
+  local last, expiry
+  for body in (certificates or ""):gmatch("BEGIN CERTIFICATE%-+([^-]+)") do
+    local certificate = parse_certificate(body)
+    if certificate and (not last or last.head:sub(-#certificate.subject) == certificate.subject) then
+      last, expiry = certificate, math.min(expiry or certificate.expiry, certificate.expiry)
+    end
+  end
+  return expiry
 end
 
 local loaded = {}
