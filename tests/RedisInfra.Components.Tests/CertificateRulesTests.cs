@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using RedisInfra.Operations;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Tests;
@@ -94,6 +96,96 @@ public sealed class CertificateRulesTests : IDisposable
         File.WriteAllText(files.Certificate, PemEncoding.WriteString("CERTIFICATE", forged));
 
         MessageAssert.Contains("[wrong-ca]", Assert.Single(ErrorsOf(files)));
+    }
+
+    [Theory]
+    [InlineData("encrypted key", "tls.files.key ... openssl pkey ... [key-encrypted]")]
+    [InlineData("legacy encrypted key", "tls.files.key ... [key-encrypted]")]
+    [InlineData("DER key", "tls.files.key ... DER ... openssl pkey ... [not-a-key]")]
+    [InlineData("PFX key", "tls.files.key ... PFX ... -nocerts ... [not-a-key]")]
+    [InlineData("public key", "tls.files.key ... PUBLIC KEY ... [not-a-key]")]
+    [InlineData("certificate as key", "tls.files.key ... swapped ... [not-a-key]")]
+    [InlineData("cut key", "tls.files.key ... damaged ... [not-a-key]")]
+    [InlineData("empty key", "tls.files.key ... empty ... [not-a-key]")]
+    [InlineData("DER certificate", "tls.files.certificate ... DER ... openssl x509 ... [not-a-certificate]")]
+    [InlineData("PFX certificate", "tls.files.certificate ... PFX ... -nokeys ... [not-a-certificate]")]
+    [InlineData("base64 certificate", "tls.files.certificate ... base64 ... [not-a-certificate]")]
+    [InlineData("cut bundle", "tls.files.authority ... incomplete ... [not-a-certificate]")]
+    [InlineData("swapped CA", "tls.files.certificate ... Swap ... [key-mismatch]")]
+    [InlineData("Windows text", null)]
+    [InlineData("UTF-16", null)]
+    [InlineData("joined bundle", null)]
+    [InlineData("one file", null)]
+    public void An_error_names_what_a_file_holds_instead(string mistake, string? facts)
+    {
+        var files = _authority.Issue("a", days: 30, Node, Service);
+        var (pem, key, ca) = (File.ReadAllText(files.Certificate), File.ReadAllText(files.Key), File.ReadAllText(files.Authority));
+        var unrelated = File.ReadAllText(_other.Issue("b", days: 30, Node).Authority);
+        using var certificate = X509Certificate2.CreateFromPem(pem, key);
+        using var own = certificate.GetECDsaPrivateKey()!;
+        static byte[] Text(string text) => Encoding.UTF8.GetBytes(text);
+        static byte[] Windows(string text) => Text("\uFEFF" + text.ReplaceLineEndings("\r\n"));
+        (string Path, byte[] Content)[] changes = mistake switch
+        {
+            "encrypted key" => [(files.Key, Text(own.ExportEncryptedPkcs8PrivateKeyPem("phrase", new(PbeEncryptionAlgorithm.Aes128Cbc, HashAlgorithmName.SHA256, 1))))],
+            "legacy encrypted key" => [(files.Key, Text(key.Insert(key.IndexOf('\n', StringComparison.Ordinal), "\nProc-Type: 4,ENCRYPTED\n")))],
+            "DER key" => [(files.Key, own.ExportPkcs8PrivateKey())],
+            "PFX key" => [(files.Key, certificate.Export(X509ContentType.Pkcs12, "phrase"))],
+            "public key" => [(files.Key, Text(own.ExportSubjectPublicKeyInfoPem()))],
+            "certificate as key" => [(files.Key, Text(pem))],
+            "cut key" => [(files.Key, Text(key.Remove(40, 8)))],
+            "empty key" => [(files.Key, [])],
+            "DER certificate" => [(files.Certificate, certificate.RawData)],
+            "PFX certificate" => [(files.Certificate, certificate.Export(X509ContentType.Pkcs12, "phrase"))],
+            "base64 certificate" => [(files.Certificate, Text(Convert.ToBase64String(Text(pem))))],
+            "cut bundle" => [(files.Authority, Text(ca + unrelated[..100]))],
+            "swapped CA" => [(files.Certificate, Text(ca)), (files.Authority, Text(pem))],
+            "Windows text" => [(files.Certificate, Windows(pem)), (files.Key, Windows(key)), (files.Authority, [.. Windows(unrelated), .. Windows(ca)])],
+            "UTF-16" => [(files.Certificate, Encoding.Unicode.GetBytes("\uFEFF" + pem))],
+            "joined bundle" => [(files.Authority, Text(unrelated.TrimEnd() + ca))],
+            _ => [(files.Certificate, Text(key + pem)), (files.Key, Text(pem + key))],
+        };
+        foreach (var (path, content) in changes)
+            File.WriteAllBytes(path, content);
+
+        if (facts is null)
+            Assert.Empty(ErrorsOf(files));
+        else
+            MessageAssert.Contains(facts, Assert.Single(ErrorsOf(files)));
+    }
+
+    [Fact]
+    public void A_Secret_must_be_readable_as_it_is()
+    {
+        var files = _authority.Issue("a", days: 30, Node);
+        static PemFile Entry(string file, string start = "") => new("tls.source", file, Encoding.UTF8.GetBytes(start + File.ReadAllText(file)));
+        string? CodeOf(PemFile certificate) => new CertificateInspection(certificate, Entry(files.Key), Entry(files.Authority)) { IsMounted = true }
+            .FindErrors(DateTimeOffset.UtcNow).SingleOrDefault()?.Code;
+
+        Assert.Null(CodeOf(Entry(files.Certificate)));
+        Assert.Equal("pem-encoding", CodeOf(Entry(files.Certificate, "\uFEFF")));
+        Assert.Equal("not-a-certificate", CodeOf(Entry(files.Certificate, File.ReadAllText(files.Authority))));
+    }
+
+    [Fact]
+    public void A_certificate_that_is_not_valid_yet_is_not_called_expired()
+    {
+        var earlier = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(DateTimeOffset.UtcNow.AddDays(-3));
+
+        var errors = CertificateRules.Validate(TlsOf(_authority.Issue("a", days: 30, Node)), [Node], earlier);
+
+        MessageAssert.Contains("not valid before ... [certificate-not-current]", Assert.Single(errors).Describe());
+    }
+
+    [Fact]
+    public void An_expired_CA_is_refused_only_if_the_chain_uses_it()
+    {
+        using var ended = new TestAuthority(_directory.FullName, days: -1);
+        var (used, unused) = (ended.Issue("a", days: 30, Node, Service), _authority.Issue("b", days: 30, Node, Service));
+        File.WriteAllText(unused.Authority, File.ReadAllText(used.Authority) + File.ReadAllText(unused.Authority));
+
+        MessageAssert.Contains("tls.files.authority ... CN=authority ... expired ... [certificate-not-current]", Assert.Single(ErrorsOf(used)));
+        Assert.Empty(ErrorsOf(unused));
     }
 
     [Fact]

@@ -22,13 +22,21 @@ internal static class EmbeddedPreflight
 
     /// <summary>Creates the request of the embedded engine.</summary>
     /// <param name="deletesData">Whether <c>--delete-data</c> was given.</param>
-    public static PreflightRequest Request(EngineSession session, StackConfig config, StackState state, bool deletesData, CancellationToken stop) =>
-        Request(session, config, RecordOwner.Embedded, stop) with
+    public static PreflightRequest Request(EngineSession session, StackConfig config, StackState state, bool deletesData, CancellationToken stop)
+    {
+        var memory = EngineMemory.Of(session.Targets(state), state.Outputs.Plain) with { Keys = KeyRecords.Read(state) };
+        return Request(session, config, RecordOwner.Embedded, stop) with
         {
-            Memory = EngineMemory.Of(session.Targets(state), state.Outputs.Plain) with { Keys = KeyRecords.Read(state) },
+            Memory = memory,
             StateDirectory = session.Paths.Directory,
             RetainsData = platform => !deletesData && StackPreflight.RetainsData(platform),
+
+            // The guards print none of these values.
+            ChangedSettingsOf = update => SettingChange.Between(
+                memory.Settings.GetValueOrDefault(update.Name)?.ToDictionary(each => each.Key, each => new SettingValue(each.Value, each.Value), StringComparer.Ordinal),
+                config.Deployments.Single(next => next.Name == update.Name).SettingValues([])),
         };
+    }
 
     public static UpdateSequence Sequence(EngineSession session, PreflightRequest request, IRunView view, CancellationToken stop) =>
         new(request, new(session.Services.Verification, session.DrillJournal, new(view.Print, view.Progress), view.Print) { View = view }, stop);

@@ -31,7 +31,7 @@ internal sealed class UpdateCoordinator
     {
         var hasEngine = await HostInspection.HasEngine;
         UpdateLock.Hold();
-        var coordinator = new UpdateCoordinator(source, await source.CompleteAsync(EmptyRequest(hasEngine)));
+        var coordinator = new UpdateCoordinator(source, await source.CompleteAsync(EmptyRequest(hasEngine) with { ChangedSettingsOf = source.ChangedSettingsOf }));
         var updates = await GuardGroup.OfProgram.Add(Task.Run(coordinator.GuardAsync));
         await Task.WhenAll(updates.Select(coordinator.ReadAccessAsync));
         await coordinator.DescribeImpactsAsync(updates);

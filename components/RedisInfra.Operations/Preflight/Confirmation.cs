@@ -3,7 +3,7 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
-/// <summary>A loss of data that needs the user's consent.</summary>
+/// <summary>A loss of data, or of the applications' access, that needs the user's consent.</summary>
 /// <param name="Token">The value that gives the consent. It is valid only for this deployment and this change.</param>
 /// <param name="Consequence">What happens, as whole sentences.</param>
 internal sealed record Confirmation(string Deployment, string Token, string Consequence)
@@ -21,6 +21,10 @@ internal sealed record Confirmation(string Deployment, string Token, string Cons
 
     /// <summary>The consent that lets Pulumi overwrite fields that other tools own.</summary>
     public const string TakeBackFields = "take-back-fields";
+
+    /// <summary>The applied settings are part of the token, so a forgotten token does not allow the same kind of change after another update.</summary>
+    public static string TokenOfLockout(DeploymentRecord record, IEnumerable<Lockout> lockouts) =>
+        TokenOf("cut-off-clients", $"{record.Id} {record.Applied.Fingerprint} {string.Join(' ', lockouts.Select(each => $"{each.Subject} {each.Cause} {each.Target}"))}");
 
     public static Confirmation OfRemoval(DeploymentRecord record, KeyCensus? keys) =>
         Create(record, "remove", "", $"the deployment is removed, and {DataOf(keys)} is deleted.");

@@ -25,6 +25,9 @@ internal record PlatformChangeRules
     /// <param name="counted">The key counts that the preflight has just taken, if any.</param>
     public virtual Task<PreflightResult> CheckAsync(PreflightRequest request, DeploymentUpdate update, KeyCensus? counted) => Task.FromResult(new PreflightResult());
 
+    /// <summary>Returns the planned certificate and its CAs, without the key, if the platform stores them and they can be read.</summary>
+    public virtual Task<RunningCertificates?> ReadCertificatesAsync(DeploymentUpdate update) => Task.FromResult<RunningCertificates?>(null);
+
     /// <summary>Returns rules that only warn of a missing prerequisite, for an update whose other resources may install it.</summary>
     public virtual PlatformChangeRules WithOptionalPrerequisites() => this;
 

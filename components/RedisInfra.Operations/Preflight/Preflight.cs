@@ -123,9 +123,18 @@ internal sealed class Preflight
         if (readsNodes && KeyCounts.Merge(recorded, counted) is { } known && known.Platform == next.Platform)
             errors.AddRange(new CapacityRules(next.Topology, next.Settings).Validate(known));
         advice.AddRange(ofPlatform.Advice);
-        if (consent is not null && !acceptsLoss)
+
+        // A deployment takes one confirmation at a time, so a loss in a confirmed update must be acceptable without confirming that update again.
+        var unconfirmed = ofPlatform.Unconfirmed;
+        var asks = readsNodes && errors.Count == 0 && unconfirmed.IsEmpty && !(acceptsLoss && LockoutGuard.IsResumed(update));
+        var lockouts = asks ? await TlsLockouts.FindAsync(_request, update, next) : [];
+        var acceptsLockouts = !lockouts.IsEmpty && consent == Confirmation.TokenOfLockout(previous!.Record, lockouts);
+        if (!lockouts.IsEmpty && !acceptsLockouts && await LockoutGuard.CheckAsync(update, lockouts) is { } cutOff)
+            unconfirmed = [cutOff];
+
+        if (consent is not null && !acceptsLoss && !acceptsLockouts)
             advice.Add(next.Rules.AdviseOnConsent(consent) ?? UnusedConsent(consent));
-        return new() { Errors = [.. errors], Unconfirmed = ofPlatform.Unconfirmed, Advice = [.. advice], Updates = [update] };
+        return new() { Errors = [.. errors], Unconfirmed = unconfirmed, Advice = [.. advice], Updates = [update] };
     }
 
     /// <summary>Checks an update whose nodes all start empty, which needs the user's consent.</summary>

@@ -37,6 +37,9 @@ internal sealed record PreflightRequest(RecordOwner Owner, ImmutableArray<Planne
     /// <summary>The consent that the user gave, by deployment. See <see cref="Confirmation"/>.</summary>
     public IReadOnlyDictionary<string, string> Confirmed { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>Returns the settings that differ from the last update's. Empty if those are not known.</summary>
+    public Func<DeploymentUpdate, ImmutableArray<SettingChange>> ChangedSettingsOf { get; init; } = _ => [];
+
     /// <summary>Returns whether a platform, by its kind, still stores the data of nodes that this update removes.</summary>
     public Func<string, bool> RetainsData { get; init; } = _ => false;
 

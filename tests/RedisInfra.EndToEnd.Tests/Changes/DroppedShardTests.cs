@@ -23,7 +23,7 @@ public sealed class DroppedShardTests
         }
 
         project.WriteStack(StackWith(3, after, portOffset));
-        await project.Up();
+        await project.Succeeds("up", "--skip-drills", "--yes"); // a node that is down cannot say who its clients are
         await AssertHasAllKeys(project, shards: 3);
     }
 

@@ -128,7 +128,7 @@ public sealed class LostKeysTests
         for (var node = 0; node < replicas; node++)
             await Host.Run("sh", "-c", $"kill -KILL $(cat '{project.DeploymentPath("cache", $"cache-shard-2-{node}")}/run/pid')");
         project.WriteStack(StackWith(replicas - 1, $"\n      {change}", 12100 + portOffset));
-        await project.Succeeds("up", "--skip-drills");
+        await project.Succeeds("up", "--skip-drills", "--yes"); // a node that is down cannot say who its clients are
         Assert.Equal("1000", await KeyCount("cache-shard-2-0"));
     }
 

@@ -57,7 +57,41 @@ public sealed class TlsStepTests
         });
 
         project.WriteStack(LocalStacks.Cache("{ kind: sentinel, replicas: 2, sentinels: 3 }", TlsOf("prefer")));
+        await project.Succeeds("up", "--skip-drills", "--yes"); // a node that is down cannot say who its clients are
+    }
+
+    /// <param name="restarted">The number of nodes that the killed update has restarted.</param>
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
+    [InlineData("allow", "prefer", 1)]
+    [ThoroughData(null, "allow", 1)]
+    [ThoroughData(null, "require", 3)]
+    [ThoroughData("allow", null, 1)]
+    [ThoroughData("prefer", "allow", 1)]
+    [ThoroughData("prefer", "require", 1)]
+    [ThoroughData("require", "prefer", 1)]
+    [ThoroughData("require", null, 3)]
+    public async Task A_killed_step_can_be_reverted(string? from, string? to, int restarted)
+    {
+        static string Stack(string? mode) => LocalStacks.Cache(Sentinel, mode is null ? "" : TlsOf(mode));
+        await using var project = new TestProject(Stack(from));
         await project.Up();
+        await project.RedisCli("cache-node-0", "cache", "SET", "kept", "yes");
+        var servers = project.ServerIds();
+
+        project.WriteStack(Stack(to));
+        using (var update = project.Start("up", "--skip-drills"))
+        {
+            await Eventually.TrueAsync(() => servers.Except(project.ServerIds()).Count() >= restarted);
+            update.Kill(entireProcessTree: true);
+            await update.WaitForExitAsync();
+        }
+
+        project.WriteStack(Stack(from));
+        await project.Up();
+        await using var application = await ConnectAsync(project);
+        Assert.Equal("yes", await application.GetDatabase().StringGetAsync("kept"));
+        var encrypts = from is "prefer" or "require" ? "yes" : "no";
+        Assert.Equal($"tls-replication\n{encrypts}", await project.RedisCli("cache-node-1", "cache", "CONFIG", "GET", "tls-replication"));
     }
 
     private static string TlsOf(string mode) => $"tls: {{ enabled: true, mode: {mode}, port: 12200 }}";
@@ -69,7 +103,7 @@ public sealed class TlsStepTests
 
         await using var project = new TestProject(LocalStacks.Cache(topology, settings));
         await project.Up();
-        await using var plain = await ConnectAsync(project, name: "straggler");
+        await using var plain = await ConnectAsync(project);
         await plain.GetDatabase().StringSetAsync("{x}", "kept");
 
         project.WriteStack(Stack("allow"));
@@ -79,12 +113,16 @@ public sealed class TlsStepTests
 
         var running = project.DataServerIds();
         project.WriteStack(Stack("prefer"));
-        await project.Up();
+        await project.Succeeds(["up", "--skip-drills", .. topology == Sentinel ? ["--yes"] : Array.Empty<string>()]);
         Assert.Equal(running, project.DataServerIds());
         await using var encrypted = await ConnectAsync(project, name: "moved");
         await AssertServedAsync(plain);
         await AssertServedAsync(encrypted);
 
+        // A client that asks the sentinels soon follows them to the TLS port, and so leaves the plain-text one.
+        await plain.CloseAsync();
+        var password = (string?)(await project.Outputs())["deployments"]!["cache"]!["password"];
+        await using var straggler = await ConnectionMultiplexer.ConnectAsync("127.0.0.1:12100,name=straggler", options => options.Password = password);
         project.WriteStack(Stack("require"));
         foreach (var command in new[] { "status", "preview" })
         {
@@ -93,7 +131,10 @@ public sealed class TlsStepTests
             Assert.DoesNotContain("moved", output, StringComparison.Ordinal);
         }
 
-        await plain.CloseAsync();
+        MessageAssert.Contains("without TLS ... straggler ... [confirmation-required]", (await project.Run("up")).Error);
+        Assert.Equal(running, project.DataServerIds());
+
+        await straggler.CloseAsync();
         await Eventually.TrueAsync(async () => (await project.Succeeds("status", "--json")).Output.Contains("now: none", StringComparison.Ordinal));
 
         project.WriteStack(Stack("prefer"));

@@ -99,6 +99,45 @@ public sealed class TlsTests
     }
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public async Task A_new_CA_with_client_certificates_needs_consent_and_restarts_no_data_node()
+    {
+        await using var project = new TestProject(LocalStacks.Cache("{ kind: sentinel, replicas: 1, sentinels: 3 }", Tls));
+        using var first = new TestAuthority(project.Root);
+        using var second = new TestAuthority(project.Root, days: 3);
+        first.Issue("tls", days: 100, "127.0.0.1", "localhost");
+        await project.Up();
+        var dataServers = project.DataServerIds();
+        await using var client = await Application.ConnectAsync((await project.Outputs())["deployments"]!["cache"]!);
+        using var done = new CancellationTokenSource();
+        var writing = WriteAsync(client.GetDatabase(), done.Token);
+
+        second.Issue("tls", days: 100, "127.0.0.1", "localhost");
+        MessageAssert.Contains("new CA ... security.md#replace-your-ca ... [confirmation-required]", (await project.Run("up")).Error);
+        var update = await project.Succeeds("up", "--skip-drills", "--yes");
+
+        await done.CancelAsync();
+        Assert.Equal(0, (await writing).Failed);
+        Assert.Equal(dataServers, project.DataServerIds());
+        MessageAssert.Contains($"{TimeProvider.System.GetUtcNow().AddDays(3):yyyy-MM-dd} ... [certificate-expires-soon]", update.ToString());
+    }
+
+    [Fact, Runs(Tier.Thorough, Needs.Redis)]
+    public async Task One_update_replaces_an_expired_certificate_by_one_of_another_CA()
+    {
+        await using var project = new TestProject(LocalStacks.Cache("{ kind: standalone }", Tls));
+        using var first = new TestAuthority(project.Root);
+        using var second = new TestAuthority(project.Root);
+        first.Issue("tls", days: 100, "127.0.0.1", "localhost");
+        await project.Up();
+        await project.RedisCli("cache-node-0", "cache", "SET", "kept", "yes");
+        await InstallAsync(project, first.Issue("ended", days: -1, "127.0.0.1", "localhost"));
+
+        second.Issue("tls", days: 100, "127.0.0.1", "localhost");
+        await project.Succeeds("up", "--skip-drills", "--yes");
+        Assert.Equal("yes", await project.RedisCli("cache-node-0", "cache", "GET", "kept"));
+    }
+
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task The_loop_of_a_pod_replaces_an_expired_certificate()
     {
         await using var project = new TestProject(LocalStacks.Cache("{ kind: standalone }", Tls));
@@ -132,6 +171,7 @@ public sealed class TlsTests
                 SECRETS=$home/run/secrets
                 REDISCLI_AUTH=$(cat "$SECRETS/operator") redis-cli -e --user operator -p "$(. "$facts" && echo "$PORT")" --tls --cacert "$SECRETS/ca.crt" \
                   --cert "$SECRETS/tls.crt" --key "$SECRETS/tls.key" CONFIG SET tls-cert-file "$1" tls-key-file "$2"
+                cat "$1" "$2" >"$home/loaded.key"
               fi
             done
             """;

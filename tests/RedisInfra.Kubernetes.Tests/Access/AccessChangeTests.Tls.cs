@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace RedisInfra.Kubernetes.Tests;
 
 public sealed partial class AccessChangeTests
@@ -17,6 +19,13 @@ public sealed partial class AccessChangeTests
             return stack.UpAsync("--skip-preview");
         }
 
+        async Task<string> RefusalOfAsync(string mode)
+        {
+            SetMode(mode);
+            stack.Data.WriteStack(stack.Text);
+            return (await stack.Data.Pulumi.Fails("preview")).Output;
+        }
+
         await client.UsePortsAsync(6379, 26379, tls: false);
         await WithoutLossAsync(client, async () => MessageAssert.Contains("[sentinels-announce-one-port]", (await DeployAsync("allow")).Output));
         Assert.Equal("PONG", await client.AskAsync(primary, "PING"));
@@ -25,14 +34,14 @@ public sealed partial class AccessChangeTests
         await WithoutLossAsync(client, async () =>
         {
             await client.UsePortsAsync(6479, 26479, tls: true);
-            var encrypted = await client.WriteWhileAsync(() => DeployAsync("prefer"), ProxiedDeployment.Service);
+            var token = Regex.Match(await RefusalOfAsync("prefer"), @"cut-off-clients-\w+", RegexOptions.None, TimeSpan.FromSeconds(5)).Value;
+            var confirmed = $"{stack.Text}\n  redisinfra:confirm: {{ data: {token} }}";
+            var encrypted = await client.WriteWhileAsync(() => stack.Data.UpAsync(confirmed, "--skip-preview"), ProxiedDeployment.Service);
             Assert.Equal(0, encrypted.Lost);
 
             var address = (string)(await ns.GetAsync("pods", client.Pod))!["status"]!["podIP"]!;
             MessageAssert.Contains($"at {address}) ... [plain-text-open]", (await stack.Data.RunAsync("status")).Output);
-            SetMode("require");
-            stack.Data.WriteStack(stack.Text);
-            MessageAssert.Contains($"in plain text: connected now: ... at {address})", (await stack.Data.Pulumi.Succeeds("preview")).Output);
+            MessageAssert.Contains($"without TLS ... at {address}) ... [confirmation-required]", await RefusalOfAsync("require"));
         });
         Assert.Equal(running, await ns.UidsAsync(dataPods));
 

@@ -108,8 +108,7 @@ internal sealed class TerminalUpdate : EmbeddedUpdate
             return terminal.ConfirmOrProceed("This deletes data. Continue?");
         if (unconfirmed.IsEmpty)
             return true;
-        var names = string.Join(" and ", unconfirmed.Select(confirmation => confirmation.Deployment));
-        return terminal.ConfirmOrProceed($"The data of {names} is kept, but the new nodes start empty. Continue?");
+        return terminal.ConfirmOrProceed($"{string.Concat(unconfirmed.Select(each => $"{each.Deployment}: {each.Consequence} "))}Continue?");
     }
 
     private void PrintCanaryNote(IReadOnlyCollection<string> nodes)

@@ -9,7 +9,7 @@ internal static class UpCommand
     public static Command Create(Services services)
     {
         var common = new CommonOptions();
-        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask before a deployment loses its data. Required for such a change when there is no terminal" };
+        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask before a deployment loses its data, or cuts off its applications. Required for such a change when there is no terminal" };
         var skipDrills = new Option<bool>("--skip-drills") { Description = "Run the checks, and leave the drills and workloads to the next update" };
         var json = new Option<bool>("--json") { Description = "Print the changes and verification results as JSON. Progress goes to stderr" };
         var data = DeleteDataOption.Create();

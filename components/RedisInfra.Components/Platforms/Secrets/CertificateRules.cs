@@ -1,8 +1,4 @@
 using System.ComponentModel;
-using System.Net;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
-using RedisInfra.Client;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
@@ -24,121 +20,31 @@ public static class CertificateRules
             return [];
         }
 
-        var errors = ValidateFileAccess(files).ToList();
-        return errors.Count > 0 ? errors : ValidateContents(files, hosts, CertificateUsage.WhyClientUseIsNeeded(tls, isCluster), time);
-    }
+        var errors = new List<SettingError>();
+        var (authority, certificate, key) = (Read("authority", files.Authority), Read("certificate", files.Certificate), Read("key", files.Key));
+        if (key is not null && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(files.Key) & GroupAndOtherAccess) != UnixFileMode.None)
+            errors.Add(key.Error($"is accessible to users other than its owner; run `chmod 600 {files.Key}`", "key-file-permissions"));
+        if (authority is null || certificate is null || key is null)
+            return [.. errors, .. new[] { authority?.ValidateCertificates(), certificate?.ValidateCertificates(), key?.ValidateKey() }.OfType<SettingError>()];
 
-    private static IEnumerable<SettingError> ValidateFileAccess(TlsFiles files)
-    {
-        SettingError[] readErrors =
-        [
-            .. ValidateFile("tls.files.authority", files.Authority, isCertificate: true),
-            .. ValidateFile("tls.files.certificate", files.Certificate, isCertificate: true),
-            .. ValidateFile("tls.files.key", files.Key, isCertificate: false),
-        ];
-        foreach (var error in readErrors)
+        var inspection = new CertificateInspection(certificate, key, authority)
         {
-            yield return error;
-        }
+            Hosts = hosts,
+            WhyClientUseIsNeeded = CertificateUsage.WhyClientUseIsNeeded(tls, isCluster),
+        };
+        return [.. inspection.FindErrors(time.GetUtcNow()), .. errors];
 
-        if (File.Exists(files.Key) && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(files.Key) & GroupAndOtherAccess) != UnixFileMode.None)
+        PemFile? Read(string setting, string file)
         {
-            yield return new(
-                "tls.files.key",
-                files.Key,
-                $"is accessible to users other than its owner; run `chmod 600 {files.Key}`")
-            { Code = "key-file-permissions" };
-        }
-    }
-
-    private static SettingError[] ValidateFile(string path, string file, bool isCertificate)
-    {
-        try
-        {
-            var text = File.ReadAllText(file);
-            if (isCertificate)
+            try
             {
-                X509Certificate2.CreateFromPem(text).Dispose();
-                new X509Certificate2Collection().ImportFromPem(text);
+                return new($"tls.files.{setting}", file, File.ReadAllBytes(file));
             }
-
-            return [];
-        }
-        catch (CryptographicException)
-        {
-            const string Message = "contains no PEM certificate, or a damaged one; use a file that begins with -----BEGIN CERTIFICATE-----";
-            return [new(path, file, Message) { Code = "not-a-certificate" }];
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            return [new(path, file, $"cannot be read: {e.Message}") { Code = "file-unreadable" }];
-        }
-    }
-
-    private static IEnumerable<SettingError> ValidateContents(TlsFiles files, IEnumerable<string> hosts, string? whyClientUseIsNeeded, TimeProvider time)
-    {
-        var chain = CertificateChain.Read(files.Certificate);
-        X509Certificate2 certificate;
-        SettingError? mismatch = null;
-        try
-        {
-            certificate = X509Certificate2.CreateFromPem(chain, File.ReadAllText(files.Key));
-        }
-        catch (Exception e) when (e is CryptographicException or ArgumentException)
-        {
-            mismatch = new(
-                "tls.files.key",
-                files.Key,
-                $"is not the private key of {files.Certificate}; use the key that the certificate was requested with")
-            { Code = "key-mismatch" };
-            certificate = X509Certificate2.CreateFromPem(chain);
-        }
-
-        using (certificate)
-        {
-            if (mismatch is not null)
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
             {
-                yield return mismatch;
-            }
-
-            var now = time.GetUtcNow();
-            if (now.UtcDateTime < certificate.NotBefore.ToUniversalTime() || now.UtcDateTime > certificate.NotAfter.ToUniversalTime())
-            {
-                yield return new("tls.files.certificate", files.Certificate,
-                    $"is valid from {certificate.NotBefore:yyyy-MM-dd} to {certificate.NotAfter:yyyy-MM-dd}, which does not include the current time; renew the certificate")
-                { Code = "certificate-not-current" };
-            }
-            else if (!IsSignedBy(certificate, File.ReadAllText(files.Authority), chain, now))
-            {
-                yield return new("tls.files.authority", files.Authority,
-                    $"has no valid CA that signed {files.Certificate} (its issuer is {certificate.Issuer}); add that CA's certificate, or append the intermediates to the node's certificate")
-                { Code = "wrong-ca" };
-            }
-
-            if (CertificateUsage.FindFault(certificate, whyClientUseIsNeeded) is { } fault)
-            {
-                yield return new("tls.files.certificate", files.Certificate, fault) { Code = CertificateUsage.Code };
-            }
-
-            var missing = hosts.Distinct(StringComparer.Ordinal).Where(host => !CoversHost(certificate, host)).ToList();
-            if (missing.Count > 0)
-            {
-                yield return new("tls.files.certificate", files.Certificate,
-                    $"is not valid for {string.Join(", ", missing)}, which clients and nodes connect to; reissue it with each as a subject alternative name")
-                { Code = "certificate-hosts" };
+                errors.Add(new($"tls.files.{setting}", file, $"cannot be read: {e.Message}") { Code = "file-unreadable" });
+                return null;
             }
         }
-    }
-
-    private static bool CoversHost(X509Certificate2 certificate, string host) => IPAddress.TryParse(host, out var address)
-        ? certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>().Any(names => names.EnumerateIPAddresses().Contains(address))
-        : certificate.MatchesHostname(host, allowCommonName: false);
-
-    private static bool IsSignedBy(X509Certificate2 certificate, string authorities, string intermediates, DateTimeOffset now)
-    {
-        using var chain = new X509Chain { ChainPolicy = TrustedAuthorities.PolicyOf(authorities) };
-        chain.ChainPolicy.VerificationTime = now.UtcDateTime;
-        chain.ChainPolicy.ExtraStore.ImportFromPem(intermediates);
-        return chain.Build(certificate) || TrustedAuthorities.AreReachedBy(chain);
     }
 }

@@ -53,7 +53,7 @@ internal static class Certificates
 
     /// <summary>Reads the files, which <see cref="CertificateRules"/> has already validated.</summary>
     private static CertifiedKey Read(TlsFiles files) =>
-        new(File.ReadAllText(files.Authority), CertificateChain.Read(files.Certificate), File.ReadAllText(files.Key));
+        new(PemFile.ReadText(files.Authority), CertificateChain.Read(files.Certificate), PemFile.ReadText(files.Key));
 
     private static ImmutableSortedDictionary<string, CertifiedKey> ByName(IEnumerable<(string Name, CertifiedKey Key)> keys) =>
         keys.ToImmutableSortedDictionary(k => k.Name, k => k.Key, StringComparer.Ordinal);

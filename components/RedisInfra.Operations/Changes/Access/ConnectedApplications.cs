@@ -36,7 +36,7 @@ internal sealed record ConnectedApplications(ImmutableArray<ClientGroup> Groups,
             var groups =
                 from line in reply.Split('\n')
                 from client in ConnectedClient.ParseAll(line)
-                where running.OperatorPassword is not null || !MayBeMonitorLoop(client)
+                where (running.OperatorPassword is not null || !MayBeMonitorLoop(client)) && !MayBeScript(client, running)
                 group line by node.BothPorts is { } both ? client.LocalPort == both.Tls : running.Tls into ofPort
                 from clients in ClientList.Parse(node.Name, string.Join('\n', ofPort))
                 select clients with { UsesTls = ofPort.Key };
@@ -46,6 +46,15 @@ internal sealed record ConnectedApplications(ImmutableArray<ClientGroup> Groups,
         {
             return null;
         }
+    }
+
+    // Each request of a probe or a node script is a short connection without a name. One that has sent no command may also be a
+    // sentinel's, which tries TLS on a replica's plain-text port after a switch.
+    private static bool MayBeScript(ConnectedClient client, RunningDeployment running)
+    {
+        var isOperator = client.User == AclUsers.Operator || running.OperatorPassword is null;
+        var isAdministrative = client.Command.Split('|')[0] is "auth" or "ping" or "info" or "role" or "config" or "acl" or "client" or "cluster" or "sentinel";
+        return client.Name is "" && (client.Command is "NULL" || (client.AgeSeconds <= 1 && isOperator && isAdministrative));
     }
 
     // Without passwords, the loop beside a node has no user of its own.

@@ -10,6 +10,15 @@ internal sealed record Lockout(string? User, string Cause)
     /// <summary>Whether it concerns the clients with TLS or those in plain text. Null for both.</summary>
     internal bool? UsesTls { get; init; }
 
+    /// <summary>Whether the nodes are cut off from each other too, so that it does harm even without clients.</summary>
+    internal bool ConcernsNodes { get; init; }
+
+    /// <summary>How to make the change without the lockout, as sentences without the last full stop.</summary>
+    internal string? Remedy { get; init; }
+
+    /// <summary>What tells this change from a later one with the same cause and settings, such as the new CAs. Not secret.</summary>
+    internal string? Target { get; init; }
+
     /// <summary>The clients that it concerns, in the preview's words.</summary>
     public string Subject => (User, UsesTls) switch
     {

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Operations;
@@ -11,66 +9,131 @@ internal sealed class TlsChanges(
 {
     private const string Distrusting = "clients that do not trust the new CA cannot connect";
 
-    public IEnumerable<Lockout> FindLockouts() => OfPorts().Concat(Causes().Select(cause => new Lockout(User: null, cause)));
+    /// <summary>The planned certificate and CAs, if the platform stores them and they can be read before the update.</summary>
+    public RunningCertificates? Stored { get; init; }
+
+    private bool KeepsTls => previous.HasTlsPort && tls.Enabled;
+
+    private string? CaSteps => tls.Issuer == TlsIssuer.SelfSigned ? null : CaChange.Steps;
+
+    public IEnumerable<Lockout> FindLockouts() => [.. OfPorts(), .. OfHandshake(), .. OfCas(CompareCas()), .. OfRotation()];
+
+    /// <summary>Returns the lockouts without an overlap. A rotation has one, because each bundle already has the next CA.</summary>
+    public IEnumerable<Lockout> FindUnavoidable()
+    {
+        var cas = CompareCas();
+        return [.. OfPorts(), .. OfHandshake(), .. OfCas(cas), .. BetweenNodes(cas)];
+    }
 
     /// <inheritdoc cref="AccessChange.Renewed"/>
-    public IEnumerable<string> FindRenewed(DateTimeOffset now) => previous.HasTlsPort && tls.Enabled
-        ? previous.Nodes.Select(node => node.Name).Where(node => IsRenewed(node, now))
-        : [];
+    public IEnumerable<string> FindRenewed(DateTimeOffset now) =>
+        KeepsTls ? previous.Nodes.Select(node => node.Name).Where(node => IsRenewed(node, now)) : [];
 
     private IEnumerable<Lockout> OfPorts()
     {
+        const string Guide = "(docs/how-to/security.md#turn-on-tls-without-an-outage)";
+        const string MoveFirst = "Give those applications the current outputs first";
         var hadPlainPort = !previous.Tls || previous.HasBothPorts;
         if (hadPlainPort && tls is { Enabled: true, KeepsBothPorts: false })
-            yield return new(User: null, "clients without TLS cannot connect") { UsesTls = false };
+        {
+            var remedy = previous.HasBothPorts ? MoveFirst : $"To keep them connected, deploy `tls.mode: allow`, `prefer` and `require` in turn {Guide}";
+            yield return new(User: null, "clients without TLS cannot connect") { UsesTls = false, Remedy = remedy };
+        }
+
         if (previous.HasTlsPort && !tls.Enabled)
-            yield return new(User: null, "clients that use TLS cannot connect") { UsesTls = true };
-        if (!previous.HasBothPorts || !tls.KeepsBothPorts)
-            yield break;
-        if (previous.DataNodes.First().BothPorts?.Tls != tls.Port)
+        {
+            var remedy = previous.HasBothPorts ? MoveFirst : $"To keep them connected, deploy `tls.mode: prefer` and `allow` first {Guide}";
+            yield return new(User: null, "clients that use TLS cannot connect") { UsesTls = true, Remedy = remedy };
+        }
+
+        var keepsBothPorts = previous.HasBothPorts && tls.KeepsBothPorts;
+        if (keepsBothPorts ? previous.DataNodes.First().BothPorts?.Tls != tls.Port : MovesOnlyPort())
             yield return new(User: null, "clients that use the previous TLS port cannot connect") { UsesTls = true };
-        if (previous.Shape.Sentinels > 0 && previous.Tls != tls.IsAnnounced)
-            yield return new(User: null, "clients that ask the sentinels cannot make new connections") { UsesTls = previous.Tls };
+        if (keepsBothPorts && previous.Shape.Sentinels > 0 && previous.Tls != tls.IsAnnounced)
+        {
+            yield return new(User: null, "clients that ask the sentinels cannot make new connections")
+            {
+                UsesTls = previous.Tls,
+                Remedy = "Deploy those applications with the new outputs right after this update",
+            };
+        }
     }
 
-    private IEnumerable<string> Causes()
+    private bool MovesOnlyPort() => KeepsTls && !previous.HasBothPorts && Changes("tls.port") && previous.DataNodes.First().Port != tls.Port;
+
+    private IEnumerable<Lockout> OfHandshake()
     {
-        if (!previous.HasTlsPort || !tls.Enabled)
+        if (!KeepsTls)
             yield break;
 
         var clientCertificates = Find("tls.clientCertificates");
         if (clientCertificates is not null && tls.ClientCertificates == ClientCertificates.Required)
-            yield return "clients without a certificate from the CA cannot connect";
+        {
+            yield return OfTlsClients("clients without a certificate from the CA cannot connect") with
+            {
+                Remedy = "Redis does not show which clients have one, so give every application its certificate first",
+            };
+        }
+
         if (clientCertificates is { From: not "required" } && tls.ClientCertificates == ClientCertificates.Optional)
-            yield return "clients with a certificate from another CA cannot connect";
+            yield return OfTlsClients("clients with a certificate from another CA cannot connect");
         if (Changes("tls.minimumVersion") && tls.MinimumVersion == TlsVersion.Tls13)
-            yield return "clients without TLS 1.3 cannot connect";
+            yield return OfTlsClients("clients without TLS 1.3 cannot connect");
         var restrictsTls12 = Changes("tls.ciphers") && tls is { Ciphers: not null, MinimumVersion: TlsVersion.Tls12 };
         if (restrictsTls12 || (Changes("tls.cipherSuites") && tls.CipherSuites is not null))
-            yield return "clients without one of the listed ciphers cannot connect";
-        foreach (var cause in CausesInCertificates())
-            yield return cause;
+            yield return OfTlsClients("clients without one of the listed ciphers cannot connect");
     }
 
-    private IEnumerable<string> CausesInCertificates()
+    private IEnumerable<Lockout> OfCas(CaChange? cas)
     {
-        if (tls is { Issuer: TlsIssuer.Files, Files: { } files } && deployed.Authority is { } authority)
+        if (cas is null)
         {
-            var (trusted, planned) = (Parse(authority), Parse(File.ReadAllText(files.Authority)));
-            if (!IsIssuedBy(trusted, [.. Parse(CertificateChain.Read(files.Certificate)), .. planned]))
-                yield return Distrusting;
-            if (tls.ClientCertificates != ClientCertificates.None && !trusted.All(planned.Contains))
-                yield return "clients with a certificate from a CA that the new bundle lacks cannot connect";
+            var cause = tls.Issuer == TlsIssuer.SelfSigned ? Distrusting : $"if the new source has another CA, {Distrusting}";
+            if (KeepsTls && ChangesSource())
+                yield return OfTlsClients(cause) with { Remedy = CaSteps };
+            yield break;
         }
-        else if (ChangesSource())
+
+        if (!cas.TrustsNext)
+            yield return OfTlsClients(Distrusting) with { Remedy = CaSteps, Target = cas.Authority };
+        if (tls.ClientCertificates != ClientCertificates.None && cas.DropsCa(TimeProvider.System.GetUtcNow()))
         {
-            yield return tls.Issuer == TlsIssuer.SelfSigned ? Distrusting : $"if the new source has another CA, {Distrusting}";
+            yield return OfTlsClients("clients with a certificate from a CA that the new bundle lacks cannot connect") with
+            {
+                Remedy = cas.Overlaps ? "Redis does not show the clients' certificates, so check that every application has its new one" : CaSteps,
+                Target = cas.Authority,
+            };
         }
-        else if (IsRotated() && previous.Rotations.GetValueOrDefault(DeploymentSpec.CaRotation) > 0)
+    }
+
+    private IEnumerable<Lockout> BetweenNodes(CaChange? cas)
+    {
+        if (!KeepsTls || previous.Nodes.Length == 1 || (cas?.Overlaps ?? !ChangesSource()))
+            yield break;
+        yield return new(User: null, "nodes with different CAs cannot make new connections to each other, so replication and failover may stop meanwhile")
         {
-            // A bundle has the next CA, so it lasts for one rotation.
-            yield return "clients whose CA bundle or certificate is from before the last rotation cannot connect";
-        }
+            ConcernsNodes = true,
+            Remedy = CaSteps,
+            Target = cas?.Authority,
+        };
+    }
+
+    // A bundle has the next CA, so it lasts for one rotation.
+    private IEnumerable<Lockout> OfRotation() =>
+        KeepsTls && !ChangesSource() && IsRotated() && previous.Rotations.GetValueOrDefault(DeploymentSpec.CaRotation) > 0
+            ? [OfTlsClients("clients whose CA bundle or certificate is from before the last rotation cannot connect")]
+            : [];
+
+    private Lockout OfTlsClients(string cause) => new(User: null, cause) { UsesTls = previous.HasBothPorts ? true : null };
+
+    /// <summary>Returns null unless both sides are known.</summary>
+    private CaChange? CompareCas()
+    {
+        if (!KeepsTls || deployed.Authority is not { } authority || deployed.CertificateOf(previous.Nodes[0].Name) is not { } certificate)
+            return null;
+        if (tls is { Issuer: TlsIssuer.Files, Files: { } files })
+            return new(certificate, authority, CertificateChain.Read(files.Certificate), PemFile.ReadText(files.Authority));
+        return Stored is null ? null : new(certificate, authority, Stored.Certificate, Stored.Authority);
     }
 
     private bool IsRenewed(string node, DateTimeOffset now)
@@ -78,11 +141,11 @@ internal sealed class TlsChanges(
         var certificate = deployed.CertificateOf(node);
         if (tls is { Issuer: TlsIssuer.Files, Files: { } files } && certificate is not null)
         {
-            var keepsAuthorities = Parse(deployed.Authority ?? "").SequenceEqual(Parse(File.ReadAllText(files.Authority)));
+            var keepsAuthorities = CertificateChain.Parse(deployed.Authority ?? "").SequenceEqual(CertificateChain.Parse(PemFile.ReadText(files.Authority)));
             return !keepsAuthorities || certificate != CertificateChain.Read(files.Certificate);
         }
 
-        var expiresSoon = Parse(certificate ?? "") is [var own, ..] && new DateTimeOffset(own.NotAfter) - now < RunningCertificates.RenewalWindow;
+        var expiresSoon = CertificateChain.Parse(certificate ?? "") is [var own, ..] && new DateTimeOffset(own.NotAfter) - now < RunningCertificates.RenewalWindow;
         return ChangesSource() || IsRotated() || (tls.Issuer == TlsIssuer.SelfSigned && expiresSoon);
     }
 
@@ -98,34 +161,4 @@ internal sealed class TlsChanges(
     private SettingChange? Find(string path) => settings.FirstOrDefault(setting => setting.Path == path);
 
     private bool Changes(string path) => Find(path) is not null;
-
-    /// <param name="chain">A certificate, followed by those that may have issued it.</param>
-    private static bool IsIssuedBy(X509Certificate2Collection trusted, X509Certificate2Collection chain)
-    {
-        if (chain.Count == 0)
-            return false;
-        using var builder = new X509Chain();
-        builder.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        builder.ChainPolicy.DisableCertificateDownloads = true;
-        builder.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        builder.ChainPolicy.CustomTrustStore.AddRange(trusted);
-        builder.ChainPolicy.ExtraStore.AddRange(chain);
-        _ = builder.Build(chain[0]); // its verdict would also cover expiry, and refuse an intermediate as the authority
-        return builder.ChainElements.Any(element => trusted.Contains(element.Certificate));
-    }
-
-    /// <summary>Returns no certificates for a damaged file, which the update replaces.</summary>
-    private static X509Certificate2Collection Parse(string pem)
-    {
-        var certificates = new X509Certificate2Collection();
-        try
-        {
-            certificates.ImportFromPem(pem);
-            return certificates;
-        }
-        catch (CryptographicException)
-        {
-            return [];
-        }
-    }
 }

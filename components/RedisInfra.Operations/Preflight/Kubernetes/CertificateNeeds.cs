@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using System.Text.Json;
 using k8s;
 using k8s.Models;
@@ -17,14 +14,16 @@ internal sealed record CertificateNeeds(TlsSettings Tls, string Secret, bool IsC
 
     private string? WhyClientUseIsNeeded => CertificateUsage.WhyClientUseIsNeeded(Tls, IsCluster);
 
+    private TlsSecretKeys Keys => Tls.SecretKeys ?? new();
+
     /// <param name="access">Null if the cluster is not known.</param>
-    public async Task<PreflightResult> CheckAsync(KubernetesAccess? access)
+    public async Task<PreflightResult> CheckAsync(KubernetesAccess? access, DeploymentUpdate update)
     {
         if (access is null)
             return new();
         try
         {
-            return await FindErrorAsync(access) is { } error ? new() { Errors = [error] } : new();
+            return new() { Errors = [.. await FindErrorsAsync(access, update)] };
         }
         catch (CommandException e)
         {
@@ -33,35 +32,61 @@ internal sealed record CertificateNeeds(TlsSettings Tls, string Secret, bool IsC
         }
     }
 
-    private async Task<SettingError?> FindErrorAsync(KubernetesAccess access)
+    /// <summary>Returns the certificate and its CAs. Null if they cannot be read, or cert-manager has yet to issue them.</summary>
+    public async Task<RunningCertificates?> ReadAsync(KubernetesAccess access)
     {
-        var secret = await access.Cluster.FindAsync(
-            new("get", "secrets", access.Namespace),
-            (api, stop) => api.CoreV1.ReadNamespacedSecretAsync(Secret, access.Namespace, cancellationToken: stop));
-
-        // A private ACME server that has signed before needs no proof of the names.
-        var isYetToBeIssued = Tls.Issuer == TlsIssuer.CertManager && secret?.GetAnnotation($"{Group}/issuer-name") != Tls.Source;
-        if (isYetToBeIssued)
-            return await UsesAcmeAsync(access) ? AcmeRefusal() : null;
-        return secret is null ? null : FindUsageError(secret);
-    }
-
-    private SettingError? FindUsageError(V1Secret secret)
-    {
-        // A missing or damaged entry is named when the first pod does not start.
-        if (secret.Data?.TryGetValue((Tls.SecretKeys ?? new()).Certificate, out var pem) != true)
-            return null;
         try
         {
-            using var certificate = X509Certificate2.CreateFromPem(Encoding.UTF8.GetString(pem ?? []));
-            return CertificateUsage.FindFault(certificate, WhyClientUseIsNeeded) is { } fault
-                ? new(Setting, Tls.Source, $"the certificate in Secret {Secret} {fault}") { Code = CertificateUsage.Code }
+            var secret = await FindSecretAsync(access, Secret);
+            if (IsYetToBeIssued(secret) || EntryOf(secret, Keys.Certificate) is not { } certificate)
+                return null;
+            return await FindAuthorityAsync(access, secret) is { } authority
+                ? RunningCertificates.WithoutIdentity(authority.Text) with { Certificate = certificate.Text }
                 : null;
         }
-        catch (CryptographicException)
+        catch (CommandException)
         {
             return null;
         }
+    }
+
+    private static Task<V1Secret?> FindSecretAsync(KubernetesAccess access, string name) => access.Cluster.FindAsync(
+        new("get", "secrets", access.Namespace),
+        (api, stop) => api.CoreV1.ReadNamespacedSecretAsync(name, access.Namespace, cancellationToken: stop));
+
+    private static PemFile? EntryOf(V1Secret? secret, string key, string setting = Setting) =>
+        secret?.Data?.TryGetValue(key, out var content) == true ? new(setting, $"{key} in Secret {secret.Name()}", content ?? []) : null;
+
+    private async Task<PemFile?> FindAuthorityAsync(KubernetesAccess access, V1Secret? secret) =>
+        Tls.CaSecret is { } name ? EntryOf(await FindSecretAsync(access, name), Keys.Authority, "tls.caSecret") : EntryOf(secret, Keys.Authority);
+
+    // A private ACME server that has signed before needs no proof of the names.
+    private bool IsYetToBeIssued(V1Secret? secret) => Tls.Issuer == TlsIssuer.CertManager && secret?.GetAnnotation($"{Group}/issuer-name") != Tls.Source;
+
+    private async Task<IEnumerable<SettingError>> FindErrorsAsync(KubernetesAccess access, DeploymentUpdate update)
+    {
+        var secret = await FindSecretAsync(access, Secret);
+        if (IsYetToBeIssued(secret))
+            return await UsesAcmeAsync(access) ? [AcmeRefusal()] : [];
+
+        // A missing entry is named when the first pod does not start.
+        if (EntryOf(secret, Keys.Certificate) is not { } certificate || EntryOf(secret, Keys.Key) is not { } key
+            || await FindAuthorityAsync(access, secret) is not { } authority)
+        {
+            return [];
+        }
+
+        var inspection = new CertificateInspection(certificate, key, authority)
+        {
+            // The nodes check no names, so a deployment may already run without some.
+            Hosts = update.Previous is { Applied.HasTlsPort: true } ? [] : update.Next.Nodes.Select(node => node.Host),
+            WhyClientUseIsNeeded = WhyClientUseIsNeeded,
+            IsMounted = true,
+        };
+        var errors = inspection.FindErrors(TimeProvider.System.GetUtcNow());
+
+        // This update may be what makes cert-manager issue a better certificate.
+        return Tls.Issuer == TlsIssuer.CertManager ? errors.Where(error => error.Code is CertificateUsage.Code || error.Path != Setting) : errors;
     }
 
     private async Task<bool> UsesAcmeAsync(KubernetesAccess access)

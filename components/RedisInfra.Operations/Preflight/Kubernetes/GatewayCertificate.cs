@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Operations;
@@ -32,20 +33,24 @@ internal sealed record GatewayCertificate(string Secret, ImmutableArray<string> 
         if (!entries.TryGetValue("tls.crt", out var pem) || !entries.TryGetValue("tls.key", out var key))
             return Refuse("must have the keys tls.crt and tls.key, as `kubectl create secret tls` writes them");
 
+        var (certificateFile, keyFile) = (new PemFile("", "tls.crt", Encoding.UTF8.GetBytes(pem)), new PemFile("", "tls.key", Encoding.UTF8.GetBytes(key)));
+        if ((certificateFile.ValidateCertificates() ?? keyFile.ValidateKey()) is { } fault)
+            return Refuse($"its {fault.Found} {fault.Message}");
+
         try
         {
-            using var certificate = X509Certificate2.CreateFromPem(pem, key);
+            using var certificate = X509Certificate2.CreateFromPem(certificateFile.Text, keyFile.Text);
             if (Hosts.FirstOrDefault(host => !certificate.MatchesHostname(host, allowCommonName: false)) is { } uncovered)
                 return Refuse($"its certificate does not cover {uncovered}. Get one for *.{uncovered.Split('.', 2)[1]}");
 
             // An error would also stop the updates that have nothing to do with it.
-            return new DateTimeOffset(certificate.NotAfter) < now
-                ? Warn($"the certificate in {Secret} has expired, so external clients refuse it. Renew it [{Code}]")
+            return RunningCertificates.EndOf(certificateFile.Text) < now
+                ? Warn($"the certificate in {Secret}, or a CA in its chain, has expired, so external clients refuse it. Renew it [{Code}]")
                 : new();
         }
         catch (Exception e) when (e is CryptographicException or ArgumentException)
         {
-            return Refuse("must hold a PEM certificate in tls.crt, and that certificate's unencrypted key in tls.key");
+            return Refuse("its tls.key is not the private key of the first certificate in tls.crt");
         }
     }
 

@@ -64,10 +64,13 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
         if (Gateway is not null)
             result = PreflightResult.Combine([result, await Gateway.CheckAsync(access)]);
         if (Certificate is not null)
-            result = PreflightResult.Combine([result, await Certificate.CheckAsync(access)]);
+            result = PreflightResult.Combine([result, await Certificate.CheckAsync(access, update)]);
         var lacksCounts = counted is null && update is { StartsEmpty: false, Previous: { IsMissing: false, IsReadOnly: false, Access: KubernetesAccess } };
         return lacksCounts ? result with { Advice = [s_notCounted, .. result.Advice] } : result;
     }
+
+    public override async Task<RunningCertificates?> ReadCertificatesAsync(DeploymentUpdate update) =>
+        Certificate is not null && update.Access is KubernetesAccess access ? await Certificate.ReadAsync(access) : null;
 
     public override IEnumerable<SettingAdvice> Advise(DeploymentSpec previous, DeploymentSpec next)
     {

@@ -8,7 +8,7 @@ public sealed record TlsFiles
     /// <summary>The certificate and any intermediate certificates, in any order. Relative paths start at the project.</summary>
     public string Certificate { get; init; } = "";
 
-    /// <summary>The certificate's private key. The file must be readable only by its owner.</summary>
+    /// <summary>The certificate's private key, RSA or ECDSA and not encrypted. The file must be readable only by its owner.</summary>
     public string Key { get; init; } = "";
 
     /// <summary>The CAs that nodes and clients trust, in any order. Each may be a root or an intermediate CA.</summary>

@@ -35,6 +35,8 @@ internal sealed partial record ConnectedClient
 
     public required long IdleSeconds { get; init; }
 
+    public long? AgeSeconds { get; init; }
+
     /// <summary>Null if the server does not count them.</summary>
     public required long? CommandCount { get; init; }
 
@@ -100,6 +102,7 @@ internal sealed partial record ConnectedClient
         Command = fields["cmd"],
         Flags = fields["flags"],
         IdleSeconds = fields.Number("idle") ?? 0,
+        AgeSeconds = fields.Number("age"),
         CommandCount = fields.Number("tot-cmds"),
         RequestBytes = fields.Number("tot-net-in"),
         ReplyBytes = fields.Number("tot-net-out"),
