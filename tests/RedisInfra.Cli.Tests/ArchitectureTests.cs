@@ -29,13 +29,13 @@ public sealed class ArchitectureTests
     public static TheoryData<System.Reflection.Assembly, string[]> Projects { get; } = new()
     {
         { typeof(RedisTopology).Assembly, [] },
-        { typeof(Redis).Assembly, ["Backups", "Client", "Operations", "Topology", "Verification"] },
+        { typeof(Redis).Assembly, ["Backups", "Operations", "Topology", "Verification"] },
         { typeof(RedisClientSettings).Assembly, [] },
         { typeof(Verifier).Assembly, ["Client", "Topology"] },
         { typeof(BackupManifest).Assembly, ["Client", "Topology", "Verification"] },
         { typeof(WorkloadRun).Assembly, ["Client", "Topology", "Verification"] },
         { typeof(StackProgram).Assembly, ["Components", "Operations", "Topology", "Verification"] },
-        { typeof(VerificationRun).Assembly, ["Topology", "Verification", "Workloads"] },
+        { typeof(VerificationRun).Assembly, ["Client", "Topology", "Verification", "Workloads"] },
         { typeof(RollingRestart).Assembly, ["Backups", "Client", "Operations", "Topology", "Verification"] },
         { typeof(StackEngine).Assembly, ["Backups", "Components", "DayTwo", "Operations", "Stacks", "Topology", "Verification"] },
     };

@@ -12,9 +12,10 @@ internal static class TlsLockouts
         if (!request.InspectsHosts || update.Previous is not { IsMissing: false, Applied: { Nodes.IsEmpty: false } applied } previous)
             return [];
 
-        var comparesCas = applied.HasTlsPort && tls is { Enabled: true, Issuer: not TlsIssuer.SelfSigned };
+        var keepsTls = applied.HasTlsPort && tls.Enabled;
+        var comparesCas = keepsTls && tls.Issuer != TlsIssuer.SelfSigned;
         var deployed = await DeployedAccess.ReadAsync(comparesCas ? previous.Access : null, applied, previous.Remembered);
-        var changes = new TlsChanges(applied, deployed, tls, request.ChangedSettingsOf(update))
+        var changes = new TlsChanges(applied, deployed, tls, keepsTls ? request.ChangedSettingsOf(update) : [])
         {
             Stored = comparesCas ? await next.Rules.ReadCertificatesAsync(update) : null,
         };

@@ -157,13 +157,15 @@ public sealed class MonitorLoopTests
             reload_certificate() { echo renews; }
             call() { echo "asks $*" >&2; }
             date() { echo "$SECONDS_NOW"; }
-            LOOPBACK=127.0.0.1 SENTINELS='10.0.0.7:26379 10.0.0.8:26379'
+            has_invalid_certificate() { [ "$1" = "${LAGGING-}" ]; }
+            LOOPBACK=127.0.0.1 SENTINELS='10.0.0.7:26379 10.0.0.8:26379' PEERS='a:1 b:1'
 
             """;
         Assert.Equal("renews", await Functions.Run(shell, renewal + "NODE_KIND=data\nload_renewed_certificate"));
         Assert.Equal(
             "log\nasks 10.0.0.9:6379 SHUTDOWN",
             await Functions.Run(shell, renewal + "NODE_KIND=sentinel\nfor SECONDS_NOW in 0 60 120; do load_renewed_certificate; done"));
+        Assert.Equal("", await Functions.Run(shell, renewal + "NODE_KIND=sentinel LAGGING=b:1\nfor SECONDS_NOW in 0 60 120; do load_renewed_certificate; done"));
     }
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]

@@ -75,8 +75,9 @@ public sealed class DecisionTests
     public async Task A_renewed_certificate_is_retried_until_the_server_accepts_it(string shell) => Assert.Equal(
         "restart\nlog [certificate-rejected]\nfailed\ntls-cert-file",
         await Functions.Run(shell, Files + """
-            TLS=yes SECRETS_DIR=.
+            TLS=yes SECRETS_DIR=. LOADED_TLS=loaded
             touch tls.crt tls.key ca.crt
+            check_serving() { true; }
             log() { echo "$LOG_PREFIX: $*"; }
             needs_restart() { echo restart; }
             NODE_KIND=sentinel; reload_certificate

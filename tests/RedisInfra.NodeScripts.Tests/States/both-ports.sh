@@ -21,3 +21,9 @@ state_has_other_transport() {
   tells s:101 port 101 announce-port 1; holds has_other_transport s:101
   tells s:101 port 1 announce-port 101; holds has_other_transport s:101
 }
+
+state_has_switched_sentinel() {
+  SENTINELS='s:1 t:1'
+  tells s:1 announce-port 101; fails has_switched_sentinel
+  tells t:1 announce-port 1; holds has_switched_sentinel
+}

@@ -216,6 +216,20 @@ state_has_invalid_certificate() {
   TLS=''; fails has_invalid_certificate a:1
 }
 
+state_is_certificate_error() {
+  holds is_certificate_error 'Error: Connection reset by peer'
+  holds is_certificate_error 'Could not connect to Redis at a:1: SSL_connect failed: tlsv1 alert unknown ca'
+  fails is_certificate_error 'Could not connect to Redis at a:1: SSL_connect failed: Connection reset by peer'
+  fails is_certificate_error ''
+}
+
+state_find_peer_of_other_ca() {
+  TLS=yes PEERS=a:1
+  tells a:1 'NOAUTH Authentication required.'; fails find_peer_of_other_ca
+  PEERS='a:1 b:1'
+  tells b:1 'Error: Server closed the connection'; holds find_peer_of_other_ca
+}
+
 state_certificate_changed() {
   TLS=yes; touch "$SECRETS_DIR/tls.crt" "$SECRETS_DIR/tls.key" "$SECRETS_DIR/ca.crt"
   certificate_sum >tls.sum; fails certificate_changed

@@ -51,6 +51,16 @@ function optionsOf(settings, files) {
   return { forClients, forNodes };
 }
 
+/**
+ * @param {X509Certificate} certificate
+ * @param {X509Certificate[]} issuers
+ * @returns {number} the earliest end in the certificate's longest-lived chain
+ */
+function endOf(certificate, issuers) {
+  const ends = issuers.filter(ca => certificate.checkIssued(ca)).map(ca => endOf(ca, issuers.filter(other => other !== ca)));
+  return Math.min(Date.parse(certificate.validTo), ends.length > 0 ? Math.max(...ends) : Infinity);
+}
+
 class Certificates {
   #settings;
   #files;
@@ -65,13 +75,8 @@ class Certificates {
   /** When the gateway's own certificate, or a CA in its chain, expires first, in seconds since 1970. */
   get ownExpiry() {
     const own = this.#files.get(OWN_CERTIFICATE);
-    if (own === undefined) return undefined;
-    const [first, ...others] = own.match(CERTIFICATE).map(pem => new X509Certificate(pem));
-    const endOf = (certificate, issuers) => {
-      const ends = issuers.filter(ca => certificate.checkIssued(ca)).map(ca => endOf(ca, issuers.filter(other => other !== ca)));
-      return Math.min(certificate.validToDate / 1000, ends.length > 0 ? Math.max(...ends) : Infinity);
-    };
-    return endOf(first, others);
+    const [first, ...others] = own?.match(CERTIFICATE)?.map(pem => new X509Certificate(pem)) ?? [];
+    return first && endOf(first, others) / 1000;
   }
 
   /** Returns whether the files had changed. The old ones stay if this throws. */
