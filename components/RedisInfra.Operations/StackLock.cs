@@ -108,7 +108,7 @@ internal sealed class StackLock : IDisposable
                 DeleteIfLastHolder();
             else
                 Delete();
-            PrivateFile.DeleteEmpty(_directory);
+            GitIgnore.DeleteIfUnused(_directory);
         }
 
         _file.Dispose();
@@ -122,6 +122,10 @@ internal sealed class StackLock : IDisposable
         {
             while (file is null)
                 file = Open(directory, stack, isShared ? FileShare.ReadWrite : FileShare.None);
+
+            // Every run takes a lock before it writes to the directory.
+            GitIgnore.Set(directory, GitIgnore.Everything);
+
             // The holders of a shared lock are recorded with their deployments' locks.
             if (isShared)
                 PrivateFile.Delete(HolderFile(directory, stack));

@@ -5,8 +5,9 @@ namespace RedisInfra.Verification;
 /// <summary>Creates, replaces and deletes files that only their owner may access: by file mode, or on Windows by ACL.</summary>
 internal static class PrivateFile
 {
+    public const string TemporarySuffix = ".new";
+
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const string TemporarySuffix = ".new";
     private const int MoveAttempts = 50;
 
     private static readonly TimeSpan s_movePause = TimeSpan.FromMilliseconds(100);

@@ -7,7 +7,7 @@ public sealed class TemporaryBackupFolder : IDisposable
 
     public IBackupStore Store => BackupStores.Open(new() { Directory = Root });
 
-    public IEnumerable<string> Files => Directory.EnumerateFiles(Root, "*", SearchOption.AllDirectories);
+    public IEnumerable<string> Files => Directory.EnumerateFiles(Root, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file) != ".gitignore");
 
     /// <summary>Writes a file to import, and returns its path.</summary>
     public string Write(byte[] content)

@@ -24,6 +24,8 @@ internal sealed class RenderDirectory(string path)
         WriteList(before.Union(names, StringComparer.Ordinal));
         foreach (var gone in before.Except(names, StringComparer.Ordinal))
             File.Delete(PathOf(gone));
+        var secrets = files.Where(file => file.Secret).Select(file => $"/{file.Name}");
+        GitIgnore.Set(path, [.. secrets.SelectMany(name => new[] { name, name + PrivateFile.TemporarySuffix })]);
         foreach (var file in files)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(PathOf(file.Name))!);

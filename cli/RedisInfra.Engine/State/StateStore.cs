@@ -144,8 +144,9 @@ internal sealed class StateStore : IDisposable
         DrillFile.Delete(_paths.Directory, _paths.Stack);
         PrivateFile.Delete(_paths.SwitchoverCostsFile);
         _lock.Delete();
-        foreach (var directory in Directory.EnumerateDirectories(_paths.Directory).Append(_paths.Directory).ToList())
+        foreach (var directory in Directory.EnumerateDirectories(_paths.Directory).ToList())
             PrivateFile.DeleteEmpty(directory);
+        GitIgnore.DeleteIfUnused(_paths.Directory);
     }
 
     public void Dispose()

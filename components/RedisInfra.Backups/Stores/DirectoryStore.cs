@@ -8,11 +8,18 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
 {
     private const string PartialSuffix = ".partial";
 
+    /// <summary>Matches the folders of a deployment's backups and archived hours, whose names start with the year.</summary>
+    private const string DatedFolders = "/[0-9][0-9][0-9][0-9]*/";
+
     public string Address => directory;
 
     public Task WriteAsync(string name, Stream content, CancellationToken stop) => WrapErrorsAsync(name, "be written", async path =>
     {
         PrivateFile.CreateDirectory(Path.GetDirectoryName(path)!);
+
+        // The store's own directory may be any of the user's, such as the project's.
+        if (name.Split('/') is [var stack, var deployment, _, _, ..])
+            GitIgnore.Set(Path.Combine(directory, stack, deployment), DatedFolders);
         try
         {
             await using (var file = PrivateFile.Open(path + PartialSuffix, FileMode.Create))
@@ -48,7 +55,7 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
     {
         if (!Directory.Exists(root))
             return [];
-        var files = Directory.EnumerateFiles(root, "*", SearchOption.AllDirectories);
+        var files = Directory.EnumerateFiles(root, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file) != GitIgnore.FileName);
         return [.. files.Select(file => Path.GetRelativePath(directory, file).Replace(Path.DirectorySeparatorChar, '/')).Order(StringComparer.Ordinal)];
     }
 
@@ -56,11 +63,8 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
     private void DeleteEmptyParents(string path)
     {
         var folder = Path.GetDirectoryName(path)!;
-        while (folder.Length > directory.Length && !Directory.EnumerateFileSystemEntries(folder).Any())
-        {
-            Directory.Delete(folder);
+        while (folder.Length > directory.Length && GitIgnore.DeleteIfUnused(folder))
             folder = Path.GetDirectoryName(folder)!;
-        }
     }
 
     private async Task<T> WrapErrorsAsync<T>(string name, string what, Func<string, Task<T>> work)

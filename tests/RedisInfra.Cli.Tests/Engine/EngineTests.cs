@@ -390,7 +390,7 @@ public sealed class EngineTests : IDisposable
             return new Dictionary<string, object?>(StringComparer.Ordinal) { ["password"] = Output.CreateSecret(Secret) };
         });
 
-        foreach (var file in Directory.GetFiles(_rig.Paths.Directory))
+        foreach (var file in Directory.GetFiles(_rig.Paths.Directory).Where(file => Path.GetFileName(file) != ".gitignore"))
         {
             Assert.DoesNotContain(Secret, File.ReadAllText(file), StringComparison.Ordinal);
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));

@@ -12,6 +12,7 @@ public sealed class FirstStepsTests
 
         await project.Succeeds("init", "--topology", "standalone");
         await project.Succeeds("config", "set", "deployments.redis.networking.port", "12360");
+        await project.Succeeds("config", "set", "deployments.redis.platform.directory", "nodes");
         await project.Succeeds("up");
 
         Assert.Equal(2, (await project.Run("outputs", "--format", "env")).ExitCode);
@@ -19,5 +20,9 @@ public sealed class FirstStepsTests
         var script = $"{variables}REDISCLI_AUTH=$REDIS_PASSWORD exec redis-cli -h \"$REDIS_HOST\" -p \"$REDIS_PORT\" ping";
         var application = await ChildProcess.RunAsync(["sh", "-c", script]);
         Assert.Equal("PONG\n", application.Output);
+
+        await project.Succeeds("backup", "--to", ".");
+        var staged = await ChildProcess.RunAsync(["sh", "-c", "git init -q && git add -A && git ls-files"], directory: project.Root);
+        Assert.Equal("Pulumi.local.yaml\nPulumi.yaml\nredisinfra.schema.json\n", staged.Output);
     }
 }

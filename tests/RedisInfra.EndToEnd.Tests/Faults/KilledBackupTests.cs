@@ -36,6 +36,7 @@ public sealed class KilledBackupTests
 
         await project.Succeeds("backup");
         Assert.Equal(Kept, Directory.EnumerateDirectories(Path.Combine(project.Root, "backups", "local", "cache")).Count());
-        Assert.Equal(Kept * 2, Directory.EnumerateFiles(Path.Combine(project.Root, "backups"), "*", SearchOption.AllDirectories).Count());
+        Assert.Equal(Kept * 2, Directory.EnumerateFiles(Path.Combine(project.Root, "backups"), "*", SearchOption.AllDirectories)
+            .Count(file => Path.GetFileName(file) != ".gitignore"));
     }
 }

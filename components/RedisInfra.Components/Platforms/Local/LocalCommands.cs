@@ -37,9 +37,11 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
     }
 
     /// <summary>Returns the <see cref="FileBundle"/> that installs an entry point and other scripts.</summary>
+    /// <remarks>It also hides the directory above from git, before any other Command puts a password or data there.</remarks>
     public static string BundleOf(string entry, IEnumerable<KeyValuePair<string, string>> others) => others
         .Aggregate(new FileBundle(), (all, script) => all.Add(script.Key, script.Value))
         .Add(entry, InstalledScripts.Join(entry)[entry], "700")
+        .Add($"../{GitIgnore.FileName}", GitIgnore.TextOf(GitIgnore.Everything))
         .ToString();
 
     /// <summary>Registers the Command that installs the scripts. It is deleted last, and removes whatever an interrupted create left behind.</summary>

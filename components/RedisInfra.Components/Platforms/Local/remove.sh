@@ -46,5 +46,6 @@ if [ -f "$root/pointer" ]; then
   rm -f "$pointer" && rmdir "${pointer%/*}" 2>/dev/null
 fi
 rm -rf "${root:?}/bin" "$root/dissolved" "$root/pointer" "$root/record.json" "$root/record.json.new"
+[ "$(ls -A "$root" 2>/dev/null)" != .gitignore ] || rm "$root/.gitignore"
 rmdir "$1" "${1%/*}" 2>/dev/null
 exit 0
