@@ -72,7 +72,14 @@ public static partial class DeploymentRules
     /// <summary>Validates an application's password. The error never contains the password.</summary>
     public static IEnumerable<SettingError> Password(string path, string? password)
     {
-        if (password is null || !PasswordPattern().IsMatch(password))
+        if (SecretPlaceholder.Describe(password ?? "") is { } placeholder)
+        {
+            yield return new SettingError(path, Found: null,
+                $"{placeholder}, so the password would be that very text. Supply the password itself, as with `redisinfra config set --secret`, or remove "
+                + "this setting to get a generated one. If applications already log in with this text, keep it as `previousPassword` until they have moved")
+            { Code = SecretPlaceholder.Code };
+        }
+        else if (password is null || !PasswordPattern().IsMatch(password))
         {
             yield return new SettingError(path, Found: null,
                 "must be 1 to 128 printable characters without white space, commas, quotes or backslashes, which "

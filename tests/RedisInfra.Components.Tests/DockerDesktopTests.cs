@@ -78,7 +78,7 @@ public sealed class DockerDesktopTests
     [Theory]
     [InlineData(null, null, true)]
     [InlineData(true, null, false)]
-    [InlineData(null, "192.0.2.10", false)]
+    [InlineData(null, "127.0.0.2", false)]
     public async Task The_outputs_and_the_record_name_the_subnet_only_of_announced_container_addresses(bool? loopback, string? hostAddress, bool isNamed)
     {
         var (topology, settings) = (new StandaloneTopology(), new RedisSettings { Auth = new() { Enabled = false } });

@@ -75,6 +75,7 @@ public sealed class BudgetsTests
     [Theory]
     [InlineData("""{ "hold": "3m" }""", "hold", "out-of-range")]
     [InlineData("""{ "probe": "ftp://shop:s3cret@example.com" }""", "probe", "invalid-probe")]
+    [InlineData("""{ "probe": "https://shop:${s3cret}@example.com" }""", "probe", "secret-placeholder")]
     [InlineData("""{ "probe": "/health?token=s3cret" }""", "probe", "invalid-probe")]
     [InlineData("""{ "budgets": { "crash": { "probeGap": "9s" } } }""", "probe", "missing")]
     public void An_invalid_hold_or_probe_is_refused_without_showing_the_URL(string verification, string key, string code)

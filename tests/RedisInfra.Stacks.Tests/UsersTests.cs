@@ -39,6 +39,17 @@ public sealed class UsersTests
         MessageAssert.Contains($"redisinfra:defaults.{error}", Refused("{}", users));
     }
 
+    [Fact]
+    public void A_placeholder_is_refused_as_the_password_but_allowed_as_the_previous_one()
+    {
+        var error = Refused("""{ "shop": { "keys": ["*"], "password": "${SHOP_PASSWORD}" } }""", "{}");
+        MessageAssert.Contains("auth.users.shop.password: ... previousPassword ... [secret-placeholder]", error);
+        Assert.DoesNotContain("SHOP_PASSWORD", error, StringComparison.Ordinal);
+
+        var moving = Read("""{ "shop": { "keys": ["*"], "password": "k3Vw9QzLr7Xb2NfT5hYc", "previousPassword": "${SHOP_PASSWORD}" } }""");
+        Assert.Equal("${SHOP_PASSWORD}", moving.Settings.Auth.Users["shop"].PreviousPassword);
+    }
+
     private static string Refused(string users, string defaults) =>
         Assert.Throws<SettingsException>(() => Read(users, defaults)).Message;
 

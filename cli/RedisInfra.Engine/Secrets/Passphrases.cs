@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Engine.Secrets;
 
@@ -25,8 +26,13 @@ internal sealed class Passphrases(Func<string, string?> environment)
     {
         if (encryptionSalt is not null)
             return (Open(encryptionSalt, file).Encrypt(value), encryptionSalt);
+
+        // Only a new passphrase is refused, because existing secrets must still open.
+        var passphrase = Passphrase(file);
+        if (SecretPlaceholder.Describe(passphrase) is { } placeholder)
+            throw CommandException.Usage(SecretPlaceholder.Code, $"{Variable}: {placeholder}, so anyone could decrypt {file}. Set the passphrase itself");
         var salt = RandomNumberGenerator.GetBytes(SaltBytes);
-        var cipher = Cipher.FromPassphrase(Passphrase(file), salt);
+        var cipher = Cipher.FromPassphrase(passphrase, salt);
         return (cipher.Encrypt(value), $"v1:{Convert.ToBase64String(salt)}:{cipher.Encrypt(Check)}");
     }
 

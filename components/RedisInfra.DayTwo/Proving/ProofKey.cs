@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using RedisInfra.Topology;
 
 namespace RedisInfra.DayTwo;
 
@@ -14,12 +15,17 @@ internal sealed class ProofKey
 
     private ProofKey(byte[] key) => _key = key;
 
-    /// <exception cref="CommandException">The key is not set, or is too short.</exception>
-    public static ProofKey Read(Func<string, string?> environment) => environment(Variable) is { Length: >= MinLength } key
-        ? new(Encoding.UTF8.GetBytes(key))
-        : throw CommandException.Usage(
-            "invalid-proof-key",
-            $"{Variable}: must be set to the proof signing key, at least {MinLength} characters: generate one with `openssl rand -hex 32` and store it as a pipeline secret");
+    /// <exception cref="CommandException">The key is not set, is too short, or is a placeholder.</exception>
+    public static ProofKey Read(Func<string, string?> environment)
+    {
+        const string Remedy = "generate one with `openssl rand -hex 32` and store it as a pipeline secret";
+        var key = environment(Variable) ?? "";
+        if (SecretPlaceholder.Describe(key) is { } placeholder)
+            throw CommandException.Usage(SecretPlaceholder.Code, $"{Variable}: {placeholder}, so anyone could sign a proof. Set the key itself: {Remedy}");
+        return key.Length >= MinLength
+            ? new(Encoding.UTF8.GetBytes(key))
+            : throw CommandException.Usage("invalid-proof-key", $"{Variable}: must be set to the proof signing key, at least {MinLength} characters: {Remedy}");
+    }
 
     public byte[] Sign(string text) => HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(text));
 }

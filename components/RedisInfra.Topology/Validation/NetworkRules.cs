@@ -3,10 +3,12 @@ using System.Net;
 
 namespace RedisInfra.Topology;
 
-/// <summary>Validates <c>networking.allow</c>.</summary>
+/// <summary>Validates which clients can reach a deployment.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class NetworkRules
 {
+    internal const string ExposedCode = "exposed-without-password";
+
     private const string Path = "networking.allow";
 
     private static readonly IPNetwork[] s_loopback = [IPNetwork.Parse("127.0.0.0/8"), IPNetwork.Parse("::1/128")];
@@ -34,6 +36,16 @@ public static class NetworkRules
                 continue; // Validate reports it
             if (!reached.Concat(s_loopback).Any(allowed => IsSupernetOf(allowed, requested)))
                 yield return new($"{Path}[{i}]", text, remedy);
+        }
+    }
+
+    /// <summary>Refuses a setting that exposes the deployment, if authentication is off. No waiver lifts this rule.</summary>
+    internal static IEnumerable<SettingError> RequirePassword(RedisSettings settings, string path, string found, string clients)
+    {
+        if (!settings.Auth.Enabled)
+        {
+            yield return new(path, found, $"would let {clients} read and delete the data without a password. Set `auth.enabled: true`, or remove this setting")
+            { Code = ExposedCode };
         }
     }
 

@@ -18,6 +18,12 @@ internal static class VerificationRules
                 "probe", found: null, "must be a URL that starts with http:// or https://, such as https://shop.example.com/health", code: "invalid-probe");
         }
 
+        if (Uri.TryCreate(settings.Probe, UriKind.Absolute, out var url) && url.UserInfo.Split(':', 2) is [_, var password]
+            && SecretPlaceholder.Describe(Uri.UnescapeDataString(password)) is { } placeholder)
+        {
+            yield return CommonRules.Error("probe", found: null, $"its password {placeholder}. Supply the password itself", code: SecretPlaceholder.Code);
+        }
+
         var budgets = settings.Budgets.Own.Values.Append(settings.Budgets.All);
         if (settings.Probe is null && budgets.Any(budget => budget.ProbeGap is not null))
         {

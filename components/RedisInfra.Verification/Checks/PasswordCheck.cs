@@ -25,7 +25,7 @@ internal sealed class PasswordCheck() : Check("password")
         if (open.Count > 0)
             summary += $"; {Count(open.Count, "sentinel")} allowed discovery without a password, but no admin commands";
         var warnings = new[] { PasswordFiles.FindNewlines(context.Deployment)?.Message, pending.Warning }.OfType<string>().ToList();
-        return new Finding(problems, summary) { Warning = warnings.Count == 0 ? null : string.Join("; ", warnings) };
+        return new Finding([.. problems, .. PasswordFiles.FindPlaceholders(context.Deployment)], summary) { Warning = warnings.Count == 0 ? null : string.Join("; ", warnings) };
     }
 
     /// <summary>Returns the sentinels that should allow discovery without a password. A sentinel keeps that setting until it restarts.</summary>

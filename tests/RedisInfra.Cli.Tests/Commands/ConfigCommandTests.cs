@@ -169,6 +169,15 @@ public sealed class ConfigCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task No_secret_is_encrypted_with_a_passphrase_that_the_pipeline_did_not_expand()
+    {
+        (_rig.Secret, _rig.Passphrase) = ("k3Vw9QzLr7Xb2NfT5hYc", "$(PULUMI_CONFIG_PASSPHRASE)");
+        Assert.Equal(2, await _rig.RunAsync("config", "set", "deployments.cache.auth.password", "--secret"));
+        MessageAssert.Contains("PULUMI_CONFIG_PASSPHRASE: ... [secret-placeholder]", _rig.Error);
+        Assert.Equal(File, _rig["Pulumi.local.yaml"]);
+    }
+
+    [Fact]
     public async Task An_invalid_secret_is_neither_written_nor_printed()
     {
         (_rig.Secret, _rig.Passphrase) = ("too,short", "correct horse");

@@ -68,6 +68,10 @@ public sealed class ProofTests : IDisposable
     public void A_key_that_could_be_guessed_is_refused(string? key) =>
         MessageAssert.Verify("32 ... [invalid-proof-key]", Assert.Throws<CommandException>(() => ProofKey.Read(_ => key)).Message);
 
+    [Fact]
+    public void A_key_that_the_pipeline_did_not_expand_is_refused() => Assert.Equal(
+        "secret-placeholder", Assert.Throws<CommandException>(() => ProofKey.Read(_ => "${{ secrets.REDISINFRA_PROOF_KEY }}")).Code);
+
     private string Refusal(ProofKey key) => Assert.Throws<CommandException>(() => Proof.Read(_scratch["proof.json"], key)).Message;
 
     private static ProofKey Key(char letter) => ProofKey.Read(_ => new string(letter, 32));

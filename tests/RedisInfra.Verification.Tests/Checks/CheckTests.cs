@@ -226,6 +226,15 @@ public sealed class CheckTests
         await ProblemAsync(new PasswordCheck(), Deployments.Sentinel, n => n.Answer("s-0 stranger PING", "+PONG")));
 
     [Fact]
+    public void A_placeholder_in_a_Secret_is_found()
+    {
+        Assert.Empty(PasswordFiles.FindPlaceholders(Deployments.Sentinel));
+        MessageAssert.Contains(
+            "user default ... [secret-placeholder]",
+            Assert.Single(PasswordFiles.FindPlaceholders(Deployments.Sentinel.WithPasswordFile("default", "${REDIS_PASSWORD}\n"))));
+    }
+
+    [Fact]
     public async Task A_node_that_accepts_any_password_fails_the_password_check() => MessageAssert.Verify(
         "d-1 ... +OK ... [wrong-password-accepted]",
         await ProblemAsync(

@@ -114,6 +114,11 @@ internal static partial class DockerRules
                 + "of the host, such as 192.168.1.20, or replace this setting with `loopback: true`")
             { Code = "loopback-address" };
         }
+        else if (!IPAddress.IsLoopback(address))
+        {
+            foreach (var error in NetworkRules.RequirePassword(settings, "platform.hostAddress", host, "other machines"))
+                yield return error;
+        }
     }
 
     // The host and the containers in the deployment's network can always reach the nodes.

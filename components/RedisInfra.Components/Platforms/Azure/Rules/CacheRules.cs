@@ -126,6 +126,11 @@ internal static partial class CacheRules
             isBroken: plan => plan.Settings.Persistence.Mode != PersistenceMode.None && string.IsNullOrEmpty(plan.Service.Storage.ConnectionString),
             found: _ => null,
             message: "persistence needs a storage account; give its connection string as a `secure:` value, or set `persistence: { mode: none }`"),
+        new("R5", "platform.storage.connectionString",
+            isBroken: plan => SecretPlaceholder.Describe(plan.Service.Storage.ConnectionString ?? "") is not null,
+            found: _ => null,
+            message: plan => $"{SecretPlaceholder.Describe(plan.Service.Storage.ConnectionString!)}; give the connection string itself as a `secure:` value")
+        { Code = SecretPlaceholder.Code },
         new("R5", "platform.storage.snapshotMinutes",
             isBroken: plan => !s_frequencies.Contains(plan.Service.Storage.SnapshotMinutes),
             found: plan => plan.Service.Storage.SnapshotMinutes,
@@ -168,6 +173,11 @@ internal static partial class CacheRules
             isBroken: plan => !plan.Settings.Auth.Enabled && plan.Service.Injection.Subnet is null,
             found: _ => "false",
             message: "authentication can only be turned off with subnet injection; leave it on, or set `platform.injection.subnet`"),
+        new("R8", "platform.network.publicAccess",
+            isBroken: plan => plan is { Settings.Auth.Enabled: false, Service: { Network.PublicAccess: true, Injection.Subnet: not null } },
+            found: _ => "true",
+            message: "would open the cache to the internet without a password; set `auth.enabled: true`, or remove this setting")
+        { Code = NetworkRules.ExposedCode },
         new("R11", "platform.access",
             isBroken: plan => !plan.Service.Access.Keys && plan.Service.Access.Entra.IsEmpty,
             found: _ => "keys: false",

@@ -72,8 +72,6 @@ internal static class GatewayRules
             yield return Refuse("must be a DNS name in lower case, with a dot and without `*.`, such as redis.example.com", "invalid-value");
         if (service.Type == ServiceAccess.ClusterIp)
             yield return Refuse("needs a way into the cluster; set `platform.service.type` to nodePort or loadBalancer", NeedsOther);
-        if (!settings.Auth.Enabled)
-            yield return Refuse("would expose the data without a password; set `auth.enabled: true`", "exposed-without-password");
         if (settings.Networking.Allow.IsEmpty)
             yield return Refuse("needs the clients' networks in `networking.allow`, such as [10.0.0.0/8]", NeedsOther);
         if (service.CertificateSecret is { } secret && !settings.Tls.Enabled)

@@ -21,18 +21,14 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
         NodesRedirectClients(shape) && platform.Service is { Type: ServiceAccess.LoadBalancer, PerPod: true, Domain: null };
 
     public IEnumerable<SettingError> Errors() =>
-        [.. Allowed(), .. OfBothPorts(), .. GatewayRules.Errors(Service, settings), .. HasPrimaryService(platform, shape) ? [] : OfEachPod()];
+        [.. Allowed(), .. OfPassword(), .. OfBothPorts(), .. GatewayRules.Errors(Service, settings), .. HasPrimaryService(platform, shape) ? [] : OfEachPod()];
 
     public IEnumerable<SettingAdvice> Advice() =>
-        [.. AdviceOnLoadBalancers(), .. AdviceOnAllowedPods(), .. AdviceOnPassword(), .. GatewayRules.Advise(Service, settings)];
+        [.. AdviceOnLoadBalancers(), .. AdviceOnAllowedPods(), .. GatewayRules.Advise(Service, settings)];
 
-    // With a domain this is an error. Without one, released stacks must keep deploying.
-    private IEnumerable<SettingAdvice> AdviceOnPassword()
-    {
-        const string Message = "exposes the data without a password; set `auth.enabled: true` [exposed-without-password]";
-        if (Service is { Type: not ServiceAccess.ClusterIp, Domain: null } && !settings.Auth.Enabled)
-            yield return new("platform.service.type", Message, IsWarning: true);
-    }
+    private IEnumerable<SettingError> OfPassword() => Service.Type == ServiceAccess.ClusterIp
+        ? []
+        : NetworkRules.RequirePassword(settings, "platform.service.type", WireName.Of(Service.Type), "clients outside the cluster");
 
     // Without an exposed Service, the networks may be meant for pods. It is only a note, because they may also be machines beside the cluster.
     private IEnumerable<SettingAdvice> AdviceOnAllowedPods()
