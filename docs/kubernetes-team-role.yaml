@@ -5,6 +5,7 @@ kind: Role
 metadata:
   name: data-team-orders
 rules:
+  # The team reads the deployment's addresses from this Secret, and writes its users to it.
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [data-team-orders]

@@ -93,7 +93,7 @@ internal sealed class ClientView(
         }
     }
 
-    /// <summary>Rebuilds the view that <see cref="ForTeams"/> describes, for a team's user.</summary>
+    /// <summary>Builds the view for a team's user.</summary>
     public static ClientView Of(TeamAccess access, string user, Output<string?> password)
     {
         static Output<T>? Optional<T>(T? value)
@@ -113,19 +113,6 @@ internal sealed class ClientView(
     public static Output<ImmutableDictionary<string, string>> Join(IReadOnlyDictionary<string, Output<string>> variables) =>
         Output.All(variables.Values.Select(v => (Input<string>)v)).Apply(
             values => variables.Keys.Zip(values).ToImmutableDictionary(v => v.First, v => v.Second, StringComparer.Ordinal));
-
-    /// <summary>Returns the JSON from which a team's program builds this view for its own user.</summary>
-    public Output<string> ForTeams(string deployment, ImmutableSortedDictionary<string, TeamSettings> teams)
-    {
-        var access = target.Apply(t => new TeamAccess { Deployment = deployment, Teams = teams, Target = t, ListsNodes = ListsNodes });
-        if (ExternalTarget is not null)
-            access = Output.Tuple(access, ExternalTarget).Apply(t => t.Item1 with { ExternalTarget = t.Item2 });
-        if (authority is not null)
-            access = Output.Tuple(access, authority).Apply(t => t.Item1 with { Authority = t.Item2 });
-        if (ExternalTarget is not null && ExternalAuthority is not null)
-            access = Output.Tuple(access, ExternalAuthority).Apply(t => t.Item1 with { ExternalAuthority = t.Item2 });
-        return access.Apply(complete => complete.ToJson());
-    }
 
     private string Login(string? password) => (user, password) switch
     {

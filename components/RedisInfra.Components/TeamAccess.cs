@@ -35,6 +35,22 @@ internal sealed record TeamAccess
     /// <inheritdoc cref="ClientView.ExternalAuthority"/>
     public string? ExternalAuthority { get; init; }
 
+    /// <param name="authority">The PEM certificate of the nodes' CA, if the program knows it.</param>
+    public static TeamAccess Of(RedisPlan plan, RedisSettings settings, string? authority)
+    {
+        var target = ClientTarget.Of(plan, settings.Tls.IsAnnounced);
+        return new()
+        {
+            Deployment = plan.Deployment,
+            Teams = settings.Auth.AllTeams,
+            Target = target,
+            ListsNodes = plan is { SentinelMaster: null, Shape.ReplicasPerPrimary: > 0 },
+            Authority = authority,
+            ExternalTarget = plan.External is { } external ? target.Through(external) : null,
+            ExternalAuthority = plan.External is { HasOwnCertificate: false } ? authority : null,
+        };
+    }
+
     /// <summary>Returns null if the text is something else.</summary>
     public static TeamAccess? FromJson(string? json)
     {

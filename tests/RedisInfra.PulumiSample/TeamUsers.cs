@@ -9,7 +9,7 @@ internal static class TeamUsers
     public static IDictionary<string, object?> Define()
     {
         var config = new Config();
-        var access = RedisTeamUser.ReadAccess(new StackReference(config.Require("owner")), "data");
+        var access = RedisTeamUser.ReadAccess(config.Require("namespace"), "data", "orders");
         var outputs = new Dictionary<string, object?>();
         foreach (var (name, keys) in config.RequireObject<Dictionary<string, string>>("users"))
         {

@@ -9,7 +9,7 @@ public sealed partial class AccessChangeTests
     {
         var ns = stack.Data.Namespace;
         await using var team = await CreateTeamStackAsync(stack.Data);
-        team.WriteStack(TeamStackWith("""{ orders: "orders:*", orders.worker: "orders:jobs:*" }"""));
+        team.WriteStack(TeamStackWith(ns, """{ orders: "orders:*", orders.worker: "orders:jobs:*" }"""));
         Assert.DoesNotContain("[not-verified]", (await team.Up("--skip-preview")).Output);
         var outputs = await team.Outputs();
         var (orders, worker) = (outputs["orders"]!, outputs["orders.worker"]!);
@@ -18,7 +18,9 @@ public sealed partial class AccessChangeTests
         Assert.Equal("OK", await AskPrimaryAsync(client, ns, worker, "SET", "orders:jobs:1", "kept"));
         Assert.StartsWith("NOPERM", await AskPrimaryAsync(client, ns, worker, "SET", "orders:1", "x"));
         var operatorPassword = (await ns.ExecAsync("data-node-0", "sh", "-c", "cat $PASSWORDS/operator")).Output;
-        Assert.DoesNotContain(operatorPassword, (await team.Succeeds("stack", "export", "--show-secrets")).Output);
+        var defaultPassword = await ns.KubectlAsync("get", "secret", "data-auth", "--output", """go-template={{index .data "redis-password" | base64decode}}""");
+        var state = (await team.Succeeds("stack", "export", "--show-secrets")).Output;
+        Assert.All([operatorPassword, defaultPassword], password => Assert.DoesNotContain(password.Trim(), state));
 
         await WithoutLossAsync(client, async () =>
         {
@@ -35,16 +37,16 @@ public sealed partial class AccessChangeTests
         Assert.DoesNotContain("[team-user-removed]", await ns.LogAsync("data-node-1"));
 
         // The user `orders` also gets a new password, and the last line shows that the previous one still works.
-        team.WriteStack(TeamStackWith("""{ orders: "orders:*" }""", rotation: 1));
+        team.WriteStack(TeamStackWith(ns, """{ orders: "orders:*" }""", rotation: 1));
         await team.Up("--skip-preview");
         await ns.UntilAsync(() => ns.RedisCliAsync("data-node-1", "ACL", "USERS"), users => !users.Contains("orders.worker", StringComparison.Ordinal));
         Assert.Equal("kept", await AskPrimaryAsync(client, ns, orders, "GET", "orders:jobs:1"));
     }
 
-    private static string TeamStackWith(string users, int rotation = 0) => $"""
+    private static string TeamStackWith(TestNamespace ns, string users, int rotation = 0) => $"""
         config:
           redisinfra:scenario: team
-          redisinfra:owner: organization/redisinfra/test
+          redisinfra:namespace: {ns.Name}
           redisinfra:users: {users}
           redisinfra:rotation: {rotation}
         """;

@@ -32,6 +32,18 @@ public sealed class ObjectComparerTests
         Assert.StartsWith($"StatefulSet data: {text}", difference.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_teams_description_of_the_deployment_must_exist_but_may_have_another_CA()
+    {
+        static JsonObject Secret(string annotation, string text) =>
+            JsonNode.Parse($$"""{ "kind": "Secret", "metadata": { "name": "data-team-orders", "annotations": { "{{annotation}}": "{{text}}" } } }""")!.AsObject();
+
+        var planned = Secret(KubernetesLayout.TeamAccessAnnotation, "without the CA");
+
+        Assert.Empty(ObjectComparer.Compare(planned, Secret(KubernetesLayout.TeamAccessAnnotation, "with the CA")));
+        Assert.Single(ObjectComparer.Compare(planned, Secret("other", "")));
+    }
+
     private static IEnumerable<ObjectDifference> Compare(string live, string edited) => ObjectComparer.Compare(
         JsonNode.Parse($$"""{ "kind": "StatefulSet", "metadata": { "name": "data" }, "spec": {{Planned}} }""")!.AsObject(),
         JsonNode.Parse($$"""

@@ -15,6 +15,9 @@ internal static class KubernetesLayout
     /// <summary>The key in the form Job's ConfigMap that lists the teams. push.sh depends on this name.</summary>
     public const string TeamsKey = "teams";
 
+    /// <summary>The annotation of a team's Secret that describes the deployment to the team's program. Other releases read it.</summary>
+    public const string TeamAccessAnnotation = "redisinfra.io/team-access";
+
     /// <summary>The component behind the Service that follows the primary.</summary>
     public const string Proxy = "proxy";
 

@@ -145,25 +145,47 @@ public sealed class RedisTeamUserTests
         MessageAssert.Contains("shop/prod ... [name-conflict]", WarningOf(rival, new("b", null)));
     }
 
-    [Fact]
-    public async Task A_teams_user_gets_the_same_variables_as_a_central_one()
+    [Theory]
+    [InlineData("replication 1", null)]
+    [InlineData("sentinel 2 3", "redis.example.com")]
+    [InlineData("cluster 3 1", "redis.example.com")]
+    public async Task A_team_reads_only_its_own_Secret_and_gets_the_same_variables_as_a_central_user(string size, string? domain)
     {
-        var seed = new NodeAddress("data-seed.redis.svc.cluster.local", 6379);
-        var target = Output.Create(ClientTarget.Of(s_sentinel, "seed", tls: true) with { Seed = seed });
-        var password = Output.Create<string?>("secret");
-        var central = new ClientView(target, hasPassword: true, hasSentinels: false, "orders", password, Output.Create("pem"))
+        var settings = new RedisSettings
         {
-            ListsNodes = true,
-            HasSeed = true,
-            ExternalTarget = Output.Create(ClientTarget.Of(new("redis.example.com", 6379), "seed", tls: true)),
-            ExternalAuthority = Output.Create("pem"),
+            Auth = new() { Teams = s_access.Teams, Users = new SettingsMap<UserSettings> { ["shop"] = new() { Keys = ["*"] } } },
+            Tls = new() { Enabled = true },
+            Networking = new() { Allow = ["10.0.0.0/8"] },
         };
+        var service = domain is null ? new() : new ServiceSettings { Type = ServiceAccess.LoadBalancer, Domain = domain };
+        var owner = await KubernetesGraph.Of(size, settings, new() { Namespace = "redis", Service = service }, name: "data");
+        var secret = owner.Mocks.OfType("kubernetes:core/v1:Secret").Single(resource => resource.Name == "data-team-orders");
+        var mocks = new ClusterMocks(secret.Inputs);
 
-        var json = await Deployed.Value(central.ForTeams("data", s_access.Teams));
-        var ofTeam = ClientView.Of(TeamAccess.FromJson(json)!, "orders", password);
+        var json = await ReadAccessAsync(mocks);
 
+        Assert.Equal(["redis/data-team-orders"], mocks.Read);
+        Assert.Equal(await Deployed.Value(owner.Redis.TeamAccess!), json);
+        Assert.DoesNotMatch("secret-of|key-of", json);
+        var central = owner.Redis.Users["shop"];
+        var ofTeam = ClientView.Of(TeamAccess.FromJson(json)!, "shop", central.Password);
         Assert.Equal(await Deployed.Value(ClientView.Join(central.Variables)), await Deployed.Value(ClientView.Join(ofTeam.Variables)));
-        Assert.Equal(central.External!.Variables.Keys, ofTeam.External!.Variables.Keys);
+        Assert.Equal(await VariablesOf(central.External), await VariablesOf(ofTeam.External));
+
+        static async Task<ImmutableDictionary<string, string>> VariablesOf(ExternalConnection? external) =>
+            external is null ? [] : await Deployed.Value(ClientView.Join(external.Variables));
+    }
+
+    [Fact]
+    public async Task The_Secret_of_an_earlier_release_is_refused() => Assert.Contains(
+        "[team-access-missing]", (await Assert.ThrowsAnyAsync<Exception>(() => ReadAccessAsync(new([])))).Message);
+
+    private static async Task<string> ReadAccessAsync(ClusterMocks mocks)
+    {
+        Output<string>? access = null;
+        await Deployment.TestAsync(mocks, new TestOptions { IsPreview = false }, () => { access = RedisTeamUser.ReadAccess("redis", "data", "orders"); });
+        Assert.False(await Output.IsSecretAsync(access!));
+        return await Deployed.Value(access!);
     }
 
     [Fact]
@@ -189,4 +211,18 @@ public sealed class RedisTeamUserTests
 
     private static ImmutableSortedDictionary<string, TeamSettings> Teams(string name, TeamSettings team) =>
         ImmutableSortedDictionary<string, TeamSettings>.Empty.Add(name, team);
+
+    /// <summary>Answers every read with one object.</summary>
+    private sealed class ClusterMocks(ImmutableDictionary<string, object> state) : IMocks
+    {
+        public List<string?> Read { get; } = [];
+
+        public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
+        {
+            Read.Add(args.Id);
+            return Task.FromResult<(string?, object)>((args.Id, state));
+        }
+
+        public Task<object> CallAsync(MockCallArgs args) => Task.FromResult<object>(args.Args);
+    }
 }

@@ -77,31 +77,22 @@ public sealed class RedisTeamUser : ComponentResource
     [Output("externalEnvironment")]
     public Output<ImmutableDictionary<string, string>> ExternalEnvironment { get; private set; }
 
-    /// <summary>Reads a deployment's <see cref="Redis.TeamAccess"/> from the output <c>teamAccess</c> of its owner's stack.</summary>
-    public static Output<string> ReadAccess(StackReference owner, string deployment)
+    /// <summary>
+    /// Reads a deployment's <see cref="Redis.TeamAccess"/> from the team's Secret, so the team needs no access to the owner's stack. Call it once for
+    /// all of the team's users.
+    /// </summary>
+    /// <param name="options">Selects the Kubernetes provider of the deployment's cluster, if that is not the default one.</param>
+    public static Output<string> ReadAccess(string deploymentNamespace, string deployment, string team, CustomResourceOptions? options = null)
     {
-        ArgumentNullException.ThrowIfNull(owner);
-        _ = owner.GetOutput("targets").Apply(targets =>
-        {
-            if (EntryOf(targets, deployment) is { Length: > 0 })
-            {
-                Log.Warn(
-                    $"{deployment}: this stack can decrypt the secret outputs of stack {owner.GetResourceName()}, such as the other users' "
-                    + "passwords. Its owner should use a key that you lack, or hand you only `teamAccess` [owner-secrets-readable]");
-            }
-
-            return true;
-        });
-        return owner.GetOutput(TeamAccess.OutputName).Apply(output => OutputGuard.RunAsync(() =>
-            EntryOf(output, deployment) is { } access
+        var name = TeamSecrets.NameOf(deployment, team);
+        var secret = Secret.Get($"{deploymentNamespace}-{name}-access", $"{deploymentNamespace}/{name}", options);
+        return Output.Unsecret(secret.Metadata).Apply(metadata => OutputGuard.RunAsync(() =>
+            metadata?.Annotations?.GetValueOrDefault(KubernetesLayout.TeamAccessAnnotation) is { } access
                 ? Task.FromResult(access)
                 : throw new RunException(
-                    $"{deployment}: the output `{TeamAccess.OutputName}` of stack {owner.GetResourceName()} lacks this deployment. "
-                    + "Ask its owner to add your team to `auth.teams` [team-access-missing]")));
+                    $"{deployment}: the Secret {name} in namespace {deploymentNamespace} does not describe the deployment. "
+                    + "Ask its owner to deploy it with a current RedisInfra [team-access-missing]")));
     }
-
-    private static string? EntryOf(object? output, string deployment) =>
-        (output as IReadOnlyDictionary<string, object>)?.GetValueOrDefault(deployment) as string;
 
     private static Output<TeamDeclaration> Declare(string name, RedisTeamUserArgs args)
     {
@@ -112,7 +103,7 @@ public sealed class RedisTeamUser : ComponentResource
         {
             var (json, user, (keys, channels, commands)) = inputs;
             var access = TeamAccess.FromJson(json) ?? throw new RunException(
-                $"{name}.access: is not a deployment's entry in the output `{TeamAccess.OutputName}` [team-access-missing]");
+                $"{name}.access: does not describe a deployment. Pass the result of `RedisTeamUser.ReadAccess` [team-access-missing]");
             return Task.FromResult(new TeamDeclaration(access, user, keys, channels, commands)
             {
                 Stack = $"{Deployment.Instance.ProjectName}/{Deployment.Instance.StackName}",

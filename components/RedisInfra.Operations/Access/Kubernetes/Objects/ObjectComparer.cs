@@ -73,6 +73,7 @@ internal static class ObjectComparer
     private static IEnumerable<ObjectDifference> Walk(string path, JsonNode? planned, JsonNode? live, List<Editor> editors) => (planned, live) switch
     {
         _ when path == StatefulSetFacts.ClaimTemplatesPath => [],
+        (_, not null) when path == $"metadata.annotations.{KubernetesLayout.TeamAccessAnnotation}" => [], // it has the CA, which the manifests lack
         (_, null) => FieldValues.IsEmpty(planned) ? [] : [new(DifferenceCause.Missing, $"{path} is not set [object-changed]")],
         (JsonObject map, JsonObject found) => WalkObject(path, map, found, editors),
         (JsonArray list, JsonArray found) => WalkList(path, list, found, editors),
