@@ -84,14 +84,15 @@ internal abstract class PlatformAccess
 
         // Key counts note whether the data is persisted, and read that from this directive.
         var configuration = ImmutableSortedDictionary<string, string>.Empty.Add("appendonly", spec.Persistent ? "yes" : "no");
+        var nodes = spec.Nodes.Select(node => node.ToRunning(configuration)).ToImmutableArray();
         return new()
         {
             Name = spec.Name,
             Topology = spec.Topology,
             Platform = spec.Platform,
             Shape = spec.Shape,
-            Nodes = [.. spec.Nodes.Select(node => node.ToRunning(configuration))],
-            Subnet = spec.Subnet,
+            Nodes = nodes,
+            Subnet = spec.Subnet ?? ContainerSubnet.Of(spec.Platform, nodes),
             SentinelMaster = spec.SentinelMaster,
             OperatorPassword = password,
             Tls = spec.Tls,

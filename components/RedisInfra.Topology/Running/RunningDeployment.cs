@@ -174,8 +174,11 @@ public sealed record RunningDeployment
 
     public string ToJson() => JsonSerializer.Serialize(this, s_json);
 
-    public static RunningDeployment FromJson(string json) =>
-        JsonSerializer.Deserialize<RunningDeployment>(json, s_json)!;
+    public static RunningDeployment FromJson(string json)
+    {
+        var stored = JsonSerializer.Deserialize<RunningDeployment>(json, s_json);
+        return stored is { Subnet: null } ? stored with { Subnet = ContainerSubnet.Of(stored.Platform, stored.Nodes) } : stored!;
+    }
 
     /// <param name="translate">Returns the address that the application uses for a node's own.</param>
     internal string ConnectionStringAt(Func<NodeAddress, NodeAddress> translate) => ClientConnection.StringOf(

@@ -66,6 +66,28 @@ public sealed class NodeSubnetTests
             Assert.Equal(server.LocalEndpoint, await tunnel.GetSocketConnectEndpointAsync(server.LocalEndpoint, CancellationToken.None));
     }
 
+    [Theory]
+    [InlineData("docker", "127.77.0.10 127.77.0.11", null, "127.77.0.0/24")]
+    [InlineData("docker", "127.77.0.10", "127.77.0.10", "127.77.0.0/24")]
+    [InlineData("docker", "127.77.0.10", "127.77.0.100", null)] // the host's address, with a published port
+    [InlineData("docker", "127.0.0.1 127.0.0.1", null, null)]
+    [InlineData("own", "127.77.0.10 127.77.0.11", null, null)]
+    public void Outputs_without_a_subnet_get_that_of_their_containers(string platform, string hosts, string? container, string? expected)
+    {
+        var node = Deployments.Standalone.Nodes[0];
+        var join = $"docker network connect --ip {container} --alias node network node";
+        var control = new NodeControl { Crash = "", Restart = "", Partition = container is null ? null : new() { Means = "", Cut = "", Join = join, Aside = "" } };
+        var stored = Deployments.Standalone with
+        {
+            Platform = platform,
+            Nodes = [.. hosts.Split(' ').Select(host => node with { Host = host, Control = control })],
+        };
+
+        var read = RunningDeployment.FromJson(stored.ToJson());
+
+        Assert.Equal((expected, expected is not null), (read.Subnet, NodeSubnet.LeadsElsewhere(read, read.Nodes[0].Host)));
+    }
+
     private static TcpListener Listen(string address)
     {
         var listener = new TcpListener(IPAddress.Parse(address), 0);
