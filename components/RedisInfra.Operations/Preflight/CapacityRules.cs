@@ -21,8 +21,12 @@ internal sealed class CapacityRules(RedisTopology topology, RedisSettings settin
     private string? WrittenDatabases => settings.Directives.GetValueOrDefault("databases").Text;
 
     /// <summary>Validates only the shards that were counted. A shard that is down never causes an error, so an update can still repair it.</summary>
-    public IEnumerable<SettingError> Validate(KeyCensus census) =>
-        census.Shards.IsEmpty ? [] : [.. ValidateMemory(census), .. ValidateShards(census), .. ValidateDatabases(census)];
+    public IEnumerable<SettingError> Validate(KeyCensus census) => census.Shards.IsEmpty
+        ? []
+        : [.. ValidateMemory(census), .. settings.Memory.EvictsAnyKey ? [] : ValidateShards(census), .. ValidateDatabases(census)];
+
+    /// <summary>Returns whether the remaining shards can take the removed shards' data without evicting keys.</summary>
+    public bool ShardsFit(KeyCensus census) => !ValidateShards(census).Any();
 
     private IEnumerable<SettingError> ValidateMemory(KeyCensus census)
     {
@@ -42,7 +46,7 @@ internal sealed class CapacityRules(RedisTopology topology, RedisSettings settin
         var removed = census.Shards
             .Where(shard => shard.Key >= _shape.Primaries && shard.Value.Keys > 0)
             .Sum(shard => shard.Value.DataMemory ?? shard.Value.Memory);
-        if (_shape.Failover != FailoverMode.Cluster || settings.Memory.EvictsAnyKey || removed == 0)
+        if (_shape.Failover != FailoverMode.Cluster || removed == 0)
             yield break;
 
         var slotsToGain = Enumerable.Range(0, _shape.Primaries).Select(shard => SlotsToGain(census, shard)).ToArray();

@@ -12,6 +12,9 @@ internal sealed record PreflightResult
     /// <summary>The update must not run until the user has agreed to these.</summary>
     public ImmutableArray<Confirmation> Unconfirmed { get; init; } = [];
 
+    /// <summary>The losses that a platform's rules have found. <see cref="Preflight"/> asks for the consent to them.</summary>
+    public ImmutableArray<DataLoss> Losses { get; init; } = [];
+
     public ImmutableArray<SettingAdvice> Advice { get; init; } = [];
 
     /// <summary>One for each planned deployment, if there are no errors.</summary>
@@ -21,6 +24,7 @@ internal sealed record PreflightResult
     {
         Errors = [.. results.SelectMany(result => result.Errors)],
         Unconfirmed = [.. results.SelectMany(result => result.Unconfirmed)],
+        Losses = [.. results.SelectMany(result => result.Losses)],
         Advice = [.. results.SelectMany(result => result.Advice)],
         Updates = [.. results.SelectMany(result => result.Updates)],
     };

@@ -117,7 +117,7 @@ internal static class DefaultDirectives
         }
     }
 
-    private static SettingAdvice Ignored(string name, string message) => new($"redis.{name}", $"{message} [directive-ignored]", IsWarning: true);
+    private static SettingAdvice Ignored(string name, string message) => new($"redis.{name}", $"{message} [directive-ignored]", IsWarning: false);
 
     // The first is the server's default when it daemonizes, and the second is in the stock redis.conf.
     private static bool IsStockPidFile(string name, string value) =>

@@ -42,7 +42,7 @@ internal static partial class ModuleAclRules
         select new SettingAdvice(
             entry.Path,
             $"{entry.Rule} cannot be checked in advance. Nodes cannot start unless a module has this command [module-command-unchecked]",
-            IsWarning: true);
+            IsWarning: false);
 
     private static IEnumerable<(string Path, string Rule)> RulesOf(AuthSettings auth) => auth.Users
         .SelectMany(user => user.Value.Commands.Select((rule, i) => (Path: $"auth.users.{user.Key}.commands[{i}]", Rule: rule)))

@@ -52,7 +52,9 @@ internal static class StackRules
         from deployment in deployments
         from current in running
         where current.Name == deployment.Name
-        from advice in ChangeAdvice.Of(DeploymentSpec.Of(current), deployment.Describe())
+        let previous = DeploymentSpec.Of(current)
+        let next = deployment.Describe()
+        from advice in DataLoss.Between(previous, next, keys: null).Select(loss => loss.ToAdvice()).Concat(ChangeAdvice.Of(previous, next))
         select advice with { Path = $"{deployment.StackFilePath}.{advice.Path}" };
 
     /// <summary>Returns warnings and notes about settings that are valid.</summary>

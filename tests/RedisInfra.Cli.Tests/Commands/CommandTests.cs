@@ -145,16 +145,15 @@ public sealed class CommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("preview")]
-    [InlineData("up")]
-    public async Task Warnings_are_printed_before_a_change_is_applied(string command)
+    [InlineData("preview", 0)]
+    [InlineData("up", 1)]
+    public async Task Turning_persistence_off_needs_consent(string command, int exitCode)
     {
         Assert.Equal(0, await _rig.RunAsync("up"));
-        Assert.DoesNotContain("[persistence-off]", _rig.Error);
         _rig.Persistence = PersistenceMode.None;
         _rig.Write("Pulumi.local.yaml", "config: { redisinfra:content: two }\n");
-        Assert.Equal(0, await _rig.RunAsync(command));
-        MessageAssert.Contains("warning: redisinfra:deployments.cache.persistence.mode: ... [persistence-off]", _rig.Error);
+        Assert.Equal(exitCode, await _rig.RunAsync(command));
+        MessageAssert.Contains("cache: ... `persistence.mode` ... [confirmation-required]", _rig.Error);
     }
 
     [Fact]

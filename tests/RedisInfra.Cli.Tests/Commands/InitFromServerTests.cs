@@ -102,7 +102,8 @@ public sealed class InitFromServerTests : SourceServers
     [Fact]
     public async Task A_wrong_password_writes_nothing()
     {
-        Assert.Equal(1, await Rig.RunAsync("init", "--from", $"redis://:hunter2@127.0.0.1:{await StartAsync("")}"));
+        Rig["password"] = "hunter2";
+        Assert.Equal(1, await Rig.RunAsync("init", "--from", $"redis://127.0.0.1:{await StartAsync("")}", "--password-file", "password"));
 
         MessageAssert.Contains("WRONGPASS ... [source-unreadable]", Rig.Error);
         Assert.False(File.Exists(Rig.PathOf("Pulumi.local.yaml")));
@@ -157,9 +158,9 @@ public sealed class InitFromServerTests : SourceServers
         ];
         string[] pasted =
         [
-            $"redis://{Password}@:{plain}",
-            $"redis-cli -s old.sock -a {Password}",
-            $"redis-cli -p {tls} -a {Password} --tls --cacert old-ca.crt --cert old.crt --key old.key",
+            $"redis://:{plain}",
+            "redis-cli -s old.sock",
+            $"redis-cli -p {tls} --tls --cacert old-ca.crt --cert old.crt --key old.key",
         ];
 
         foreach (var (arguments, remedy) in mistakes)
@@ -168,7 +169,11 @@ public sealed class InitFromServerTests : SourceServers
             MessageAssert.Contains($"{remedy} ... [source-unreadable]", Rig.Error);
         }
 
+        Assert.Equal(2, await Rig.RunAsync("init", "--from", $"redis-cli -s old.sock -a {Password}"));
+        MessageAssert.Contains("--password-file ... [secret-in-arguments]", Rig.Error);
+
+        Rig["password"] = Password;
         foreach (var (index, source) in pasted.Index())
-            Assert.True(await Rig.RunAsync("init", "--stack", $"pasted{index}", "--from", source) == 0, Rig.Error);
+            Assert.True(await Rig.RunAsync("init", "--stack", $"pasted{index}", "--from", source, "--password-file", "password") == 0, Rig.Error);
     }
 }

@@ -57,7 +57,8 @@ public abstract class SourceServers : IDisposable
 
     protected async Task<DeploymentConfig> InitAsync(int port, string platform = "local", string stack = "local")
     {
-        var code = await Rig.RunAsync("init", "--stack", stack, "--platform", platform, "--from", $"127.0.0.1:{port},password={Password}");
+        Rig["password"] = Password;
+        var code = await Rig.RunAsync("init", "--stack", stack, "--platform", platform, "--from", $"127.0.0.1:{port}", "--password-file", "password");
         Assert.True(code == 0, Rig.Error);
         Assert.DoesNotContain(Password, Rig.Out + Rig.Error + Rig[$"Pulumi.{stack}.yaml"], StringComparison.Ordinal);
         var schemaErrors = StackSchemaValidator.ErrorsOf(YamlFile.Read(Rig.PathOf($"Pulumi.{stack}.yaml")));

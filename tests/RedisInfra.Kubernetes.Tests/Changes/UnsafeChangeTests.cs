@@ -14,7 +14,7 @@ public sealed class UnsafeChangeTests
     [
         new(new() { More = "memory: { maxmemory: 4Mi }" }, "memory-in-use"),
         new(new() { More = "redis: { databases: 2 }" }, "databases-in-use"),
-        new(new() { More = "persistence: { mode: none }" }, "persistence-off", Refuses: false),
+        new(new() { More = "persistence: { mode: none }" }, "confirmation-required"),
         new(new() { More = "auth: { rotation: 2 }" }, "rotation-skipped"),
         new(new() { Topology = "{ kind: cluster }", Port = 12200 }, "confirmation-required"),
         new(new() { Name = "other" }, "deployment-renamed"),
@@ -45,9 +45,8 @@ public sealed class UnsafeChangeTests
         await project.RedisCli(Node, "data", s_fill);
         await AssertVerdictsAsync(Entry.Embedded, settings =>
         {
-            // `redisinfra preview` only warns of a change that `up` will ask about.
             project.WriteStack(settings.OnLocal);
-            return project.Run(s_changes.Single(change => change.To == settings).Refuses ? "up" : "preview");
+            return project.Run("up");
         });
     }
 
@@ -57,15 +56,14 @@ public sealed class UnsafeChangeTests
         foreach (var change in s_changes.Where(change => change.Except != entry))
         {
             var run = await attempt(change.To);
-            var isRefused = run.ExitCode != 0;
-            if (isRefused != change.Refuses || !run.ToString().Contains($"[{change.Code}]", StringComparison.Ordinal))
-                mismatches.Add($"expected {(change.Refuses ? "a refusal" : "a warning")} with [{change.Code}], but got {run}");
+            if (run.ExitCode == 0 || !run.ToString().Contains($"[{change.Code}]", StringComparison.Ordinal))
+                mismatches.Add($"expected a refusal with [{change.Code}], but got {run}");
         }
 
         Assert.True(mismatches.Count == 0, string.Join("\n\n", mismatches));
     }
 
-    private sealed record Change(Settings To, string Code, bool Refuses = true)
+    private sealed record Change(Settings To, string Code)
     {
         /// <summary>The entry whose platform does not have this change.</summary>
         public Entry? Except { get; init; }

@@ -51,22 +51,22 @@ internal sealed class SourceOptions
             Refuse(parsed, [_primaryName], "the connection string has a `serviceName` too. Remove one of them");
         else if (parsed.GetValue(_primaryName) is null)
             Refuse(parsed, [_sentinelPassword], "needs --primary-name");
-        if (server.Password is not null)
-            Refuse(parsed, [_password], "--from has a password too. Remove it there");
         if (server.Password is not null || server.SentinelPassword is not null)
         {
-            services.Terminal.Error.WriteLine(
-                "warning: --from: other users of this machine can read a password on the command line. Prefer --password-file [secret-in-arguments]");
+            var option = server.Password is null ? _sentinelPassword : _password;
+            throw CommandException.Usage(
+                "secret-in-arguments",
+                $"--from: has a password, which other users of this machine can read while the command runs. Remove it there, and pass it with {option.Name}");
         }
 
         return server with
         {
-            Password = ContentOf(_password) ?? server.Password,
+            Password = ContentOf(_password),
             Authority = ContentOf(_authority) ?? server.Authority,
             Certificate = ContentOf(_certificate) ?? server.Certificate,
             Key = ContentOf(_key) ?? server.Key,
             PrimaryName = parsed.GetValue(_primaryName) ?? server.PrimaryName,
-            SentinelPassword = ContentOf(_sentinelPassword) ?? server.SentinelPassword,
+            SentinelPassword = ContentOf(_sentinelPassword),
         };
     }
 

@@ -59,7 +59,7 @@ internal static class OutputsCommand
             ExternalOutputs.Require(deployment.Name, deployment.External is not null);
         session.Services.Terminal.Out.Write(LibraryText.Code(library, deployment, user, selection.IsExternal));
         // With sentinels, the code does not use the fixed address.
-        WarnOfFixedAddresses(session, deployments.Where(each => each.SentinelMaster is null));
+        NoteFixedAddresses(session, deployments.Where(each => each.SentinelMaster is null));
         return ExitCodes.Done;
     }
 
@@ -95,15 +95,15 @@ internal static class OutputsCommand
             output.Write(text);
         }
 
-        WarnOfFixedAddresses(session, stack.Deployments.Where(each => deployment is null || each.Name == deployment));
+        NoteFixedAddresses(session, stack.Deployments.Where(each => deployment is null || each.Name == deployment));
         return ExitCodes.Done;
     }
 
-    private static void WarnOfFixedAddresses(Session session, IEnumerable<RunningDeployment> deployments)
+    private static void NoteFixedAddresses(Session session, IEnumerable<RunningDeployment> deployments)
     {
         foreach (var deployment in deployments.Where(each => each.Shape.HasFixedAddress))
         {
-            session.Warn($"{deployment.Name}: {FixedAddress.Outputs} name the planned primary, "
+            session.Note($"{deployment.Name}: {FixedAddress.Outputs} name the planned primary, "
                 + $"{deployment.PlannedPrimary.Name}, and do not follow a failover. "
                 + $"`redisinfra status` shows the current roles. {FixedAddress.RemedyFor(deployment.Shape)}");
         }

@@ -79,6 +79,7 @@ internal sealed class KubernetesPreflight(PreflightRequest request, DeploymentUp
         {
             Errors = [.. errors],
             Unconfirmed = ofOwner.Unconfirmed,
+            Losses = [.. guards.Storage.Losses()],
             Advice =
             [
                 .. ofOwner.Advice,

@@ -43,6 +43,15 @@ internal sealed class StorageRules(ClusterFacts facts, ImmutableArray<StatefulSe
     public IEnumerable<SettingAdvice> Advice() =>
         [.. Enum.GetValues<NodeKind>().SelectMany(AdviceOnSize), .. AdviceOnClass(), .. AdviceOnExistingClaim()];
 
+    public IEnumerable<DataLoss> Losses() =>
+        from set in _kept
+        where set.ExistingClaim is not null && needs.ExistingClaim is not null && set.ExistingClaim != needs.ExistingClaim
+        select new DataLoss(
+            ExistingClaimSetting,
+            "replace-claim",
+            $"{set.ExistingClaim} {needs.ExistingClaim}",
+            $"the node restarts with the data in claim {needs.ExistingClaim}. Its current data stays in claim {set.ExistingClaim}, but is no longer served");
+
     private IEnumerable<SettingError> ErrorsOf(StatefulSetFacts set)
     {
         if (set.IsEphemeral != needs.HasEmptyDir(set.Kind))
@@ -125,11 +134,6 @@ internal sealed class StorageRules(ClusterFacts facts, ImmutableArray<StatefulSe
             yield return new(
                 ExistingClaimSetting,
                 $"claim {name} does not exist in namespace {planned[0].Namespace}, and the pod cannot start until it does [claim-missing]",
-                IsWarning: true);
-        if (_kept.FirstOrDefault(set => set.ExistingClaim is not null && set.ExistingClaim != name) is { } moved)
-            yield return new(
-                ExistingClaimSetting,
-                $"the node restarts with the data in claim {name}. Its current data stays in claim {moved.ExistingClaim} [existing-claim-replaced]",
                 IsWarning: true);
     }
 

@@ -83,11 +83,13 @@ public sealed class StorageRulesTests
         Assert.Equal(refusal is null ? [] : [refusal], Running(Standalone(before)).To(Standalone(after)).Refusals());
 
     [Fact]
-    public void Another_existing_claim_is_allowed_with_warnings()
+    public void Another_existing_claim_needs_consent()
     {
         var guards = Running(Standalone("old")).To(Standalone("new"));
         Assert.Empty(guards.Refusals());
-        Assert.Equal(["claim-missing", "existing-claim-replaced"], guards.Advice().Codes());
+        Assert.Equal(["claim-missing"], guards.Advice().Codes());
+        Assert.Equal("old new", Assert.Single(guards.Storage.Losses()).Facts);
+        Assert.Empty(Running(Standalone("old")).To(Standalone("old")).Storage.Losses());
     }
 
     [Theory]

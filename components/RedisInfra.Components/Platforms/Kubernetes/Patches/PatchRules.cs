@@ -16,7 +16,7 @@ internal static class PatchRules
         return platform.Patches.SelectMany((patch, i) => Errors(patch, PathOf(i), pods));
     }
 
-    /// <summary>Warns of risky patches, and of those that select nothing. These are not errors, because deployments of several topologies may share them as defaults.</summary>
+    /// <summary>Warns of risky patches, and notes those that select nothing. These are not errors, because deployments of several topologies may share them as defaults.</summary>
     public static IEnumerable<SettingAdvice> Advise(KubernetesPlatform platform, ExpectedShape shape, RedisSettings settings)
     {
         var gateway = platform.Service.Domain is null ? (ServiceAccess?)null : platform.Service.Type;
@@ -34,7 +34,7 @@ internal static class PatchRules
                 _ => null,
             };
             if (lacking is not null)
-                yield return new(PathOf(index), $"has no effect, because the deployment has no {lacking}; remove this patch [patch-unused]", IsWarning: true);
+                yield return new(PathOf(index), $"has no effect, because the deployment has no {lacking} [patch-unused]", IsWarning: false);
         }
 
         if (Errors(platform).Any())
