@@ -11,16 +11,16 @@ config:
     aks:
       name: redis-prod
       location: swedencentral
-      # Limit the API server to the public addresses of your pipeline and your operators, in place of this placeholder:
+      # Everyone signs in with Entra. The identity that deploys must be allowed to assign roles, and needs kubelogin: `az aks install-cli`.
+      azureRbac: true
+      # To also limit the API server to the public addresses of your pipeline and your operators, in place of this placeholder:
       # authorizedRanges: [203.0.113.0/24]
-      # Sign in with Entra instead of the cluster's certificates. The identity that deploys must be in one of these groups:
-      # adminGroups: [00000000-0000-0000-0000-000000000000]
       # By default Azure installs only patches. To have it keep the cluster on a supported Kubernetes version:
       # upgrades: stable
       user: { vmSize: Standard_E4ds_v5, min: 3, max: 9 }
       # Azure's managed Prometheus stores the metrics and evaluates the alerts. To be notified, add `actionGroups`.
       prometheus: { enabled: true }
-      # Daily backups without keys. They are off here, because they need the right to assign roles, which a Contributor lacks:
+      # To have the stack create the storage and the registry for backups, remove `verificationImage` and `backup` below, and set:
       # backups: { enabled: true }
       tags: { environment: production }
   redisinfra:defaults:
@@ -35,6 +35,10 @@ config:
       nodeSelector: { redisinfra/pool: redis }
       networkPolicy: { clientNamespaces: [shop] }
       scrape: azurePodMonitor
+      # A placeholder. `./redisinfra image --stack prod --repository REGISTRY/redis-verifier` pushes the image and replaces it.
+      verificationImage: your-registry.example/redis-verifier:1
+    # Name your own container. The Secret holds the account's connection string in its entry `credentials`.
+    backup: { schedule: "0 3 * * *", to: { azureBlob: "https://your-account.blob.core.windows.net/backups", credentials: redis-backups } }
     memory: { limit: 4Gi }
     tls: { enabled: true }
     persistence: { mode: both }

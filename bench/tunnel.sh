@@ -35,7 +35,8 @@ deploy() {
   cp "$root/Pulumi.yaml" .
   sed -e '/^    aks:/,/^      tags:/d' -e 's/^  redisinfra:cluster:/& { context: redisinfra-test }/' \
     -e 's/size: 32Gi, class: managed-csi-premium/size: 2Gi/' -e 's/limit: 4Gi/limit: 512Mi/' \
-    -e '/scrape:/d' -e "/^    $other:/d" "$root/Pulumi.prod.yaml" >Pulumi.prod.yaml
+    -e '/scrape:/d' -e '/^      verificationImage:/d' -e 's/^    backup:.*/    waivers: { backup: a benchmark }/' \
+    -e "/^    $other:/d" "$root/Pulumi.prod.yaml" >Pulumi.prod.yaml
   kube label nodes --all redisinfra/pool=redis
   kube create namespace redis
   redisinfra render --out manifests --with-secrets

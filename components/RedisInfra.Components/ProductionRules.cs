@@ -38,27 +38,13 @@ internal static class ProductionRules
         return [new(path, message, IsWarning: true)];
     }
 
-    public static IEnumerable<SettingAdvice> Advise(RedisPlatform platform, RedisSettings settings) =>
-        AdviseOnSize(platform, settings).Concat(AdviseOnBackups(platform, settings));
-
-    public static IEnumerable<SettingAdvice> AdviseOnSize(RedisPlatform platform, RedisSettings settings)
+    public static IEnumerable<SettingAdvice> Advise(RedisPlatform platform, RedisSettings settings)
     {
         if (settings.Memory is { IsLimitStated: false, MaxMemory: null } && !platform.StatesSize)
         {
             yield return new SettingAdvice("memory.limit",
                 $"is not set, so this production deployment is sized for the default of {settings.Memory.Limit} per node. "
                 + "Set the size that your data needs [size-not-stated]",
-                IsWarning: true);
-        }
-    }
-
-    private static IEnumerable<SettingAdvice> AdviseOnBackups(RedisPlatform platform, RedisSettings settings)
-    {
-        if (LacksBackups(platform, settings) && BackupReason(settings) is null)
-        {
-            yield return new SettingAdvice("backup.schedule",
-                "is not set, so deleted production data cannot be recovered. Schedule backups (docs/how-to/backups.md#scheduled-backups), "
-                + "or give the reason in `waivers.backup` [no-scheduled-backup]",
                 IsWarning: true);
         }
     }
@@ -70,15 +56,13 @@ internal static class ProductionRules
         var waivers = BreachesOf(topology, platform, settings)
             .Where(breach => breach.Reason is not null)
             .ToImmutableSortedDictionary(breach => breach.Rule, breach => breach.Reason!, StringComparer.Ordinal);
-        if (LacksBackups(platform, settings) && BackupReason(settings) is { } reason)
-            waivers = waivers.Add("backup", reason);
         // The passwords are not known here.
         if (Stated(settings.Waivers?.ShortPassword) is { } passwordReason)
             waivers = waivers.Add("shortPassword", passwordReason);
         return waivers.IsEmpty ? null : waivers;
     }
 
-    public static SettingError Error(string path, string found, string message) => new(path, found, message) { Code = DrillRules.ProductionCode };
+    public static SettingError Error(string path, string? found, string message) => new(path, found, message) { Code = DrillRules.ProductionCode };
 
     private static IEnumerable<Breach> BreachesOf(RedisTopology topology, RedisPlatform platform, RedisSettings settings)
     {
@@ -109,6 +93,13 @@ internal static class ProductionRules
                 "production requires persistence, except for a cache. Set it to aof or rdb, set a `memory.policy` that evicts keys");
         }
 
+        // A managed service refuses the `backup` settings. The archiver takes snapshots of its own.
+        if (platform is NodePlatform && settings is { Persistence.Mode: not PersistenceMode.None, Backup: { Schedule: null, Continuous: false } })
+        {
+            yield return new("backup", Stated(waivers.Backup) ?? Stated(settings.Backup.Because), "backup.schedule", Found: null,
+                "production with persistence requires backups, because replicas repeat a deletion. Schedule them (docs/how-to/backups.md#scheduled-backups)");
+        }
+
         if (topology.Shape(settings).ReplicasPerPrimary < 1)
         {
             yield return new("replicas", Stated(waivers.Replicas), "topology", topology.Kind,
@@ -133,13 +124,7 @@ internal static class ProductionRules
     private static bool IsShortWithoutReason(string password, RedisSettings settings) =>
         password.Length < MinPasswordLength && Stated(settings.Waivers?.ShortPassword) is null;
 
-    // A managed service refuses the `backup` settings.
-    private static bool LacksBackups(RedisPlatform platform, RedisSettings settings) =>
-        platform is NodePlatform && settings is { Persistence.Mode: not PersistenceMode.None, Backup.Schedule: null };
-
-    private static string? BackupReason(RedisSettings settings) => Stated(settings.Waivers?.Backup) ?? Stated(settings.Backup.Because);
-
     private static string? Stated(string? reason) => string.IsNullOrWhiteSpace(reason) ? null : reason.ReplaceLineEndings(" ").Trim();
 
-    private sealed record Breach(string Rule, string? Reason, string Path, string Found, string Message);
+    private sealed record Breach(string Rule, string? Reason, string Path, string? Found, string Message);
 }

@@ -33,10 +33,11 @@ public sealed class Redis : ComponentResource
         CertificatesEnd = Registered.Apply(d => d.CertificatesEnd);
         Revision = Registered.Apply(d => d.Revision ?? Output.Create(""));
         var stack = Deployment.Instance.StackName;
+        bool? isProduction = args.IsFromStackFile ? null : args.IsProduction;
         Unverified = Output.CreateSecret(marked.Apply(d => d.Running).Apply(r => r with
         {
             Stack = stack,
-            IsProduction = args.Production ? true : r.IsProduction,
+            IsProduction = isProduction,
             Waivers = ProductionRules.WaiversOf(args.Topology, args.Platform, args.Settings),
         }));
         // A team's stack reference reads all of the stack's outputs. The commands get the operator's password from the cluster.

@@ -50,14 +50,20 @@ public sealed class RedisArgs : ResourceArgs
     public bool Verify { get; init; } = true;
 
     /// <summary>
-    /// Whether the deployment must meet the production rules, as in a stack with <c>redisinfra:environment: production</c>. They require auth, TLS,
-    /// persistence, replicas and monitoring, and forbid drills that may lose writes. Pulumi also refuses to delete the deployment until you lift its
-    /// protection (docs/how-to/csharp.md). Default: false.
+    /// Whether the deployment must meet the production rules. They require auth, TLS, persistence, backups, replicas and monitoring, and forbid drills
+    /// that may lose writes. Pulumi also refuses to delete the deployment until you lift its protection (docs/how-to/csharp.md). Default: as for a
+    /// stack file, <c>redisinfra:environment</c> decides, or else the stack's name.
     /// </summary>
-    public bool Production { get; init; }
+    public bool? Production { get; init; }
 
-    /// <summary>Whether to print the notes and warnings that a stack file gets for valid settings, such as an automatic choice or a risky value. Default: false.</summary>
-    public bool Advise { get; init; }
+    /// <summary>Whether to print the notes and warnings that a stack file gets for valid settings, such as a risky value. Default: true.</summary>
+    public bool Advise { get; init; } = true;
+
+    /// <summary>Whether the component applies the production rules. It asks the running program.</summary>
+    internal bool IsProduction => Environment.IsProduction;
+
+    /// <inheritdoc cref="ComponentEnvironment"/>
+    internal ProductionChoice Environment => ComponentEnvironment.Of(Production);
 
     /// <summary>Whether the arguments come from a stack file, whose reader has given the advice on the passwords.</summary>
     internal bool IsFromStackFile { get; init; }

@@ -170,11 +170,11 @@ internal sealed class RedisSetup
               where args.PreviousPasswordOf(user) is not null
               from error in DeploymentRules.PreviousPassword(user, args.PasswordOf(user) is not null)
               select error);
-        if (args.Production)
+        if (args.IsProduction)
         {
             var productionErrors = ProductionRules.Validate(args.Topology, args.Platform, args.Settings, args.Confirm);
             var drillErrors = DrillRules.ValidateForProduction("verification.drills", args.Settings.Verification.Drills);
-            Check(productionErrors.Concat(drillErrors));
+            Refuse(ComponentEnvironment.Explain(args.Environment, references.Checkable(productionErrors.Concat(drillErrors))));
         }
 
         var plan = args.Platform.Plan(_name, args);
@@ -189,10 +189,8 @@ internal sealed class RedisSetup
     // A forgotten size ends in an outage, so that warning does not wait to be asked for.
     private static IEnumerable<SettingAdvice> AdviceOn(RedisArgs args)
     {
-        if (!args.Advise)
-            return args.Production ? ProductionRules.AdviseOnSize(args.Platform, args.Settings) : [];
-        var ofProduction = args.Production ? ProductionRules.Advise(args.Platform, args.Settings) : [];
-        return args.Platform.AllAdvice(args.Topology, args.Settings).Concat(ofProduction);
+        var ofProduction = args.IsProduction ? ProductionRules.Advise(args.Platform, args.Settings) : [];
+        return args.Advise ? args.Platform.AllAdvice(args.Topology, args.Settings).Concat(ofProduction) : ofProduction;
     }
 
     private void Refuse(IEnumerable<SettingError> errors) => DeploymentRules.ThrowIfErrors(_name ?? "name", errors);

@@ -13,7 +13,7 @@ public static class ApplicationOnAks
 {
     public static IDictionary<string, object?> Define()
     {
-        var aks = new AksCluster("aks", new() { Settings = new() { Name = "shop", Location = "swedencentral" } });
+        var aks = new AksCluster("aks", new() { Settings = new() { Name = "shop", Location = "swedencentral", AzureRbac = true } });
         var shop = new Namespace("shop", new(), new() { Provider = aks.Provider });
 
         var sessions = new Redis("sessions", new RedisArgs

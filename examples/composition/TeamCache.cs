@@ -16,7 +16,13 @@ public sealed class TeamCache : ComponentResource
         {
             Topology = new SentinelTopology(),
             Platform = new KubernetesPlatform { NamespaceFrom = home.Metadata.Apply(metadata => metadata.Name), LabelsFrom = { ["team"] = team } },
-            Settings = new() { Memory = new() { Limit = memory }, Tls = new() { Enabled = true }, Monitoring = new() { Enabled = true } },
+            Settings = new()
+            {
+                Memory = new() { Limit = memory },
+                Tls = new() { Enabled = true },
+                Monitoring = new() { Enabled = true },
+                Waivers = new() { Backup = "a team can fill its cache again" },
+            },
             Production = true,
         }, new() { Parent = this }).OnKubernetes();
 

@@ -4,7 +4,8 @@ config:
     aks:
       name: cache-prod
       location: swedencentral
-      # Limit the API server to the public addresses of your pipeline and your operators:
+      azureRbac: true
+      # Also limit the API server to the public addresses of your pipeline and your operators:
       # authorizedRanges: [203.0.113.0/24]
       user: { vmSize: Standard_E4ds_v5, min: 3, max: 9 }
   redisinfra:deployments:
@@ -23,3 +24,4 @@ config:
       auth: { existingSecret: redis-password }
       tls: { enabled: true }
       monitoring: { enabled: true }
+      waivers: { backup: the applications can fill the cache again }

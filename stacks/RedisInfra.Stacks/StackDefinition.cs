@@ -16,7 +16,11 @@ internal sealed record StackDefinition(
     public static StackDefinition Redis { get; } = new(
         StackConfig.ReadOnThisMachine,
         () => RedisDeployments.OfStackForEmbeddedEngine().Outputs,
-        StackProgram.ReadTargets);
+        StackProgram.ReadTargets)
+    { ReadDeployed = StackConfig.ReadDeployed };
+
+    /// <inheritdoc cref="StackConfig.ReadDeployed"/>
+    public Func<IReadOnlyDictionary<string, string>, string, string, StackConfig> ReadDeployed { get; init; } = Read;
 
     /// <summary>Does the same as <see cref="Define"/>, with the secrets and servers that deployments already have.</summary>
     public Func<IReadOnlyDictionary<string, SecretReuse>, IReadOnlyDictionary<string, DeployedServer>, IDictionary<string, object?>> DefineOverDeployed { get; init; } =

@@ -50,7 +50,12 @@ internal sealed class StackFileSource(StackConfig config, PreviousUpdate previou
         // After a refused move, the deployment's own ports would be reported as in use.
         if (guardsPassed)
             checkHosts(Guarded);
-        return _deletion.ValidateUpdate(previous.OwnedCluster);
+        return
+        [
+            .. _deletion.ValidateUpdate(previous.OwnedCluster),
+            .. AksBackupDefaults.ValidateUpdate(config, previous.BackupsName, Pulumi.Deployment.Instance.StackName),
+            .. EngineCommand.IsUpdate && HostInspection.IsEnabled ? SampleBackups.Errors(config.Deployments) : [],
+        ];
     }
 
     public ImmutableArray<SettingChange> ChangedSettingsOf(DeploymentUpdate update) =>

@@ -7,9 +7,10 @@ config:
   redisinfra:cluster: { context: prod }
   redisinfra:defaults:
     # Needs Kubernetes nodes in three zones. A Redis Cluster also needs Kubernetes 1.35 or later to survive the loss of a zone.
-    platform: { kind: kubernetes, namespace: redis, spread: required, zoneSpread: required }
-    # For scheduled backups, run `./redisinfra image --stack prod --repository REGISTRY/redis-verifier`, and set:
-    # backup: { schedule: "0 3 * * *", to: { azureBlob: "https://ACCOUNT.blob.core.windows.net/backups", credentials: SECRET } }
+    # `./redisinfra image --stack prod --repository REGISTRY/redis-verifier` pushes the image for backups, and replaces its placeholder.
+    platform: { kind: kubernetes, namespace: redis, spread: required, zoneSpread: required, verificationImage: "your-registry.example/redis-verifier:1" }
+    # Name your own container, S3 bucket or claim. The Secret holds the account's connection string in its entry `credentials`.
+    backup: { schedule: "0 3 * * *", to: { azureBlob: "https://your-account.blob.core.windows.net/backups", credentials: redis-backups } }
     memory: { limit: 1Gi }
     persistence: { mode: both }
     # A killed primary that restarts within the detection time keeps its role and the writes on its disk. To replace it

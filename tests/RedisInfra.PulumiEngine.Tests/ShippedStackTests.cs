@@ -54,6 +54,7 @@ public sealed class ShippedStackTests
         var preview = await AssertPreviewHasTypes("prod", "azure-native:containerservice:ManagedCluster", "kubernetes:apps/v1:StatefulSet");
 
         Assert.Contains("[aks-requirements]", preview["diagnostics"]!.ToJsonString(), StringComparison.Ordinal);
+        Assert.Empty(from diagnostic in preview["diagnostics"]!.AsArray() where (string?)diagnostic["severity"] == "warning" select (string?)diagnostic["message"]);
     }
 
     private static Task<PulumiStack> Shipped(string name) => PulumiStack.Init(Repository.Read($"Pulumi.{name}.yaml"), name);

@@ -47,7 +47,8 @@ internal static class BareComponent
 
     private static RedisArgs ArgsOf(Config config, int port)
     {
-        var isProduction = config.GetBoolean("production") ?? false;
+        var production = config.GetBoolean("production");
+        var isProduction = production is true;
         var (platform, directives) = (new LocalPlatform(), new RedisSettings().Directives);
         return new()
         {
@@ -59,7 +60,7 @@ internal static class BareComponent
             },
             Platform = config.Get("platform") switch
             {
-                "kubernetes" => new KubernetesPlatform(),
+                "kubernetes" => new KubernetesPlatform { DrillPods = config.GetBoolean("drillPods") ?? false },
                 "docker" => new DockerPlatform { ImageFrom = Output.CreateSecret(config.Require("image")), Subnet = "10.128.0.0/11" },
                 _ => platform with { Directory = config.Get("directory") ?? platform.Directory },
             },
@@ -67,13 +68,14 @@ internal static class BareComponent
             {
                 Tls = new() { Enabled = config.GetBoolean("tls") ?? false, Because = isProduction ? "loopback only" : null },
                 Monitoring = new() { Enabled = isProduction },
+                Waivers = isProduction ? new() { Backup = "a test" } : null,
                 Networking = new() { Port = port },
                 Directives = config.GetInt32("databases") is { } databases ? directives.Add("databases", databases) : directives,
                 Verification = new() { Drills = config.GetBoolean("drill") == true ? [DrillKind.Restart] : [] },
             },
             Password = config.Get("password") is { } password ? (Input<string>)Output.CreateSecret(password) : null,
-            Production = isProduction,
-            Advise = config.GetBoolean("advise") ?? false,
+            Production = production,
+            Advise = config.GetBoolean("advise") ?? true,
             Confirm = config.Get("confirm"),
             Verify = config.GetBoolean("verify") ?? true,
         };

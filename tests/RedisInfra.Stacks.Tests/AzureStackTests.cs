@@ -52,9 +52,8 @@ public sealed class AzureStackTests
     [Fact]
     public void Azure_advice_has_the_full_setting_path()
     {
-        var advice = Read(Managed, """{ "cache": { "topology": { "kind": "standalone" }, "persistence": { "mode": "none" } } }""").Advice;
-        Assert.Contains(advice, a => a is { Path: "redisinfra:deployments.cache.platform.sku", IsWarning: false });
-        Assert.Contains(advice, a => a is { Path: "redisinfra:deployments.cache.topology", IsWarning: true } && a.Message.Contains("(M9)"));
+        var advice = Read(Managed, """{ "cache": { "topology": { "kind": "replication", "replicas": 1 }, "tls": { "enabled": false } } }""").Advice;
+        Assert.Equal("redisinfra:deployments.cache.tls.enabled", Assert.Single(advice).Path);
     }
 
     [Fact]

@@ -11,8 +11,8 @@ namespace RedisInfra.Stacks.Tests;
 [Collection("process environment")]
 public sealed class ClusterDeletionTests
 {
-    private const string Owned = """{ "aks": { "location": "westeurope" } }""";
-    private const string Unprotected = """{ "aks": { "location": "westeurope", "protect": false } }""";
+    private const string Owned = """{ "aks": { "location": "westeurope", "openBecause": "a test" } }""";
+    private const string Unprotected = """{ "aks": { "location": "westeurope", "openBecause": "a test", "protect": false } }""";
     private const string Consent = """{ "aksCluster": "delete-all-data" }""";
     private const string Cache = """{ "cache": {} }""";
 
@@ -74,7 +74,8 @@ public sealed class ClusterDeletionTests
         ["redisinfra:cluster"] = cluster,
         ["redisinfra:confirm"] = confirm,
         ["redisinfra:defaults"] = """
-            { "topology": { "kind": "sentinel" }, "platform": { "kind": "kubernetes" }, "monitoring": { "enabled": true }, "tls": { "because": "a mesh encrypts" } }
+            { "topology": { "kind": "sentinel" }, "platform": { "kind": "kubernetes" }, "monitoring": { "enabled": true }, "tls": { "because": "a mesh encrypts" },
+              "waivers": { "backup": "a test" } }
             """,
         ["redisinfra:deployments"] = deployments,
     };

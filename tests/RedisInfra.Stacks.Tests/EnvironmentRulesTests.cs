@@ -8,7 +8,8 @@ namespace RedisInfra.Stacks.Tests;
 public sealed class EnvironmentRulesTests
 {
     private const string ProductionDefaults = """
-        { "platform": { "kind": "kubernetes", "protect": true }, "monitoring": { "enabled": true }, "tls": { "enabled": true } }
+        { "platform": { "kind": "kubernetes", "protect": true }, "monitoring": { "enabled": true }, "tls": { "enabled": true },
+          "backup": { "because": "a test" } }
         """;
 
     [Theory]
@@ -59,15 +60,12 @@ public sealed class EnvironmentRulesTests
     public void Production_refuses_the_crash_drill() => Assert.Contains(
         "redisinfra:verification.drills: crash", Assert.Throws<SettingsException>(() => Read("prod", "{}", drills: "[\"crash\"]")).Message);
 
-    [Theory]
-    [InlineData("[\"graceful\"]", true)]
-    [InlineData("[]", false)]
-    public void A_drill_without_a_verification_image_gets_a_note_and_no_warning(string drills, bool drilled)
+    [Fact]
+    public void A_drill_without_a_verification_image_needs_no_advice()
     {
-        var staging = Read("staging", "{}", drills: drills);
-        Assert.Equal(drilled, staging.Deployments[0].ToArgs().Settings.Verification.Drills.Contains(DrillKind.Graceful));
-        var advice = staging.Advice.Where(a => a.Path == "redisinfra:deployments.cache.platform.verificationImage");
-        Assert.Equal(drilled ? [false] : [], advice.Select(a => a.IsWarning));
+        var staging = Read("staging", "{}", drills: "[\"graceful\"]");
+        Assert.Equal([DrillKind.Graceful], staging.Deployments[0].ToArgs().Settings.Verification.Drills);
+        Assert.Empty(staging.Advice);
     }
 
     [Theory]
@@ -110,12 +108,44 @@ public sealed class EnvironmentRulesTests
     }
 
     [Theory]
-    [InlineData("prod", "{}", 1)]
-    [InlineData("staging", "{}", 0)]
-    [InlineData("prod", """{ "backup": { "because": "only a cache" } }""", 0)]
-    [InlineData("prod", """{ "platform": { "verificationImage": "verifier:1" }, "backup": { "schedule": "0 3 * * *", "to": { "pvc": "backups" } } }""", 0)]
-    public void Production_warns_once_without_a_backup_schedule_or_a_reason(string stack, string deployment, int warnings) =>
-        Assert.Equal(warnings, Read(stack, deployment).Advice.Count(a => a is { IsWarning: true, Path: "redisinfra:deployments.cache.backup.schedule" }));
+    [InlineData("prod", "{}", true)]
+    [InlineData("prod", """{ "platform": { "kind": "docker" }, "backup": { "to": { "directory": "backups" } } }""", true)]
+    [InlineData("prod", """{ "waivers": { "backup": " " } }""", true)]
+    [InlineData("staging", "{}", false)]
+    [InlineData("prod", """{ "waivers": { "backup": "the disks have snapshots" } }""", false)]
+    [InlineData("prod", """{ "backup": { "because": "only a cache" } }""", false)]
+    [InlineData("prod", """{ "persistence": { "mode": "none" }, "memory": { "policy": "allkeys-lru" } }""", false)]
+    [InlineData("prod", """{ "platform": { "kind": "docker" }, "backup": { "continuous": true, "to": { "directory": "backups" } } }""", false)]
+    [InlineData("prod", """{ "platform": { "verificationImage": "verifier:1" }, "backup": { "schedule": "0 3 * * *", "to": { "pvc": "backups" } } }""", false)]
+    public void Production_with_persistence_needs_backups_or_a_reason(string stack, string deployment, bool isRefused) => Assert.Equal(
+        isRefused ? ["redisinfra:deployments.cache.backup.schedule"] : [], BreachesOf(() => Read(stack, deployment, waivesBackups: false)));
+
+    [Theory]
+    [InlineData("shop-prod", null, "redisinfra:deployments.cache.tls.enabled redisinfra:environment")]
+    [InlineData("shop-prod", "production", "redisinfra:deployments.cache.tls.enabled")]
+    [InlineData("shop-prod", "development", "")]
+    [InlineData("products", null, "")]
+    public void A_refusal_says_that_the_name_has_decided(string stack, string? environment, string paths) =>
+        Assert.Equal(paths, string.Join(' ', BreachesOf(() => Read(stack, """{ "tls": { "enabled": false } }""", environment))));
+
+    [Theory]
+    [InlineData("'name': 'shop'", true)]
+    [InlineData("'authorizedRanges': ['20.1.2.3', '0.0.0.0/0']", true)]
+    [InlineData("'azureRbac': true, 'localAccounts': true", true)]
+    [InlineData("'openBecause': ' '", true)]
+    [InlineData("'authorizedRanges': ['20.1.2.0/24']", false)]
+    [InlineData("'azureRbac': true", false)]
+    [InlineData("'adminGroups': ['6f9619ff-8b86-d011-b42d-00c04fc964ff']", false)]
+    [InlineData("'openBecause': 'no fixed address'", false)]
+    [InlineData("'existing': true, 'resourceGroup': 'shared'", false)]
+    public void An_AKS_cluster_that_admits_certificates_from_anywhere_is_refused_in_production_and_gets_a_warning_elsewhere(string settings, bool isOpen)
+    {
+        var cluster = $"{{ 'aks': {{ 'location': 'swedencentral', {settings} }} }}".Replace('\'', '"');
+        string[] expected = isOpen ? ["redisinfra:cluster.aks.authorizedRanges"] : [];
+
+        Assert.Equal(expected, BreachesOf(() => Read("prod", "{}", cluster: cluster)));
+        Assert.Equal(expected, Read("staging", "{}", cluster: cluster).Advice.Select(advice => advice.Path));
+    }
 
     [Theory]
     [InlineData("""{ "auth": { "enabled": false }, "waivers": { "auth": "a private network" } }""", "")]
@@ -150,12 +180,21 @@ public sealed class EnvironmentRulesTests
     public void A_risk_that_the_owner_chose_is_a_warning(string deployment, string code) =>
         Assert.Contains(Read("prod", deployment).Advice, advice => advice.IsWarning && advice.Message.EndsWith(code, StringComparison.Ordinal));
 
-    private static StackConfig Read(string stack, string deployment, string? environment = null, string drills = "[]", string confirm = "{}")
+    private static IEnumerable<string> BreachesOf(Func<StackConfig> read)
+    {
+        var errors = Record.Exception(read) is { } thrown ? Assert.IsType<SettingsException>(thrown).Errors.ToList() : [];
+        Assert.All(errors, error => Assert.Equal("production-rule", error.Code));
+        return errors.Select(error => error.Path);
+    }
+
+    private static StackConfig Read(
+        string stack, string deployment, string? environment = null, string drills = "[]", string confirm = "{}", string cluster = "{}", bool waivesBackups = true)
     {
         var values = new Dictionary<string, string>
         {
             ["redisinfra:confirm"] = confirm,
-            ["redisinfra:defaults"] = ProductionDefaults,
+            ["redisinfra:cluster"] = cluster,
+            ["redisinfra:defaults"] = waivesBackups ? ProductionDefaults : ProductionDefaults.Replace("a test", "", StringComparison.Ordinal),
             ["redisinfra:deployments"] = $$"""{ "cache": {{WithDefaultTopology(deployment)}} }""",
             ["redisinfra:verification"] = $$"""{ "drills": {{drills}} }""",
         };

@@ -38,7 +38,7 @@ internal static class EngineChoice
         var ownershipErrors = Inspect(session, yaml =>
         {
             var file = session.ReadWithoutSecrets(yaml);
-            var config = session.Services.Definition.Read(file.Values, session.Project.Directory, session.Stack);
+            var config = session.Services.Definition.ReadDeployed(file.Values, session.Project.Directory, session.Stack);
             return StackRules.OwnedByPulumi(config.Deployments).ToList();
         });
         return ownershipErrors is { Count: > 0 };

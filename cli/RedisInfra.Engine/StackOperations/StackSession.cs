@@ -73,34 +73,24 @@ internal abstract class StackSession(StackServices services, ProjectFile project
     /// <summary>Reads and checks the configuration. The Pulumi CLI reads a stack file that uses ESC or another secrets provider than a passphrase.</summary>
     public (StackFile File, StackConfig Config) ReadConfiguration()
     {
-        StackFile file;
-        try
-        {
-            file = ReadFile();
-        }
-        catch (CommandException e) when (e.Code is "unsupported-secrets-provider" or "unsupported-esc")
-        {
-            var pulumi = Pulumi ?? throw CommandException.Usage($"{e.Message}{Environment.NewLine}Pulumi can read this stack file, but {MissingPulumi.Text} [{MissingPulumi.Code}]");
-            var decrypted = pulumi.ConfigAsync(Stack, CancellationToken.None).GetAwaiter().GetResult();
-            file = DecryptedStackFile.Of(Project, Stack, decrypted, Overrides, Decrypt);
-        }
-
+        var file = ReadDecrypted();
         return (file, ConfigurationOf(file));
     }
 
-    /// <summary>Reads the configuration for a command that needs none of its secrets. Those that cannot be decrypted here become placeholders.</summary>
+    /// <summary>Reads the configuration for a command that deploys nothing and needs no secrets. Those that cannot be decrypted here become placeholders.</summary>
     public (StackFile File, StackConfig Config) ReadSettings()
     {
+        (StackFile, StackConfig) WithSettings(StackFile file) => (file, Services.Definition.ReadDeployed(file.Values, Project.Directory, Stack));
+
         try
         {
-            return ReadConfiguration();
+            return WithSettings(ReadDecrypted());
         }
         catch (CommandException undecrypted) when (File.Exists(Project.StackFile(Stack)))
         {
             try
             {
-                var file = ReadWithoutSecrets(YamlFile.Read(Project.StackFile(Stack)));
-                return (file, ConfigurationOf(file));
+                return WithSettings(ReadWithoutSecrets(YamlFile.Read(Project.StackFile(Stack))));
             }
             catch (Exception e) when (e is CommandException or SettingsException)
             {
@@ -115,4 +105,18 @@ internal abstract class StackSession(StackServices services, ProjectFile project
     protected StackFile ReadFile() => StackFile.Read(Project, Stack, Overrides, Decrypt);
 
     protected StackConfig ConfigurationOf(StackFile file) => Services.Definition.Read(file.Values, Project.Directory, Stack);
+
+    private StackFile ReadDecrypted()
+    {
+        try
+        {
+            return ReadFile();
+        }
+        catch (CommandException e) when (e.Code is "unsupported-secrets-provider" or "unsupported-esc")
+        {
+            var pulumi = Pulumi ?? throw CommandException.Usage($"{e.Message}{Environment.NewLine}Pulumi can read this stack file, but {MissingPulumi.Text} [{MissingPulumi.Code}]");
+            var decrypted = pulumi.ConfigAsync(Stack, CancellationToken.None).GetAwaiter().GetResult();
+            return DecryptedStackFile.Of(Project, Stack, decrypted, Overrides, Decrypt);
+        }
+    }
 }

@@ -137,7 +137,7 @@ public sealed class AksCluster : ComponentResource
     {
         DeploymentRules.ThrowIfErrors(name, ArgumentRules.Validate(args));
         var references = new ReferenceSet(("", args.Settings));
-        _ = Validated(name, args.Settings, references.Placeholders);
+        _ = Validated(name, args, references.Placeholders);
         return references;
     }
 
@@ -152,18 +152,24 @@ public sealed class AksCluster : ComponentResource
         where T : class => fact.Apply(value => OutputGuard.RunAsync(() => Task.FromResult(
             value ?? throw new RunException($"{_name}: the cluster has no {what}. Run `az aks update {flag}` on it [cluster-feature-missing]"))));
 
-    private static AksSettings Validated(string name, AksSettings given, ResolvedReferences references)
+    private static AksSettings Validated(string name, AksClusterArgs args, ResolvedReferences references)
     {
-        var settings = references.ApplyTo("", given);
+        var settings = references.ApplyTo("", args.Settings);
         var samples = SampleValues.Errors("", settings).Where(_ => HostInspection.IsEnabled);
-        DeploymentRules.ThrowIfErrors(name, references.Checkable(AksClusterArgs.Errors(settings).Concat(samples)));
+        var environment = ComponentEnvironment.Of(args.Production);
+
+        // Admin groups that are not known yet may turn the certificates off.
+        var isKnown = !references.Values.Any(value => value is { IsPlaceholder: true, Reference.Path: "adminGroups" });
+        var breaches = environment.IsProduction && isKnown ? references.Checkable(AksProductionRules.Validate(settings)) : [];
+        DeploymentRules.ThrowIfErrors(
+            name, [.. references.Checkable(AksClusterArgs.Errors(settings).Concat(samples)), .. ComponentEnvironment.Explain(environment, breaches)]);
         return settings;
     }
 
     private async Task<Output<string>> RegisterLaterAsync(AksClusterArgs args, ReferenceSet references)
     {
         _references = await references.ResolveAsync(_name, this);
-        _settings = Validated(_name, args.Settings, _references);
+        _settings = Validated(_name, args, _references);
         references.Remember();
         ReadyMarker.KeepReleased(this, references, _children.Guarded);
         return RegisterChildren(args);
@@ -171,6 +177,8 @@ public sealed class AksCluster : ComponentResource
 
     private Output<string> RegisterChildren(AksClusterArgs args)
     {
+        foreach (var advice in _references.Checkable(args.Advise ? AksClusterArgs.Advice(_settings) : []))
+            AdviceLog.Write(advice with { Path = $"{_name}.{advice.Path}" });
         var live = _settings.Existing || !HostInspection.IsEnabled ? null : new LiveCluster(_name, _settings, this);
         var cluster = _children.Register(_references, () => _settings.Existing ? RegisterBesideExisting() : Register(args.ErrorsIfNew, live));
         if (!HostInspection.IsKnownToBeMocked)

@@ -11,6 +11,15 @@ public sealed class AksClusterArgs : ResourceArgs
     /// <summary>The cluster's settings. Set the name and region; the rest have safe defaults.</summary>
     public AksSettings Settings { get; init; } = new();
 
+    /// <summary>
+    /// Whether a cluster that the component creates must limit who can reach its API server, or else accept only Entra identities. Default: as for
+    /// <see cref="RedisArgs.Production"/>.
+    /// </summary>
+    public bool? Production { get; init; }
+
+    /// <summary>Whether to print warnings about settings that are valid but risky. Default: true.</summary>
+    public bool Advise { get; init; } = true;
+
     /// <summary>Errors that stop the update if the cluster does not exist yet, with full paths.</summary>
     internal IEnumerable<SettingError> ErrorsIfNew { get; init; } = [];
 

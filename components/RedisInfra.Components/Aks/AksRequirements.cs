@@ -40,6 +40,7 @@ internal sealed partial class AksRequirements(AksSettings settings)
         var message = $"the new cluster needs quota in {settings.Location}, for the region and for each VM family: {total}"
             + $"{Nodes(settings.System, PeakSystemNodes)} and {Nodes(settings.User, PeakUserNodes)}. "
             + $"The identity that deploys needs {string.Join(", and ", Roles())}. These resource providers must be registered: {string.Join(", ", Providers)}. "
+            + (settings.Prometheus is { Enabled: true, ActionGroups.IsEmpty: true } ? "The alerts notify no one until you add `prometheus.actionGroups`. " : "")
             + "See `Prepare the subscription` in docs/how-to/aks.md [aks-requirements]";
         return new(name, message, IsWarning: false);
     }

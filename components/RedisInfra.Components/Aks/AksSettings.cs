@@ -112,6 +112,14 @@ public sealed record AksSettings
     /// </remarks>
     public bool? LocalAccounts { get; init; }
 
+    /// <summary>
+    /// The reason why any address may reach the API server while the cluster accepts its own certificates. Without a reason, production refuses such a
+    /// cluster.
+    /// </summary>
+    /// <example>the pipeline has no fixed address, and cannot use Entra yet</example>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? OpenBecause { get; init; }
+
     /// <summary>Azure's managed Prometheus. Default: off.</summary>
     public AksPrometheus Prometheus { get; init; } = new();
 

@@ -17,6 +17,9 @@ internal static class AuthorizedRange
     /// <summary>Whether the text is an IPv4 range outside the private and reserved blocks. For AKS, 0.0.0.0/32 means the cluster's own address.</summary>
     public static bool IsPublic(string text) => text == "0.0.0.0/32" || (Parse(text) is { } range && !IsWithin(range, s_notPublic));
 
+    /// <summary>Whether the range is larger than any that one organization was given, as 0.0.0.0/0 and its halves are.</summary>
+    public static bool IsVast(string text) => Parse(text) is { PrefixLength: < 8 };
+
     public static bool IsForDocumentation(string text) => Parse(text) is { } range && IsWithin(range, s_forDocumentation);
 
     private static IPNetwork? Parse(string text)

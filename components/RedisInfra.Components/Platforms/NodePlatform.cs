@@ -152,11 +152,10 @@ public abstract record NodePlatform : RedisPlatform
 
     private IEnumerable<SettingAdvice> AdviseOnUnits(BackupSettings backup)
     {
-        const string Message = "runs only if the systemd units from `redisinfra render` are installed (docs/how-to/one-host.md) [needs-systemd-units]";
-        if (UsesSystemd && backup.Schedule is not null)
-            yield return new("backup.schedule", Message, IsWarning: false);
+        const string Message = "unless you run `redisinfra archive` yourself, it runs only if the systemd units from `redisinfra render` are installed "
+            + "(docs/how-to/one-host.md) [needs-systemd-units]";
         if (UsesSystemd && backup.Continuous)
-            yield return new("backup.continuous", $"unless you run `redisinfra archive` yourself, it {Message}", IsWarning: false);
+            yield return new("backup.continuous", Message, IsWarning: false);
     }
 
     // Which alerts a deployment has depends neither on its nodes' addresses nor on the date of its certificates.

@@ -292,7 +292,7 @@ public abstract record RedisPlatform
 
     /// <summary>Describes a deployment on this platform for the preflight.</summary>
     internal virtual PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        new(Kind, topology, settings, plan) { OffersDrill = OffersDrill };
+        new(Kind, topology, settings, plan) { OffersDrill = OffersDrill, NeedsBackupTimer = UsesSystemd && settings.Backup.Schedule is not null };
 
     /// <summary>Returns a copy that knows the place to which a component's provider deploys, so that the guards can read it.</summary>
     internal virtual Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options) => Task.FromResult(this);

@@ -6,6 +6,12 @@ namespace RedisInfra.Components;
 /// <summary>What the stack file that <c>redisinfra init</c> writes needs for a platform.</summary>
 internal sealed record StarterSettings
 {
+    /// <summary>The placeholder for the verifier image. No registry can have its host name.</summary>
+    public const string SampleImage = "your-registry.example/redis-verifier:1";
+
+    /// <summary>The placeholder for the backups' destination. No storage account can have its name.</summary>
+    public const string SampleContainer = "https://your-account.blob.core.windows.net/backups";
+
     /// <summary>The comment above <c>platform</c>.</summary>
     public string Comment { get; init; } = "Where nodes run.";
 
@@ -14,6 +20,12 @@ internal sealed record StarterSettings
 
     /// <summary>The platform's settings that a new production stack should have, each as <c>key: value</c>.</summary>
     public ImmutableArray<string> ProductionSettings { get; init; } = [];
+
+    /// <summary>The <c>backup.to</c> of a new production stack.</summary>
+    public string BackupTarget { get; init; } = "{ directory: backups }";
+
+    /// <summary>What the user must do before the scheduled backups run, as one sentence.</summary>
+    public string BackupSteps { get; init; } = "Put the backups on another disk, and install the systemd timer that `redisinfra render` writes.";
 
     /// <summary>Further lines under <c>config:</c>, with placeholder values.</summary>
     public ImmutableArray<string> ConfigLines { get; init; } = [];

@@ -64,6 +64,7 @@ internal sealed class ComponentSource(Redis redis, RedisArgs args, Resource? par
         return planned with
         {
             Arguments = ArgumentSettings.ToRecord(_arguments),
+            Production = args.Environment,
             Rules = planned.Rules.WithOptionalPrerequisites(),
         };
     }

@@ -40,7 +40,7 @@ internal sealed class DeletionGuard : ComponentResource
     }
 
     /// <summary>Whether a deletion needs <see cref="RedisArgs.Confirm"/>: in production, and wherever it would delete the data.</summary>
-    public static bool Applies(RedisArgs args) => !args.Platform.HasProtectSetting && (args.Production || !args.Platform.RetainsData);
+    public static bool Applies(RedisArgs args) => !args.Platform.HasProtectSetting && (args.IsProduction || !args.Platform.RetainsData);
 
     // Lifting the protection must not wait for the verification, or a broken deployment could never be deleted.
     private static ComponentResourceOptions OptionsOf(Resource component, GuardedResources guarded, bool protect) =>

@@ -29,8 +29,8 @@ internal sealed class DeploymentRevision(
         var drills = afterChange.Drills.Select(WireName.Of);
         var workloads = afterChange.Workloads.Keys.Select(WireName.Of);
 
-        // The resources' revision covers the logins and the subnet, which earlier releases did not hash.
-        var described = (running with { Logins = null, Subnet = null }).ToJson();
+        // The resources' revision covers the logins and the subnet, which earlier releases did not hash. They left `IsProduction` out unless it was true.
+        var described = (running with { Logins = null, Subnet = null, IsProduction = running.IsProduction is true ? true : null }).ToJson();
         return Digest.Of(string.Join('\n', [ofResources, described, .. settings, .. drills, .. workloads]));
     }
 }

@@ -18,7 +18,7 @@ internal sealed record DeploymentOutline(string Runs, string Memory, string When
             Unless(NodesOf(next), "topology"),
             Unless(MemoryOf(next), "memory", "topology", "platform.sku"),
             Unless(WhenFullOf(next.Settings.Memory), "memory.policy"),
-            Unless(PersistenceOf(next.Settings.Persistence), "persistence"),
+            Unless(PersistenceOf(next.Settings.Persistence) + BackupsOf(next), "persistence"),
             Unless(ConnectionOf(next), "topology.kind", "tls.enabled", "tls.mode", "auth.enabled"));
     }
 
@@ -73,6 +73,9 @@ internal sealed record DeploymentOutline(string Runs, string Memory, string When
             _ => $"snapshots, and an append-only file, flushed {flushed}",
         };
     }
+
+    private static string BackupsOf(PlannedDeployment next) =>
+        next.NeedsBackupTimer ? "; backups run once you install the timer from `redisinfra render`" : "";
 
     private static string ConnectionOf(PlannedDeployment next)
     {

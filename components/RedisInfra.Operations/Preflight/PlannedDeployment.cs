@@ -51,6 +51,12 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
     /// <inheritdoc cref="DeploymentSpec.Arguments"/>
     public ImmutableSortedDictionary<string, string>? Arguments { get; init; }
 
+    /// <summary>Whether the scheduled backups run only once the user has installed a timer.</summary>
+    public bool NeedsBackupTimer { get; init; }
+
+    /// <summary>Null if the environment is not compared with that of the last update.</summary>
+    public ProductionChoice? Production { get; init; }
+
     /// <summary>The size that a managed service will have. Null if it is not known.</summary>
     public string? ServiceSize { get; init; }
 

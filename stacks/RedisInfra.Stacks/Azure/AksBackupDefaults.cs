@@ -33,7 +33,7 @@ internal sealed class AksBackupDefaults(ClusterConfig cluster)
     public (RedisPlatform? Platform, DeploymentSettings Settings, AksBackupUse Use) ApplyTo(string name, RedisPlatform? platform, DeploymentSettings settings)
     {
         var backup = settings.Backup;
-        var isWaived = (settings.ToRedisSettings().Waivers?.Backup ?? backup.Because) is not null && backup.Schedule is null;
+        var isWaived = !string.IsNullOrWhiteSpace(settings.ToRedisSettings().Waivers?.Backup + backup.Because) && backup.Schedule is null;
         var hasOwnPlan = backup.To is not null || isWaived;
         if (!_settings.Enabled || hasOwnPlan || platform is not KubernetesPlatform kubernetes)
             return (platform, settings, AksBackupUse.None);
@@ -80,23 +80,31 @@ internal sealed class AksBackupDefaults(ClusterConfig cluster)
             yield return new($"{Path}.enabled", "true", Message) { Code = "backups-need-pulumi" };
     }
 
-    public IEnumerable<SettingAdvice> Advice(IEnumerable<DeploymentConfig> deployments, string stack)
-    {
-        foreach (var deployment in deployments.Where(d => d.AksBackups != AksBackupUse.None))
-        {
-            if (deployment.Settings.Backup.Schedule is null)
-            {
-                var message = $"no backup is scheduled yet. After this update, run `redisinfra image --stack {stack}`, and update again [backups-need-image]";
-                yield return new($"{deployment.StackFilePath}.backup.schedule", message, IsWarning: true);
-            }
+    /// <summary>Returns what the user must do after the update that creates the registry. Null once all backups are scheduled.</summary>
+    public static string? NextStep(StackConfig config, string stack) => config.Deployments.Any(AwaitsImage) ? HowToSchedule(stack) : null;
 
-            if (!cluster.Aks!.Prometheus.Enabled && !HasOperatorAlerts(deployment))
-            {
-                const string Message = "the stack deploys no alert for a failed backup. Set `prometheus` in `redisinfra:cluster.aks` [alerts-not-deployed]";
-                yield return new($"{deployment.StackFilePath}.backup", Message, IsWarning: true);
-            }
-        }
+    /// <summary>Refuses to update production without its backups, once an earlier update has created the registry for their image.</summary>
+    /// <param name="deployedName">The name of the storage account and the registry in the last update's outputs.</param>
+    public static IEnumerable<SettingError> ValidateUpdate(StackConfig config, string? deployedName, string stack)
+    {
+        var hasRegistry = deployedName is not null && deployedName == (config.Cluster.Aks?.Backups.Name ?? deployedName);
+        var message = $"production with persistence requires backups, and {HowToSchedule(stack)}, or give the reason in `waivers.backup`";
+        return from deployment in config.Deployments
+               where config.Production.IsProduction && hasRegistry && AwaitsImage(deployment) && deployment.Settings.Persistence.Mode != PersistenceMode.None
+               select new SettingError($"{deployment.StackFilePath}.backup.schedule", Found: null, message) { Code = "backups-need-image" };
     }
+
+    public IEnumerable<SettingAdvice> Advice(IEnumerable<DeploymentConfig> deployments)
+    {
+        const string Message = "the stack deploys no alert for a failed backup. Set `prometheus` in `redisinfra:cluster.aks` [alerts-not-deployed]";
+        return from deployment in deployments
+               where deployment.AksBackups != AksBackupUse.None && !cluster.Aks!.Prometheus.Enabled && !HasOperatorAlerts(deployment)
+               select new SettingAdvice($"{deployment.StackFilePath}.backup", Message, IsWarning: true);
+    }
+
+    private static bool AwaitsImage(DeploymentConfig deployment) => deployment.AksBackups != AksBackupUse.None && deployment.Settings.Backup.Schedule is null;
+
+    private static string HowToSchedule(string stack) => $"no backup is scheduled yet. Run `redisinfra image --stack {stack}` and update again";
 
     private static bool HasOperatorAlerts(DeploymentConfig deployment) =>
         deployment is { Settings.Monitoring.Enabled: true, Platform: KubernetesPlatform { Scrape: ScrapeBy.PodMonitor or ScrapeBy.ServiceMonitor } };

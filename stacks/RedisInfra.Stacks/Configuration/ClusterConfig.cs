@@ -61,6 +61,11 @@ public sealed record ClusterConfig
         ? []
         : AksClusterArgs.Advice(Aks).Select(a => a with { Path = $"{Path}.aks.{a.Path}" });
 
+    /// <summary>Returns the production rules that the cluster breaks.</summary>
+    internal IEnumerable<SettingError> Breaches(StackEnvironment environment) => Aks is null || environment != StackEnvironment.Production
+        ? []
+        : AksProductionRules.Validate(Aks).Select(error => error.Under($"{Path}.aks"));
+
     /// <summary>Returns an error if a deployment uses Kubernetes and no cluster is named.</summary>
     public IEnumerable<SettingError> Missing(IEnumerable<DeploymentConfig> deployments)
     {

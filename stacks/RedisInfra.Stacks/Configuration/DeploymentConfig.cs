@@ -61,6 +61,10 @@ public sealed record DeploymentConfig(string Name, RedisTopology Topology, Redis
         Topology = Topology,
         Platform = Platform,
         IsFromStackFile = true,
+
+        // The stack file's reader has applied the production rules, and has the advice.
+        Production = false,
+        Advise = false,
         Settings = Settings.ToRedisSettings() with { Verification = Verification },
         Password = Settings.Auth.Password is { } password ? (Pulumi.Input<string>)Pulumi.Output.CreateSecret(password) : null,
         UserPasswords = Settings.Auth.UserPasswords.ToImmutableSortedDictionary(

@@ -19,6 +19,15 @@ public sealed record StackConfig(
     /// <summary>The consent to a change that gives up data, by deployment. The error that refuses such a change prints the value.</summary>
     public ImmutableSortedDictionary<string, string> Confirm { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
+    /// <summary>Whether the stack file sets <see cref="Environment"/>. Otherwise the stack's name has decided.</summary>
+    internal bool StatesEnvironment { get; init; }
+
+    internal ProductionChoice Production =>
+        new(Environment == StackEnvironment.Production, StatesEnvironment ? ProductionChoice.Source.Environment : ProductionChoice.Source.Name);
+
+    /// <summary>The production rules that the stack breaks. Only <see cref="ReadDeployed"/> returns such a configuration.</summary>
+    internal ImmutableArray<SettingError> Breaches { get; init; } = [];
+
     /// <summary>The consent to deleting the stack's AKS cluster.</summary>
     internal string? ClusterConsent { get; init; }
 
@@ -45,6 +54,10 @@ public sealed record StackConfig(
     /// <summary>Like <see cref="Read"/>, but with the addresses that the deployments have, or would get, on this machine's platforms.</summary>
     internal static StackConfig ReadOnThisMachine(IReadOnlyDictionary<string, string> config, string rootDirectory, string stack) =>
         new StackConfigReader(rootDirectory, stack, asksMachine: true).Read(config);
+
+    /// <summary>Like <see cref="ReadOnThisMachine"/>, for a command that deploys nothing. A production rule must never stop a backup or a restore.</summary>
+    internal static StackConfig ReadDeployed(IReadOnlyDictionary<string, string> config, string rootDirectory, string stack) =>
+        new StackConfigReader(rootDirectory, stack, asksMachine: true) { AcceptsBreaches = true }.Read(config);
 
     /// <summary>Checks that a Kubernetes cluster is named if a deployment needs one.</summary>
     /// <exception cref="SettingsException">No cluster is named.</exception>

@@ -18,6 +18,9 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
 
     private readonly SettingsBinder _binder = new();
 
+    /// <summary>Whether a breach of the production rules is only listed in <see cref="StackConfig.Breaches"/>.</summary>
+    public bool AcceptsBreaches { get; init; }
+
     /// <summary>Reads in three stages, and stops after a stage that has errors, because later errors could be mere consequences of those.</summary>
     /// <exception cref="SettingsException">The configuration is invalid.</exception>
     public StackConfig Read(IReadOnlyDictionary<string, string> config)
@@ -47,23 +50,29 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
         _binder.Add(StackRules.Validate(deployments));
         _binder.Add(scraping.Errors());
         _binder.Add(backups.Validate(deployments));
-        _binder.Add(EnvironmentRules.Validate(environment, deployments, verification, confirm));
-        _binder.Add(deletion.Validate(environment));
+        ImmutableArray<SettingError> breaches =
+        [
+            .. EnvironmentRules.Validate(environment, deployments, verification, confirm), .. deletion.Validate(environment), .. cluster.Breaches(environment),
+        ];
+        var isStated = root["environment"].IsSet;
+        if (!breaches.IsEmpty && !isStated)
+            breaches = [.. breaches, .. EnvironmentRules.ExplainName(stack)];
+        _binder.Add(AcceptsBreaches ? [] : breaches);
         StackConfig.ThrowIfAny(_binder.Errors);
 
-        // For a missing schedule, the advice on `aks.backups` replaces production's general advice.
-        var backupAdvice = backups.Advice(deployments, stack).ToList();
-        var productionAdvice = EnvironmentRules.Advice(environment, deployments).Where(advice => !backupAdvice.Exists(own => own.Path == advice.Path));
         return new StackConfig(deployments, verification, cluster)
         {
             Environment = environment,
+            StatesEnvironment = isStated,
+            Breaches = breaches,
             Confirm = confirm.Remove(ClusterDeletion.ConfirmKey).Remove(ClusterMemory.ConfirmKey),
             OtherClusterConsent = confirm.GetValueOrDefault(ClusterMemory.ConfirmKey),
             ClusterConsent = clusterConsent,
             Advice =
             [
                 .. ConfigKeyRules.Advice(config, environment), .. StackRules.Advice(deployments), .. cluster.Advice(), .. scraping.Advice(),
-                .. deletion.Advice(deployments), .. productionAdvice, .. backupAdvice, .. AksZones.Advice(cluster, deployments),
+                .. deletion.Advice(deployments), .. EnvironmentRules.Advice(environment, deployments), .. backups.Advice(deployments),
+                .. AksZones.Advice(cluster, deployments),
             ],
         };
     }

@@ -9,6 +9,6 @@ public enum StackEnvironment
     Development,
     Staging,
 
-    /// <summary>Requires auth, TLS, persistence, replicas and monitoring.</summary>
+    /// <summary>Requires auth, TLS, persistence, backups, replicas and monitoring.</summary>
     Production,
 }

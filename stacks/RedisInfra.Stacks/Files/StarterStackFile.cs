@@ -23,11 +23,17 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
     /// <summary>The next step, which is printed after the file is written.</summary>
-    public string Next => _settings.HasPlaceholders
-        ? $"Next: replace the placeholder values in the stack file, then run pulumi up --stack {Name}, or redisinfra render --stack {Name} --out manifests"
-        : $"Next: redisinfra up --stack {Name}";
+    public string Next => HasProductionSettings ? $"{HowToDeploy}\n{_settings.BackupSteps}" : HowToDeploy;
 
     public string Text => string.Join('\n', Lines().Append(""));
+
+    private bool IsProduction => EnvironmentRules.Of(Name) == StackEnvironment.Production;
+
+    private bool HasProductionSettings => IsProduction && !_settings.IsManaged;
+
+    private string HowToDeploy => _settings.HasPlaceholders
+        ? $"Next: replace the placeholder values in the stack file, then run pulumi up --stack {Name}, or redisinfra render --stack {Name} --out manifests"
+        : $"Next: redisinfra up --stack {Name}";
 
     /// <summary>Returns the default topology. A managed service fails over by itself, so it needs no sentinels.</summary>
     public static string TopologyFor(string platform) => SettingsOf(platform).IsManaged ? "replication" : "sentinel";
@@ -44,11 +50,14 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
 
     private IEnumerable<string> Lines()
     {
-        var isProduction = EnvironmentRules.Of(Name) == StackEnvironment.Production;
-        string[] platform = [$"kind: {Platform}", .. _settings.Settings, .. isProduction ? _settings.ProductionSettings : []];
+        string[] platform = [$"kind: {Platform}", .. _settings.Settings, .. IsProduction ? _settings.ProductionSettings : []];
         yield return "# yaml-language-server: $schema=redisinfra.schema.json";
         yield return "# To list and describe all settings, run: redisinfra explain";
         yield return "config:";
+
+        // An update of a running stack with such a name cannot always tell whether an earlier release took it for production.
+        if (StackName.WasProduction(Name) && !IsProduction)
+            yield return $"  {ProductionChoice.EnvironmentKey}: development";
         foreach (var line in _settings.ConfigLines)
             yield return $"  {line}";
         yield return "  redisinfra:defaults: # apply to every deployment that does not override them";
@@ -65,11 +74,13 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
                 : "    persistence: { mode: aof }";
         }
 
-        if (!_settings.IsManaged && isProduction)
+        if (HasProductionSettings)
         {
             yield return "    # The production rules check for these settings.";
             yield return "    tls: { enabled: true }";
             yield return "    monitoring: { enabled: true }";
+            yield return $"    # {_settings.BackupSteps}";
+            yield return $"    backup: {{ schedule: \"0 3 * * *\", to: {_settings.BackupTarget} }}";
         }
 
         yield return "  redisinfra:deployments: # by name";

@@ -25,7 +25,9 @@ internal sealed class ClusterResources
         bool adoptsObjects)
     {
         Identifier = identifier;
-        _aks = cluster.Aks is { } aks ? new AksCluster("aks", new AksClusterArgs { Settings = aks, ErrorsIfNew = errorsOnNewCluster }, shared) : null;
+
+        // The stack file's reader has applied the production rules, and has the advice.
+        _aks = cluster.Aks is { } aks ? new AksCluster("aks", new() { Settings = aks, Production = false, Advise = false, ErrorsIfNew = errorsOnNewCluster }, shared) : null;
         Kubeconfig = _aks?.Kubeconfig ?? KubeconfigOf(cluster);
         if (!StackCluster.IsUsedBy(deployments))
         {
@@ -104,13 +106,19 @@ internal sealed class ClusterResources
     }
 
     /// <summary>Returns the stack output that describes <c>aks.backups</c>.</summary>
-    public Dictionary<string, object?> DescribeBackups() => new(StringComparer.Ordinal)
+    public Dictionary<string, object?> DescribeBackups(string? nextStep)
     {
-        ["name"] = _aks!.Backups.Apply(backups => backups.Name),
-        ["storage"] = _aks.Backups.Apply(backups => backups.ContainerId),
-        ["url"] = _aks.BackupUrl,
-        ["repository"] = _aks.VerifierRepository,
-    };
+        var described = new Dictionary<string, object?>(StringComparer.Ordinal)
+        {
+            ["name"] = _aks!.Backups.Apply(backups => backups.Name),
+            ["storage"] = _aks.Backups.Apply(backups => backups.ContainerId),
+            ["url"] = _aks.BackupUrl,
+            ["repository"] = _aks.VerifierRepository,
+        };
+        if (nextStep is not null)
+            described["next"] = nextStep;
+        return described;
+    }
 
     private static Output<string>? KubeconfigOf(ClusterConfig cluster)
     {

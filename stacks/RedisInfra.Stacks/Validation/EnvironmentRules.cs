@@ -11,9 +11,9 @@ public static class EnvironmentRules
     /// <summary>Infers the environment from the stack's name, for a stack file that does not set it.</summary>
     public static StackEnvironment Of(string stack)
     {
-        if (stack.StartsWith("prod", StringComparison.OrdinalIgnoreCase))
+        if (StackName.IsProduction(stack))
             return StackEnvironment.Production;
-        if (stack.StartsWith("stag", StringComparison.OrdinalIgnoreCase))
+        if (StackName.IsStaging(stack))
             return StackEnvironment.Staging;
         return StackEnvironment.Development;
     }
@@ -35,7 +35,10 @@ public static class EnvironmentRules
         {
             var settings = deployment.Settings.ToRedisSettings();
             var confirmation = confirmed.GetValueOrDefault(deployment.Name);
-            var ofSettings = ProductionRules.Validate(deployment.Topology, deployment.Platform, settings, confirmation);
+
+            // `aks.backups` schedules the backups once its registry exists, and `AksBackupDefaults` insists on that.
+            var ofSettings = ProductionRules.Validate(deployment.Topology, deployment.Platform, settings, confirmation)
+                .Where(error => deployment.AksBackups == AksBackupUse.None || error.Path != "backup.schedule");
             var ofPasswords = deployment.Settings.Auth.ListPasswords()
                 .SelectMany(given => ProductionRules.ValidatePassword(given.Path, given.Password, settings));
             foreach (var error in ofSettings.Concat(ofPasswords))
@@ -44,6 +47,15 @@ public static class EnvironmentRules
 
         foreach (var error in DrillRules.ValidateForProduction("redisinfra:verification.drills", verification.Drills))
             yield return error;
+    }
+
+    /// <summary>Says why the production rules apply to a stack that does not state its environment, unless its name leaves no doubt.</summary>
+    internal static IEnumerable<SettingError> ExplainName(string stack)
+    {
+        var message = $"is not set, and the stack's name, {stack}, makes it production. "
+            + $"Add `{ProductionChoice.EnvironmentKey}: production` to confirm that, or `{ProductionChoice.EnvironmentKey}: development` to turn the rules off";
+        if (stack is not ("prod" or "production"))
+            yield return ProductionRules.Error(ProductionChoice.EnvironmentKey, found: null, message);
     }
 
     internal static IEnumerable<SettingAdvice> Advice(StackEnvironment environment, IEnumerable<DeploymentConfig> deployments) =>

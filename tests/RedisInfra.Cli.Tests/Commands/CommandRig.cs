@@ -13,8 +13,10 @@ namespace RedisInfra.Cli.Tests.Commands;
 /// <summary>Runs the CLI with fake verification and a small Pulumi program: one deployment, a data file and a password.</summary>
 internal sealed class CommandRig : IDisposable
 {
-    private const string Deployment =
-        """{ "cache": { "topology": { "kind": "sentinel" }, "platform": { "kind": "local" }, "monitoring": { "enabled": true }, "tls": { "enabled": true } } }""";
+    private const string Deployment = """
+        { "cache": { "topology": { "kind": "sentinel" }, "platform": { "kind": "local" }, "monitoring": { "enabled": true }, "tls": { "enabled": true },
+          "waivers": { "backup": "a test" } } }
+        """;
 
     private readonly Scratch _scratch = new();
 

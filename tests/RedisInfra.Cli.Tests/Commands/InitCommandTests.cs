@@ -14,7 +14,7 @@ public sealed class InitCommandTests : IDisposable
         from platform in Platforms.All.Select(p => p.Kind).Where(kind => kind != "azure-cache")
         from topology in (string[])["standalone", "replication", "sentinel", "cluster"]
         where topology != "sentinel" || !platform.StartsWith("azure", StringComparison.Ordinal)
-        from name in (string[])["dev", "prod"]
+        from name in (string[])["dev", "staging", "prod"]
         where topology != "standalone" || name != "prod"
         select new object[] { name, platform, topology };
 
@@ -24,8 +24,11 @@ public sealed class InitCommandTests : IDisposable
     {
         Assert.Equal((0, ""), (await _rig.RunAsync("init", "--stack", name, "--platform", platform, "--topology", topology, "--memory", "256Mi"), _rig.Error));
         Assert.Equal("", StackSchemaValidator.ErrorsOf(YamlFile.Read(_rig.PathOf($"Pulumi.{name}.yaml"))));
-        Assert.Equal(topology, StackDefinition.Redis.Read(
-            StackFile.Read(ProjectFile.Find(_rig.PathOf("")), name, [], decrypt: null).Values, _rig.PathOf(""), name).Deployments.Single().Topology.Kind);
+        var config = StackDefinition.Redis.Read(StackFile.Read(ProjectFile.Find(_rig.PathOf("")), name, [], decrypt: null).Values, _rig.PathOf(""), name);
+        var deployment = config.Deployments.Single();
+        Assert.Equal(topology, deployment.Topology.Kind);
+        Assert.Empty(config.Advice);
+        Assert.Equal(name == "prod" && !platform.StartsWith("azure", StringComparison.Ordinal), deployment.Settings.Backup.Schedule is not null);
         Assert.True(_rig[$"Pulumi.{name}.yaml"].Split('\n').Count(line => line.Contains("# ", StringComparison.Ordinal)) > 5);
         var requiresZones = _rig[$"Pulumi.{name}.yaml"].Contains("zoneSpread: required", StringComparison.Ordinal);
         Assert.Equal(name == "prod" && platform == "kubernetes", requiresZones);

@@ -9,10 +9,11 @@ public sealed class PreviewOutlineTests
     private const string Local = "'platform': { 'kind': 'local' }";
     private const string Kubernetes = "'platform': { 'kind': 'kubernetes' }";
     private const string WithJob = "'platform': { 'kind': 'kubernetes', 'verificationImage': 'verifier:1' }";
-    private const string Waived = "'waivers': { 'tls': 'test', 'replicas': 'test', 'monitoring': 'test' }";
+    private const string Waived = "'waivers': { 'tls': 'test', 'replicas': 'test', 'monitoring': 'test', 'backup': 'test' }";
 
     [Theory]
     [InlineData("standalone", Local, "78Mi ... default ... 128Mi ... noeviction ... REDIS_URL")]
+    [InlineData("standalone", Local + ", 'backup': { 'schedule': '0 3 * * *', 'to': { 'directory': 'backups' } }", "backups run once you install the timer")]
     [InlineData("sentinel", Local, "2 replicas ... 3 sentinels ... SENTINEL_ADDRS")]
     [InlineData("cluster", Local + ", 'memory': { 'limit': '4Gi', 'policy': 'volatile-lru' }", "3 shards ... 6.6Gi ... 2.2Gi ... TTL")]
     public void The_outline_has_the_nodes_the_usable_memory_and_the_way_in(string topology, string settings, string expected) =>

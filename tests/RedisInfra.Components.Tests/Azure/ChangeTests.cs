@@ -57,6 +57,11 @@ public sealed class ChangeTests
             "topology",
             new(s_existing, ManagedPlan(new StandaloneTopology())),
             new(s_existing with { HighAvailability = "Disabled" }, ManagedPlan(new StandaloneTopology()))),
+        new(
+            "M9",
+            "platform.sku",
+            new(s_existing with { HighAvailability = "Disabled" }, ManagedPlan(new StandaloneTopology(), platform: Managed with { Sku = "Balanced_B10" })),
+            new(s_existing, ManagedPlan(platform: Managed with { Sku = "Balanced_B10" }))),
         new("M10", "platform.geo", new(s_existing with { GeoGroup = "orders" }, ManagedPlan()), new(s_existing, ManagedPlan())),
         new(
             "M10",

@@ -11,8 +11,11 @@ internal sealed class ExampleMocks : IMocks
     public const string Subnet = "/subscriptions/00000000-0000-0000-0000-000000000000/resourceGroups/shop/providers/Microsoft.Network/virtualNetworks/shop/subnets/redis";
     public const string Principal = "11111111-1111-1111-1111-111111111111";
 
-    public ExampleMocks() =>
+    public ExampleMocks()
+    {
+        Azure.Existing["getClientConfig"] = Map(("objectId", Principal), ("subscriptionId", Guid.Empty.ToString()));
         Azure.Existing["listManagedClusterUserCredentials"] = Map(("kubeconfigs", ImmutableArray.Create<object>(Map(("value", Convert.ToBase64String("kind: Config"u8))))));
+    }
 
     public AzureMocks Azure { get; } = new(preview: false);
 

@@ -57,5 +57,6 @@ public sealed class ProductionChangeTests
               memory: { limit: 128Mi }
               tls: { enabled: false, because: this test is about other settings }
               monitoring: { enabled: true }
+              waivers: { backup: this test is about other settings }
         """;
 }

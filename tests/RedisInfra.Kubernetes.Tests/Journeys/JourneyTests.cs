@@ -104,7 +104,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
         var dev = _project.Dev;
         _project.Edit("prod", "limit: 1Gi", "limit: 2Gi");
         _project.Edit("prod", "kind: kubernetes", $"kind: kubernetes, {Stacks.VerifierImage}");
-        _project.Edit("prod", "persistence:", $"backup: {_bucket.ContinuousBackups}\n    persistence:");
+        _project.Edit("prod", ShippedProd.Waiver, $"backup: {_bucket.ContinuousBackups}");
         await TestBucket.CreateSecretAsync(_prod);
         await _project.CommitAsync();
         await _project.RunAsync($"./redisinfra verify --stack {dev} --drill graceful --proof ../proof.json");

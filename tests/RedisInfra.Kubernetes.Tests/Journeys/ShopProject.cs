@@ -11,13 +11,14 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
     /// <summary>The name of the stack <c>dev</c>. It is unique, because the daemon may have a developer's own.</summary>
     public string Dev { get; } = $"dev-{Guid.NewGuid():N}"[..10];
 
-    /// <summary>Creates the project and its stacks. Only names, images and the topology differ from the template.</summary>
+    /// <summary>Creates the project and its stacks. Only names, images and the topology differ from the template, and the backups come later.</summary>
     public async Task CreateAsync(Variant variant)
     {
         await workspace.CreateProjectAsync(Name);
         await ns.Cluster.LoadImageAsync(variant.Image);
         File.Move(PathOf("Pulumi.dev.yaml"), PathOf($"Pulumi.{Dev}.yaml"));
         Edit(Dev, "kind: docker", $"kind: docker, image: {variant.Image}");
+        await File.WriteAllTextAsync(PathOf("Pulumi.prod.yaml"), ShippedProd.WithoutBackups(await File.ReadAllTextAsync(PathOf("Pulumi.prod.yaml"))));
         Edit("prod", "namespace: redis", $"namespace: {ns.Name}, image: {variant.Image}");
         Edit("prod", "context: prod", "context: redisinfra-test");
         if (variant.Topology is { } topology)

@@ -53,7 +53,8 @@ internal sealed class PipelineProject : IDisposable
         // On the test cluster, the default images' names stand for the test images.
         foreach (var stack in (string[])["dev", "review"])
             Edit(stack, "{ kind: docker }", $"{{ kind: docker, image: {TestImage.Name} }}");
-        var prod = await File.ReadAllTextAsync(FileOf("prod"));
+        var prod = ShippedProd.WithoutBackups(await File.ReadAllTextAsync(FileOf("prod")));
+        await File.WriteAllTextAsync(FileOf("prod"), prod);
         var aksSection = prod[prod.IndexOf("    aks:", StringComparison.Ordinal)..prod.IndexOf("  redisinfra:defaults:", StringComparison.Ordinal)];
         Edit("prod", aksSection, "    context: prod\n");
         Edit("prod", "size: 32Gi", "size: 1Gi");

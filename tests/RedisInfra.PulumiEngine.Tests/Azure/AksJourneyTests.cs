@@ -117,8 +117,7 @@ public sealed class AksJourneyTests
     }
 
     // Only a stack with an image has backup Jobs, and a federated credential for them.
-    private static string WithBackupJobs(string file) =>
-        file.Contains("# backups:", StringComparison.Ordinal) ? file : AksTutorialTests.AsImageLeavesIt(file, "shopredis");
+    private static string WithBackupJobs(string file) => AksTutorialTests.AsImageLeavesIt(ShippedProd.WithAksBackups(file), "shopredis");
 
     private static async Task<List<string>> AzureIdsAsync(PulumiStack stack) =>
         [.. (await stack.ResourceIdsAsync()).Where(id => id.Contains("azure-native:", StringComparison.Ordinal)).Order(StringComparer.Ordinal)];

@@ -16,9 +16,11 @@ public sealed class AksTutorialTests
         using var cluster = new FakeApiServer();
         await using var stack = await InitAsync(s_tutorial);
 
-        var warnings = (await stack.Up()).Output;
-        MessageAssert.Contains("[backups-need-image]", warnings);
-        MessageAssert.Contains("aks.prometheus.actionGroups ... [no-action-group]", warnings);
+        var printed = (await stack.Up()).Output;
+        MessageAssert.Contains("`prometheus.actionGroups` ... [aks-requirements]", printed);
+        MessageAssert.Contains("redisinfra image --stack prod", printed);
+        Assert.DoesNotMatch(@"\[(backups-need-image|no-action-group)]|\(K7\)", printed);
+        MessageAssert.Contains("sessions.backup.schedule: ... [backups-need-image]", (await stack.UpFails()).Output);
         Assert.Null(cluster.Find("cronjobs", "sessions-backup"));
         var backups = (await stack.Outputs())["backups"]!;
         stack.WriteStack(AsImageLeavesIt(s_tutorial, (string)backups["name"]!));
@@ -101,9 +103,9 @@ public sealed class AksTutorialTests
     public async Task Backups_are_added_to_a_deployed_stack_and_found_again_after_a_destroy()
     {
         var shipped = Repository.Read("Pulumi.prod.yaml").Replace("    events:", "    # events:", StringComparison.Ordinal);
-        var withBackups = shipped.Replace("# backups:", "backups:", StringComparison.Ordinal);
+        var withBackups = ShippedProd.WithAksBackups(shipped);
         using var cluster = new FakeApiServer();
-        await using var stack = await InitAsync(shipped);
+        await using var stack = await InitAsync(ShippedProd.WithoutBackups(shipped));
         await stack.Up("--skip-preview");
         var nodes = cluster.Find("statefulsets", "sessions-node");
 

@@ -74,6 +74,8 @@ public sealed class BareComponentTests
         await using var stack = await Sample(Config(settings));
         MessageAssert.Contains("[still-protected]", (await stack.Up()).Output);
         await stack.Project.RedisCli(Node, "cache", "SET", "order", "paid");
+        if (production == "production: true")
+            await AssertPreviewFails(stack, "environment-changed", settings[1..]);
 
         // Without a preview, the engine meets the protected resource only while it deletes.
         stack.WriteStack(Config("removed: true"));
@@ -124,14 +126,14 @@ public sealed class BareComponentTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
-    public async Task Advice_is_printed_only_on_request()
+    public async Task Advice_is_printed_unless_it_is_turned_off()
     {
-        const string Advice = "cache.platform.verificationImage: ";
-        await using var stack = await Sample(Config("platform: kubernetes", "drill: true"));
-        Assert.DoesNotContain(Advice, (await stack.Succeeds("preview")).Output, StringComparison.Ordinal);
-
-        stack.WriteStack(Config("platform: kubernetes", "drill: true", "advise: true"));
+        const string Advice = "cache.platform.drillPods: ";
+        await using var stack = await Sample(Config("platform: kubernetes", "drillPods: true"));
         Assert.Contains(Advice, (await stack.Succeeds("preview")).Output, StringComparison.Ordinal);
+
+        stack.WriteStack(Config("platform: kubernetes", "drillPods: true", "advise: false"));
+        Assert.DoesNotContain(Advice, (await stack.Succeeds("preview")).Output, StringComparison.Ordinal);
     }
 
     private static async Task<string> AssertPreviewFails(PulumiStack stack, string code, params string[] settings)

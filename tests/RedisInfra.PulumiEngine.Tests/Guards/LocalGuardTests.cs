@@ -141,7 +141,7 @@ public sealed class LocalGuardTests
     }
 
     private static string Stack(string setting = "", int port = 12100, int caRotation = 0) =>
-        LocalStacks.Cache(Pair, $"tls: {{ enabled: true, rotation: {caRotation} }}\n      {setting}", port);
+        LocalStacks.Cache(Pair, $"tls: {{ enabled: true, rotation: {caRotation} }}\n      waivers: {{ backup: a test }}\n      {setting}", port);
 
     private static string Renamed(string file) => file.Replace("cache:", "other:", StringComparison.Ordinal);
 

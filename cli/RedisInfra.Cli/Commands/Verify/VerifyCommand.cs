@@ -186,11 +186,11 @@ internal static class VerifyCommand
 
     private static bool IsProduction(DeployedStack stack, StackConfig? config)
     {
-        if (config is not null)
+        if (config is { StatesEnvironment: true } or { Environment: StackEnvironment.Production })
             return config.Environment == StackEnvironment.Production;
 
         // Targets from an earlier release do not name their environment, so the stack's name decides for them.
-        var isProductionByName = EnvironmentRules.Of(stack.Context.Stack) == StackEnvironment.Production;
+        var isProductionByName = StackName.IsProduction(stack.Context.Stack) || StackName.WasProduction(stack.Context.Stack);
         return stack.Deployments.Any(deployment => deployment.IsProduction ?? isProductionByName);
     }
 }

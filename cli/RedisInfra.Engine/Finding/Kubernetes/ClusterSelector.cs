@@ -19,16 +19,25 @@ internal sealed record ClusterSelector(string? Kubeconfig, string? Context, Func
     public PlatformAccess? AccessTo(DeploymentConfig deployment, ClusterConfig cluster) =>
         deployment.Platform.LookupNamespace is { } ns ? new KubernetesAccess(Select(cluster).Cluster, ns, deployment.Name) : null;
 
-    /// <summary>Returns null if there is no usable kubeconfig, or if nothing selects one of its contexts.</summary>
-    public KubernetesCluster? SelectIfNamed(ClusterConfig cluster)
+    /// <summary>Returns the cluster, or the cause and the remedy if there is no usable kubeconfig or nothing selects one of its contexts.</summary>
+    public (KubernetesCluster? Cluster, string? WhyNot) SelectIfNamed(ClusterConfig cluster)
     {
         try
         {
-            return Select(cluster) is { IsNamed: true } choice ? choice.Cluster : null;
+            return Select(cluster) is { IsNamed: true } choice ? (choice.Cluster, null) : (null, WhyNotSelected(cluster));
         }
-        catch (CommandException)
+        catch (CommandException e)
         {
-            return null;
+            return (null, e.Code == ClusterChoice.NoKubeconfig && cluster.Aks is not null ? WhyNotSelected(cluster) : e.Message.Replace($" [{e.Code}]", "", StringComparison.Ordinal));
         }
     }
+
+    private static string WhyNotSelected(ClusterConfig cluster) => cluster switch
+    {
+        { Context: { } context } => $"the kubeconfig has no context `{context}`",
+        { Aks: { } aks } => $"`render` does not fetch the kubeconfig of the AKS cluster {aks.Name}",
+        { Stack: { } stack } => $"`render` does not read the kubeconfig of the stack {stack}",
+        { Kubeconfig: not null } => "`redisinfra:cluster.kubeconfig` cannot be decrypted here",
+        _ => "no cluster is named",
+    } + ". Pass --context or --kubeconfig";
 }

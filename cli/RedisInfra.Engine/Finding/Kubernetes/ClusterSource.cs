@@ -64,7 +64,7 @@ internal sealed class ClusterSource(StackSession session, ClusterSelector select
             var settings = planned.Settings.ToRedisSettings();
             return live with
             {
-                IsProduction = config.Environment == StackEnvironment.Production,
+                IsProduction = config.Production.IsProduction || (!config.StatesEnvironment && StackName.WasProduction(session.Stack)),
                 Budgets = planned.Verification.Budgets,
                 DrillHold = planned.Verification.Hold,
                 Waivers = ProductionRules.WaiversOf(planned.Topology, platform, settings),

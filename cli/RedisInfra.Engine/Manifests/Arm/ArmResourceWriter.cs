@@ -63,7 +63,7 @@ internal sealed class ArmResourceWriter(
         foreach (var input in s_roleAssignmentInputs)
         {
             var parts = ArmToken.Split((string)resource.Inputs[input]!).ToList();
-            arguments.Add(parts is [{ Property: "principalId", Key: var key }] ? IdOf(all[key], dependsOn) : ArmText.Quoted(parts[0].Text));
+            arguments.Add(parts is [{ Property: "principalId", Key: var key }] ? IdOf(all[key], dependsOn) : ExpressionOf(parts, dependsOn));
         }
 
         return $"[guid({string.Join(", ", arguments)})]";
@@ -137,16 +137,20 @@ internal sealed class ArmResourceWriter(
     private string ExpandTokens(string text, SortedSet<string> dependsOn)
     {
         var parts = ArmToken.Split(text).ToList();
-        if (parts.All(p => p.Property is null))
-            return ArmText.Literal(text);
+        return parts.All(p => p.Property is null) ? ArmText.Literal(text) : $"[{ExpressionOf(parts, dependsOn)}]";
+    }
+
+    private string ExpressionOf(List<(string Text, string? Property, ResourceKey Key)> parts, SortedSet<string> dependsOn)
+    {
         var expressions = parts.Select(p => p.Property switch
         {
             null => ArmText.Quoted(p.Text),
+            ArmToken.Expression => p.Key.Name,
             "id" => IdOf(all[p.Key], dependsOn),
             var key when ArmAccessKeys.IsKey(key) => $"listKeys({IdOf(all[p.Key], dependsOn)}, '{all[p.Key].Type.ApiVersion}').{key}",
             var property => $"reference({IdOf(all[p.Key], dependsOn)}, '{all[p.Key].Type.ApiVersion}').{property}",
         }).ToList();
-        return expressions.Count == 1 ? $"[{expressions[0]}]" : $"[concat({string.Join(", ", expressions)})]";
+        return expressions.Count == 1 ? expressions[0] : $"concat({string.Join(", ", expressions)})";
     }
 
     /// <summary>Returns the <c>resourceId</c> call for a resource. It names the subscription and the group only if they differ from this deployment's.</summary>

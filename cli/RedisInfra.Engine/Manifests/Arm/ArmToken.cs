@@ -9,11 +9,17 @@ namespace RedisInfra.Engine.Manifests.Arm;
 /// </summary>
 internal static partial class ArmToken
 {
+    /// <summary>The property of a placeholder from <see cref="Of"/>. The name of its key is the expression.</summary>
+    public const string Expression = "expression";
+
     /// <summary>Returns the placeholder for a resource's id.</summary>
     public static string Id(ResourceKey key) => $"⟦id|{key.Type}|{key.Name}⟧";
 
     /// <summary>Returns the placeholder for a property of the deployed resource.</summary>
     public static string Property(ResourceKey key, string property) => $"⟦{property}|{key.Type}|{key.Name}⟧";
+
+    /// <summary>Returns the placeholder for an expression that refers to no resource.</summary>
+    public static string Of(string expression) => $"⟦{Expression}|arm|{expression}⟧";
 
     /// <summary>Splits a string into literal text and placeholders. Literal parts have no property.</summary>
     public static IEnumerable<(string Text, string? Property, ResourceKey Key)> Split(string text)

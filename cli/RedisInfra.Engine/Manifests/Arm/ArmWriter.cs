@@ -35,6 +35,11 @@ internal sealed class ArmWriter : PackageWriter
         {
             ["kubeconfigs"] = new JsonArray(new JsonObject { ["name"] = "clusterUser", ["value"] = "" }),
         },
+        "getClientConfig" => new JsonObject
+        {
+            ["objectId"] = ArmToken.Of("deployer().objectId"),
+            ["subscriptionId"] = ArmToken.Of("subscription().subscriptionId"),
+        },
         var function when function.StartsWith("get", StringComparison.Ordinal) =>
             throw new InvalidOperationException($"Code=\"ResourceNotFound\": {function} is not called while rendering"),
         _ => null,

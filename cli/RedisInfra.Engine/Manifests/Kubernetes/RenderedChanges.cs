@@ -21,7 +21,8 @@ internal sealed class RenderedChanges(string directory)
 
     /// <summary>Returns the deployments that are rendered as Kubernetes manifests, each with its cluster and its earlier manifests.</summary>
     /// <param name="cluster">Null if the stack's cluster cannot be read from here.</param>
-    public ImmutableArray<PlannedDeployment> Describe(IEnumerable<PlannedDeployment> planned, KubernetesCluster? cluster)
+    /// <param name="whyNoCluster">The cause of that, and the remedy.</param>
+    public ImmutableArray<PlannedDeployment> Describe(IEnumerable<PlannedDeployment> planned, KubernetesCluster? cluster, string? whyNoCluster)
     {
         var earlier = EarlierStatefulSets;
         ImmutableArray<StatefulSetFacts> EarlierSetsOf(string deployment) => [.. earlier[deployment].Select(StatefulSetFacts.Of)];
@@ -39,11 +40,14 @@ internal sealed class RenderedChanges(string directory)
                    // The manifests may be applied together with a missing CustomResourceDefinition.
                    Rules = (KubernetesNeeds)next.Rules.WithOptionalPrerequisites() with
                    {
-                       Earlier = new(EarlierSetsOf(next.Name), formerName, decision => _decisions[next.Name] = decision),
+                       Earlier = new(EarlierSetsOf(next.Name), formerName, decision => _decisions[next.Name] = decision) { WhyNoCluster = whyNoCluster },
                    },
                },
         ];
     }
+
+    /// <summary>Whether one of these deployments had neither a cluster nor earlier manifests to be compared with.</summary>
+    public bool HasUncompared(IEnumerable<DeploymentUpdate> updates) => updates.Any(update => update.Access is null && !EarlierStatefulSets.Contains(update.Name));
 
     /// <summary>Returns the number of removed shards that must keep running, for each deployment whose settings keep fewer.</summary>
     public ImmutableSortedDictionary<string, int> Draining(IEnumerable<DeploymentUpdate> updates) =>

@@ -42,7 +42,7 @@ internal sealed class BackupStatusReader(StackSession session, DeployedStack sta
             var path = session.Project.StackFile(session.Stack);
             var values = File.Exists(path) ? session.ReadWithoutSecrets(YamlFile.Read(path)).Values : null;
             return values?.Values.Any(value => value.Contains("\"backup", StringComparison.Ordinal)) == true
-                ? session.Services.Definition.Read(values, session.Project.Directory, session.Stack)
+                ? session.Services.Definition.ReadDeployed(values, session.Project.Directory, session.Stack)
                 : null;
         }
         catch (Exception e) when (e is CommandException or SettingsException)

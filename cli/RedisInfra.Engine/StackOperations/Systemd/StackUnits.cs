@@ -16,6 +16,7 @@ internal sealed class StackUnits
     public StackUnits(StackSession session)
     {
         var (file, config) = session.ReadSettings();
+        StackConfig.ThrowIfAny(config.Breaches);
         _context = new(session);
         _hasPassphrase = file.EncryptionSalt is not null;
         CoversStack = config.Cluster.Aks is null && config.Deployments.All(deployment => deployment.Platform.UsesSystemd);

@@ -85,7 +85,9 @@ internal sealed class ManagedPrometheus
     private void AddGroup(string suffix, Output<IEnumerable<PrometheusAlert>> alerts)
     {
         var isFirstGroup = Interlocked.Increment(ref _groups) == 1;
-        if (isFirstGroup && _settings.Prometheus.ActionGroups.IsEmpty)
+
+        // For a cluster that the stack creates, its requirements have said so.
+        if (isFirstGroup && _settings is { Existing: true, Prometheus.ActionGroups.IsEmpty: true })
             AdviceLog.Write(new($"{_request.Name}.prometheus.actionGroups", NoActionGroup, IsWarning: true));
 
         // Several stacks can use one existing cluster, and have deployments of the same name.

@@ -271,7 +271,9 @@ public sealed record KubernetesPlatform : NodePlatform
     internal override StarterSettings Starter => new()
     {
         ConfigLines = ["# Replace with your context. `kubectl config get-contexts` lists them.", "redisinfra:cluster: { context: my-cluster }"],
-        ProductionSettings = ["spread: required", "zoneSpread: required"],
+        ProductionSettings = ["spread: required", "zoneSpread: required", $"verificationImage: \"{StarterSettings.SampleImage}\""],
+        BackupTarget = $"{{ azureBlob: \"{StarterSettings.SampleContainer}\", credentials: redis-backups }}",
+        BackupSteps = "Name your own storage and its Secret for the backups, and run `redisinfra image --repository REGISTRY/redis-verifier`.",
         OffersPrimaryService = true,
         VolumeSize = new StorageSettings().Size,
     };

@@ -28,7 +28,7 @@ public sealed record BackupSettings
     /// <example>0 3 * * *</example>
     public string? Schedule { get; init; }
 
-    /// <summary>The reason why a production deployment has no <see cref="Schedule"/>. Without either, each update prints a warning.</summary>
+    /// <summary>The reason why a production deployment has no <see cref="Schedule"/>. Without either, production with persistence is refused.</summary>
     /// <example>cron runs the backups</example>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? Because { get; init; }

@@ -147,7 +147,6 @@ public sealed class AksBackupTests
         using var rig = new RenderRig();
         Assert.Equal(2, await rig.RunAsync(Repository.Read(Template)));
         MessageAssert.Contains("aks.backups.enabled: true ... [backups-need-pulumi]", rig.Error);
-        MessageAssert.Contains("aks.azureRbac: true ... [azure-rbac-needs-pulumi]", rig.Error);
     }
 
     [Fact, Runs(Needs.Linux)]

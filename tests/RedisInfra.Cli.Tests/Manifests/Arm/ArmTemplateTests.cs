@@ -84,12 +84,24 @@ public sealed class ArmTemplateTests : IDisposable
     }
 
     [Fact]
-    public async Task Notes_and_warnings_go_to_stderr()
+    public async Task Warnings_go_to_stderr()
     {
         await _rig.TemplateAsync(ArmStacks.Everything);
-        MessageAssert.Verify("note: redisinfra:deployments.world.platform.sku: ... Balanced_B3 ... 3 GB ... 2.4 GB", _rig.Error);
         MessageAssert.Contains("warning: redisinfra:deployments.queue.platform.kind: ... (R1)", _rig.Error);
-        Assert.DoesNotContain("note:", _rig.Out);
+        Assert.DoesNotContain("warning:", _rig.Out);
+    }
+
+    [Fact]
+    public async Task With_Azure_RBAC_the_identity_that_deploys_the_template_administers_the_cluster()
+    {
+        var resources = Resources(await _rig.TemplateAsync(ArmStacks.Of("prod"))).ToList();
+
+        var role = resources.Single(resource => TypeOf(resource) == "Microsoft.Authorization/roleAssignments");
+        Assert.Equal("[deployer().objectId]", (string?)role["properties"]!["principalId"]);
+        Assert.StartsWith("[concat('/subscriptions/', subscription().subscriptionId, ", (string?)role["properties"]!["roleDefinitionId"], StringComparison.Ordinal);
+        Assert.StartsWith($"[guid({((string)role["scope"]!)[1..^1]}, deployer().objectId, ", (string?)role["name"], StringComparison.Ordinal);
+        var cluster = resources.Single(resource => TypeOf(resource) == "Microsoft.ContainerService/managedClusters");
+        Assert.True((bool)cluster["properties"]!["disableLocalAccounts"]!);
     }
 
     [Fact]

@@ -11,16 +11,17 @@ internal sealed record AksDeployed(AksCluster Cluster, AzureMocks Mocks, Recorde
 {
     public static AksSettings Settings { get; } = new() { Location = "westeurope" };
 
-    public static async Task<AksDeployed> Of(AksSettings settings, AzureMocks? mocks = null, string kubeconfig = "kind: Config")
+    public static async Task<AksDeployed> Of(
+        AksSettings settings, AzureMocks? mocks = null, string kubeconfig = "kind: Config", string stack = "stack", bool? production = null)
     {
         AksCluster? cluster = null;
         mocks ??= new(preview: false);
         mocks.Existing["listManagedClusterUserCredentials"] = Map(
             ("kubeconfigs", ImmutableArray.Create<object>(Map(("name", "clusterUser"), ("value", Convert.ToBase64String(Encoding.UTF8.GetBytes(kubeconfig)))))));
         var options = new RecordedOptions();
-        await Deployment.TestAsync(mocks, new TestOptions { IsPreview = false }, () =>
+        await Deployment.TestAsync(mocks, new TestOptions { IsPreview = false, StackName = stack }, () =>
         {
-            cluster = new AksCluster("aks", new AksClusterArgs { Settings = settings }, options.ForComponent());
+            cluster = new AksCluster("aks", new AksClusterArgs { Settings = settings, Production = production }, options.ForComponent());
         });
         return new(cluster!, mocks, options);
     }

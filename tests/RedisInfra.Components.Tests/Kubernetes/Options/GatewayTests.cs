@@ -188,7 +188,7 @@ public sealed class GatewayTests
         Assert.Equal("needs-other-setting", CodeOf(new() { CertificateSecret = "public" }, s_settings));
         Assert.Equal("needs-other-setting", CodeOf(s_service with { CertificateSecret = "public" }, s_settings with { Tls = new() }));
 
-        var waived = s_settings with { Tls = new(), Waivers = new() { Tls = "the mesh encrypts" } };
+        var waived = s_settings with { Tls = new(), Waivers = new() { Tls = "the mesh encrypts", Backup = "a cache" } };
         var errors = ProductionRules.Validate(new SentinelTopology(), s_on, waived, consent: null);
         Assert.Equal("platform.service.domain", Assert.Single(errors).Path);
     }

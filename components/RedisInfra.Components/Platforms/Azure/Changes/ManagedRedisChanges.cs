@@ -34,6 +34,11 @@ internal static class ManagedRedisChanges
             isBroken: change => change.Was.HighAvailability == "Enabled" && !change.Plan.Replicated,
             found: change => change.Plan.Topology.Kind,
             message: "Azure cannot turn high availability off once it is on; keep the replica" + Move),
+        new("M9", "platform.sku",
+            isBroken: change => change is { Was.HighAvailability: "Disabled", Scales: true },
+            found: change => change.Plan.SkuName,
+            message: "the service has no replica, so scaling it loses its data. To keep the data, add a replica in an earlier update. You cannot remove it again",
+            isWarning: true),
         new("M10", "platform.geo",
             isBroken: change => change.Was.ClusteringPolicy is not null
                 && !string.Equals(change.Was.GeoGroup, change.Plan.Service.Geo?.Group, StringComparison.Ordinal),

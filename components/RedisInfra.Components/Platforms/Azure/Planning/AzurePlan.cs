@@ -92,8 +92,6 @@ internal abstract record AzurePlan(string Deployment, RedisTopology Topology, Re
     /// <summary>Returns notes and warnings about valid settings.</summary>
     public virtual IEnumerable<SettingAdvice> Advice()
     {
-        if (SkuName is not null)
-            yield return new("platform.sku", $"{SkuName}: {SkuReason}", IsWarning: false);
         if (Platform is { Lock: true, Protect: false })
             yield return new("platform.lock", AzureLock.Lingers, IsWarning: false);
     }

@@ -21,7 +21,7 @@ internal static class KubernetesDrills
     public static IEnumerable<SettingAdvice> Advise(KubernetesPlatform platform, VerificationSettings verification)
     {
         var drills = Of(platform, verification).ToList();
-        foreach (var advice in platform.VerificationImage is null ? AdviseWithoutJob(platform, drills) : AdviseWithJob(platform, drills))
+        foreach (var advice in platform.VerificationImage is null ? AdviseWithoutJob(platform) : AdviseWithJob(platform, drills))
             yield return advice;
         if (JoinNames(drills.Where(drill => drill != DrillKind.Restore && !PodDrills.CanRun(drill))) is { Length: > 0 } impossible)
         {
@@ -31,20 +31,13 @@ internal static class KubernetesDrills
         }
     }
 
-    private static IEnumerable<SettingAdvice> AdviseWithoutJob(KubernetesPlatform platform, List<DrillKind> drills)
+    private static IEnumerable<SettingAdvice> AdviseWithoutJob(KubernetesPlatform platform)
     {
         if (platform.DrillPods)
         {
             yield return new SettingAdvice("platform.drillPods",
                 "has no effect without `platform.verificationImage`, because the drills then use your kubeconfig's rights; remove this setting",
                 IsWarning: true);
-        }
-
-        if (drills.Count > 0)
-        {
-            yield return new SettingAdvice("platform.verificationImage",
-                "is not set, so `pulumi up` and `redisinfra verify` run the drills through the API server, and their timings include that tunnel",
-                IsWarning: false);
         }
     }
 

@@ -1,0 +1,25 @@
+namespace RedisInfra.Cli.Tests.Commands;
+
+/// <summary>A broken production rule stops what would deploy, and nothing that reads or saves the data.</summary>
+public sealed class ProductionBreachTests
+{
+    [Fact, Runs(Needs.Linux)]
+    public async Task The_backups_of_a_stack_that_breaks_a_rule_stay_within_reach()
+    {
+        using var rig = new ProjectRig();
+        rig["Pulumi.yaml"] = "name: redisinfra\n";
+        rig["Pulumi.shop-prod.yaml"] = """
+            config:
+              redisinfra:deployments:
+                cache: { topology: { kind: standalone }, platform: { kind: local }, backup: { to: { directory: backups } } }
+            """;
+
+        foreach (var command in new string[][] { ["up"], ["preview"], ["render", "--out", "out"] })
+        {
+            Assert.Equal(2, await rig.RunAsync([.. command, "--stack", "shop-prod"]));
+            MessageAssert.Contains("cache.backup.schedule: ... [production-rule]", rig.Error);
+        }
+
+        Assert.Equal((0, ""), (await rig.RunAsync("backups", "--stack", "shop-prod"), rig.Error));
+    }
+}
