@@ -79,7 +79,10 @@ public sealed class Redis : ComponentResource
         Uri = clients.Uri;
         Variables = clients.Variables;
         Environment = ClientView.Join(Variables);
-        TeamAccess = args.Settings.Auth.AllTeams is { IsEmpty: false } teams ? clients.ForTeams(name, teams) : null;
+        TeamAccess = args.Settings.Auth.AllTeams.IsEmpty
+            ? null
+            : Output.Tuple(bootstrapped, CertificateAuthority?.Apply(pem => (string?)pem) ?? Output.Create((string?)null))
+                .Apply(t => Components.TeamAccess.Of(t.Item1.Plan, args.Settings, t.Item2).ToJson());
         Users = args.Settings.Auth.Users.Keys.ToImmutableSortedDictionary(user => user, user => new RedisUser(running, user, ViewOf), StringComparer.Ordinal);
         PartialError = Registered.Apply(d => PartialUpdate.FindErrorAsync(Args.Checked, d));
         _ = Registered.Apply(d =>
@@ -135,7 +138,7 @@ public sealed class Redis : ComponentResource
 
     /// <summary>
     /// What a <see cref="RedisTeamUser"/> must know about this deployment. Null without <see cref="AuthSettings.Teams"/>. Not secret.
-    /// Export it in the map <c>teamAccess</c>, under the deployment's name.
+    /// Another stack reads it from the cluster, with <see cref="RedisTeamUser.ReadAccess"/>.
     /// </summary>
     public Output<string>? TeamAccess { get; }
 

@@ -109,7 +109,7 @@ public sealed class RedisDeployments
         // Only the options can choose another provider.
         if (hasEngine && options is null)
             config = config with { Deployments = [.. config.Deployments.Select(d => d with { Platform = d.Platform.WithDefaultProvider() })] };
-        var previous = await PreviousUpdate.ReadAsync();
+        var previous = await PreviousUpdate.ReadAsync(isRequired: hasEngine && EngineCommand.IsUpdate && !config.Confirm.ContainsValue(Confirmation.Unguarded));
         var source = new StackFileSource(config, previous, checkHosts);
         var coordinator = await UpdateCoordinator.BeginAsync(source);
         source.ClusterMemory?.Save();

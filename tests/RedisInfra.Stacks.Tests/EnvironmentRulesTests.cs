@@ -175,10 +175,10 @@ public sealed class EnvironmentRulesTests
     }
 
     [Theory]
-    [InlineData("""{ "memory": { "maxmemory": "127Mi" } }""", "[maxmemory-above-estimate]")]
-    [InlineData("""{ "modules": ["/opt/notes.so"], "auth": { "defaultCommands": ["+note.set"] } }""", "[module-command-unchecked]")]
-    public void A_risk_that_the_owner_chose_is_a_warning(string deployment, string code) =>
-        Assert.Contains(Read("prod", deployment).Advice, advice => advice.IsWarning && advice.Message.EndsWith(code, StringComparison.Ordinal));
+    [InlineData("""{ "memory": { "maxmemory": "127Mi" } }""", "[maxmemory-above-estimate]", true)]
+    [InlineData("""{ "modules": ["/opt/notes.so"], "auth": { "defaultCommands": ["+note.set"] } }""", "[module-command-unchecked]", false)]
+    public void A_risk_that_the_owner_chose_gets_advice(string deployment, string code, bool isWarning) =>
+        Assert.Contains(Read("prod", deployment).Advice, advice => advice.IsWarning == isWarning && advice.Message.EndsWith(code, StringComparison.Ordinal));
 
     private static IEnumerable<string> BreachesOf(Func<StackConfig> read)
     {

@@ -94,7 +94,8 @@ internal sealed class RenderUpdate(EngineSession session, IRunView view, string 
         }
 
         new RenderDirectory(directory).Write(files);
-        return [$"{files.Count} files written to {directory}", .. rendered.SelectMany(result => result.Notes)];
+        string[] ignored = files.Exists(file => file.Secret) ? ["git ignores the files with secrets. To commit one, encrypt it and use `git add --force`"] : [];
+        return [$"{files.Count} files written to {directory}", .. ignored, .. rendered.SelectMany(result => result.Notes)];
     }
 
     private async Task<ImmutableArray<RecordedResource>> RecordAsync(RenderedSecrets? secrets)

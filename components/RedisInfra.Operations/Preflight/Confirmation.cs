@@ -42,6 +42,12 @@ internal sealed record Confirmation(string Deployment, string Token, string Cons
         return Create(record, change, $"{next.Platform} {next.Topology}", consequence);
     }
 
+    /// <param name="recordId">Null if the deployment has no record.</param>
+    public static Confirmation OfLosses(string deployment, string? recordId, IReadOnlyList<DataLoss> losses) => new(
+        deployment,
+        TokenOf(losses[0].Change, $"{deployment} {recordId} {string.Join(' ', losses.Select(loss => $"{loss.Change} {loss.Facts}"))}"),
+        $"{string.Join("; ", losses.Select(loss => $"with the new `{loss.Path}`, {loss.Consequence}"))}.");
+
     /// <param name="expected">The key counts from before the loss. Accepting the loss replaces them, so the token is valid only once.</param>
     public static Confirmation OfKeyLoss(string deployment, KeyCensus expected) => new(
         deployment,

@@ -125,15 +125,12 @@ internal sealed class Preflight
         advice.AddRange(ofPlatform.Advice);
 
         // A deployment takes one confirmation at a time, so a loss in a confirmed update must be acceptable without confirming that update again.
-        var unconfirmed = ofPlatform.Unconfirmed;
-        var asks = readsNodes && errors.Count == 0 && unconfirmed.IsEmpty && !(acceptsLoss && LockoutGuard.IsResumed(update));
-        var lockouts = asks ? await TlsLockouts.FindAsync(_request, update, next) : [];
-        var acceptsLockouts = !lockouts.IsEmpty && consent == Confirmation.TokenOfLockout(previous!.Record, lockouts);
-        if (!lockouts.IsEmpty && !acceptsLockouts && await LockoutGuard.CheckAsync(update, lockouts) is { } cutOff)
-            unconfirmed = [cutOff];
-
-        if (consent is not null && !acceptsLoss && !acceptsLockouts)
+        var asks = readsNodes && errors.Count == 0 && ofPlatform.Unconfirmed.IsEmpty && !(acceptsLoss && LockoutGuard.IsResumed(update));
+        var losses = previous is { IsMissing: false } ? ofPlatform.Losses.AddRange(DataLoss.Between(previous.Applied, next, counted)) : ofPlatform.Losses;
+        var harm = new UpdateHarm(update, losses, asks ? await AccessLockouts.FindAsync(_request, update, next) : []);
+        if (consent is not null && !acceptsLoss && !harm.IsAccepted)
             advice.Add(next.Rules.AdviseOnConsent(consent) ?? UnusedConsent(consent));
+        var unconfirmed = await harm.FindUnconfirmedAsync() is { } missing ? ofPlatform.Unconfirmed.Add(missing) : ofPlatform.Unconfirmed;
         return new() { Errors = [.. errors], Unconfirmed = unconfirmed, Advice = [.. advice], Updates = [update] };
     }
 

@@ -38,7 +38,9 @@ internal sealed record PreviousUpdate
     }
 
     /// <summary>Reads the outputs with the engine's built-in function. A StackReference to this stack would show a change in every refresh.</summary>
-    public static async Task<PreviousUpdate> ReadAsync()
+    /// <param name="isRequired">Whether the run must stop without them, because the guards that prevent a loss of data need them.</param>
+    /// <exception cref="RunException">They are required, and cannot be read.</exception>
+    public static async Task<PreviousUpdate> ReadAsync(bool isRequired)
     {
         var deployment = Deployment.Instance;
         var name = $"{deployment.OrganizationName}/{deployment.ProjectName}/{deployment.StackName}";
@@ -48,10 +50,15 @@ internal sealed record PreviousUpdate
         }
         catch (Exception e)
         {
-            Log.Warn(
-                $"cannot read the previous outputs of stack {name}: {e.Message} Changed settings are not listed, and all drills run. The guards on a removal and on a change "
-                + "of platform or directory see only the default `platform.directory` and the default Docker daemon. On Azure they cannot run, "
-                + "and neither can the guards on rotations [previous-outputs-unreadable]");
+            var message = $"cannot read the previous outputs of stack {name}: {e.Message} Without them, the guards on a removal and on a change of platform or "
+                + "directory see only the default `platform.directory` and the default Docker daemon. On Azure they cannot run, and neither can the guards on rotations. ";
+            if (isRequired)
+            {
+                const string Remedy = $"Run the update again. To deploy without these guards, set `{Confirmation.Unguarded}` for a deployment in `redisinfra:confirm`";
+                throw new RunException($"{message}Nothing was changed. {Remedy} [previous-outputs-unreadable]", e);
+            }
+
+            Log.Warn($"{message}Changed settings are not listed, and all drills run [previous-outputs-unreadable]");
             return new();
         }
     }

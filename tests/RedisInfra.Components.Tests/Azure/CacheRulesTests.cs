@@ -45,6 +45,11 @@ public sealed class CacheRulesTests
             CachePlan(settings: s_aof)),
         new(
             "R5",
+            "platform.storage.connectionString",
+            CachePlan(settings: s_aof, platform: Cache with { Storage = Cache.Storage with { ConnectionString = "$(STORAGE)" } }),
+            CachePlan(settings: s_aof)),
+        new(
+            "R5",
             "platform.storage.snapshotMinutes",
             CachePlan(settings: WithPersistence(PersistenceMode.Rdb), platform: Cache with { Storage = Cache.Storage with { SnapshotMinutes = 45 } }),
             CachePlan(settings: WithPersistence(PersistenceMode.Rdb))),
@@ -79,6 +84,11 @@ public sealed class CacheRulesTests
             "auth.enabled",
             CachePlan(settings: WithoutPersistence with { Auth = new() { Enabled = false } }),
             CachePlan(settings: WithoutPersistence with { Auth = new() { Enabled = false } }, platform: Injected(Cache))),
+        new(
+            "R8",
+            "platform.network.publicAccess",
+            CachePlan(settings: WithoutPersistence with { Auth = new() { Enabled = false } }, platform: Injected(Cache) with { Network = new() { PublicAccess = true } }),
+            CachePlan(platform: Injected(Cache) with { Network = new() { PublicAccess = true } })),
         new(
             "R9",
             "platform.reserve",

@@ -267,17 +267,35 @@ public sealed class PreflightTests : IDisposable
     }
 
     [Fact]
-    public async Task An_allowed_change_that_affects_data_or_clients_gets_advice()
+    public async Task One_token_confirms_all_losses_of_an_update_and_no_other_update()
     {
         var cache = PreflightRig.Settings with { Memory = new() { Policy = EvictionPolicy.AllKeysLru } };
+        await _rig.Deploy(_rig.Plan(new ClusterTopology { Shards = 5 }, cache));
+        cache = cache with { Persistence = new() { Mode = PersistenceMode.None } };
+        var next = _rig.Plan(new ClusterTopology { Shards = 4 }, cache);
+
+        var confirmation = Assert.Single((await _rig.Check(next)).Unconfirmed);
+        MessageAssert.Contains("persistence.mode ... topology.shards", confirmation.Consequence);
+
+        _rig.Consent = confirmation.Token;
+        Assert.True(await _rig.Check(next) is { Errors: [], Unconfirmed: [], Advice: [] });
+        Assert.Single((await _rig.Check(_rig.Plan(new ClusterTopology { Shards = 3 }, cache))).Unconfirmed);
+    }
+
+    [Theory]
+    [InlineData(10, 0)]
+    [InlineData(90, 1)]
+    public async Task Removing_a_shard_of_a_cache_needs_consent_only_if_keys_are_evicted(int mebibytes, int confirmations)
+    {
+        var limit = MemorySize.Mebibytes(100);
+        var cache = PreflightRig.Settings with { Memory = new() { Policy = EvictionPolicy.AllKeysLru, Limit = MemorySize.Mebibytes(1024), MaxMemory = limit } };
         await _rig.Deploy(_rig.Plan(new ClusterTopology { Shards = 4 }, cache));
+        var shard = new KeyCount { Node = "node", Keys = 1, Memory = MemorySize.Mebibytes(mebibytes).Bytes, MaxMemory = limit.Bytes };
+        _rig.Keys = PreflightRig.Census(1) with { Planned = 4, Shards = Enumerable.Range(0, 4).ToImmutableSortedDictionary(index => index, _ => shard) };
 
-        var result = await _rig.Check(
-            _rig.Plan(new ClusterTopology { Shards = 3 }, cache with { Auth = new(), Persistence = new() { Mode = PersistenceMode.None } }));
+        var result = await _rig.Check(_rig.Plan(new ClusterTopology { Shards = 3 }, cache));
 
-        Assert.Equal(
-            [("cache.persistence.mode", true), ("cache.topology.shards", true), ("cache.auth.enabled", false)],
-            result.Advice.Select(advice => (advice.Path, advice.IsWarning)));
+        Assert.Equal((0, confirmations), (result.Errors.Length, result.Unconfirmed.Length));
     }
 
     [Fact]
@@ -373,7 +391,7 @@ public sealed class PreflightTests : IDisposable
     [Theory]
     [InlineData("aof", 1)]
     [InlineData("none", 0)]
-    public async Task Turning_off_the_persistence_of_a_managed_service_is_warned_of(string deployed, int warnings)
+    public async Task Turning_off_the_persistence_of_a_managed_service_needs_consent(string deployed, int confirmations)
     {
         var planned = _rig.Plan(settings: PreflightRig.Settings with { Persistence = new() { Mode = PersistenceMode.None } });
         var service = new RunningDeployment
@@ -393,7 +411,7 @@ public sealed class PreflightTests : IDisposable
 
         var result = await _rig.Check(planned with { Platform = "azure", Access = null, Plan = planned.Plan with { Nodes = [] } });
 
-        Assert.Equal(warnings, result.Advice.Count(advice => advice.Message.EndsWith("[persistence-off]", StringComparison.Ordinal)));
+        Assert.Equal(confirmations, result.Unconfirmed.Length);
     }
 
     [Theory]

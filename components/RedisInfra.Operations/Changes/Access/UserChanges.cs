@@ -8,6 +8,9 @@ namespace RedisInfra.Operations;
 internal sealed class UserChanges(
     DeploymentSpec previous, DeployedAccess deployed, PlannedDeployment next, ImmutableArray<SettingChange> settings, DateTimeOffset now)
 {
+    private const string Removed = "is removed, and its connections are closed";
+    private const string OtherSource = "takes its password from another source, so its clients cannot log in unless that has the same one";
+
     private readonly AuthSettings _auth = next.Settings.Auth;
 
     private IEnumerable<string> UsersWithKnownPasswords =>
@@ -15,14 +18,8 @@ internal sealed class UserChanges(
 
     public IEnumerable<Lockout> FindLockouts()
     {
-        if (previous.Auth != _auth.Enabled)
-        {
-            var cause = _auth.Enabled ? "clients that send no password are refused" : "clients that send a password get an error";
-            return [new(User: null, cause)];
-        }
-
-        if (!_auth.Enabled)
-            return [];
+        if (!previous.Auth || !_auth.Enabled)
+            return FindUnavoidable();
         var ofUsers =
             from version in deployed.Versions
             from user in version
@@ -30,6 +27,23 @@ internal sealed class UserChanges(
             from cause in CausesFor(user.Key, user.Value)
             select new Lockout(user.Key, cause);
         return ofUsers.Concat(FindOnSentinels());
+    }
+
+    /// <summary>Returns the changes after which clients cannot log in at all. A revocation is left out, because that is its purpose.</summary>
+    public IEnumerable<Lockout> FindUnavoidable()
+    {
+        if (previous.Auth != _auth.Enabled)
+        {
+            var cause = _auth.Enabled ? "clients that send no password are refused" : "clients that send a password get an error";
+            return [new(User: null, cause)];
+        }
+
+        // The outputs have the users whose passwords were handed out. They also stay the same if this update has to be repeated.
+        return
+            from user in _auth.Enabled ? deployed.Versions.TakeLast(1).SelectMany(version => version) : []
+            let isRemoved = IsRemoved(user.Key)
+            where DeployedUser.IsOfApplication(user.Key) && (isRemoved || (KeepsPrevious(user.Key) && LosesSource(user.Key, user.Value.Passwords is null)))
+            select new Lockout(user.Key, $"user {user.Key} {(isRemoved ? Removed : OtherSource)}");
     }
 
     /// <inheritdoc cref="AccessChange.Rotated"/>
@@ -57,8 +71,8 @@ internal sealed class UserChanges(
         var team = TeamLimits.TeamOf(user);
         if (user == TeamLimits.AllUsersOf(team) && _auth.AllTeams.TryGetValue(team, out var limits))
             return CausesForTeam(team, before, limits);
-        if (!_auth.ApplicationUsers.Contains(user, StringComparer.Ordinal))
-            return ["is removed, and its connections are closed"];
+        if (IsRemoved(user))
+            return [Removed];
         var rules = AclUsers.RulesOf(user, NodeKind.Data, _auth).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var lostRights = LostRights.Between(before.Rules, [.. rules]);
         var lostPassword = before.Passwords is { } passwords && _auth.ExistingSecret is null
@@ -82,12 +96,21 @@ internal sealed class UserChanges(
     private string? DescribeLostSecret(string user, bool wasInSecret)
     {
         var path = AuthSettings.PathOf(user);
-        var changesSource = wasInSecret != (_auth.ExistingSecret is not null) || Changes("auth.existingSecret") || Changes($"{path}.passwordKey");
-        if (changesSource && (!KeepsPrevious(user) || deployed.PasswordsOf(user) is null))
-            return "takes its password from another source, so its clients cannot log in unless that has the same one";
+        if (LosesSource(user, wasInSecret))
+            return OtherSource;
         var revokes = !KeepsPrevious(user) && (Changes("auth.acceptFormer") || Changes($"{path}.acceptFormer"));
         return revokes ? $"loses any password that its Secret had before. {LostRights.Closing}" : null;
     }
+
+    private bool LosesSource(string user, bool wasInSecret)
+    {
+        var changesSource = wasInSecret != (_auth.ExistingSecret is not null)
+            || Changes("auth.existingSecret") || Changes($"{AuthSettings.PathOf(user)}.passwordKey");
+        return changesSource && _auth.ApplicationUsers.Contains(user, StringComparer.Ordinal) && (!KeepsPrevious(user) || deployed.PasswordsOf(user) is null);
+    }
+
+    private bool IsRemoved(string user) =>
+        !_auth.ApplicationUsers.Contains(user, StringComparer.Ordinal) && !_auth.AllTeams.Keys.Any(team => user == TeamLimits.AllUsersOf(team));
 
     private bool KeepsPrevious(string user) => RevokedUsers.KeepsPrevious(next.Name, _auth, user);
 

@@ -36,6 +36,7 @@ internal sealed class RenderedPreflight(PreflightRequest request, DeploymentUpda
         return new()
         {
             Errors = [.. errors.Select(error => error with { Message = error.Message + hint })],
+            Losses = [.. guards.Storage.Losses()],
             Advice = [.. guards.Advice(), .. notes],
         };
     }

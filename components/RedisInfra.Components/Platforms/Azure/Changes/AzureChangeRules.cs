@@ -10,7 +10,7 @@ internal sealed record AzureChangeRules(AzurePlan Plan, InvokeOptions Queries) :
     public override async Task<PreflightResult> CheckAsync(PreflightRequest request, DeploymentUpdate update, KeyCensus? counted)
     {
         await GuardAsync(update);
-        return new();
+        return request.InspectsHosts && await Plan.Platform.ReaderOf(Plan, Queries).FindLossAsync() is { } loss ? new() { Losses = [loss] } : new();
     }
 
     /// <param name="update">Null under mocks.</param>

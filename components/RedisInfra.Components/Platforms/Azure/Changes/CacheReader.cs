@@ -28,6 +28,10 @@ internal sealed class CacheReader(CachePlan plan, InvokeOptions options) : IServ
         return was.Id;
     }
 
+    public async Task<DataLoss?> FindLossAsync() => plan.Service.Geo is { } geo && await FindAsync() is not { Linked: true }
+        ? new("platform.geo", "link", geo.Secondary, "Azure deletes all data in the secondary cache when it links the two")
+        : null;
+
     public async Task<string?> FindRegionAsync(ServiceLocator service) => (await FindCacheAsync(service))?.Location;
 
     /// <summary>Waits until the cache can take its parts. It may still configure Entra when its creation ends.</summary>

@@ -7,6 +7,9 @@ internal interface IServiceReader
     /// <returns>The service's resource id, or null if it does not exist yet.</returns>
     Task<string?> CheckChangeAndFindIdAsync();
 
+    /// <summary>Returns the data that the update gives up and that needs the user's consent, or null if there is none.</summary>
+    Task<DataLoss?> FindLossAsync() => Task.FromResult<DataLoss?>(null);
+
     /// <summary>Returns the region of a service of this kind, or null if it does not exist.</summary>
     Task<string?> FindRegionAsync(ServiceLocator service);
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Kubernetes;
@@ -54,17 +55,17 @@ internal sealed class KubernetesFiles(
 
         if (Settings.Auth.ExistingSecret is null)
         {
-            yield return Secret("auth", names.Auth, secrets => Entry(PasswordKey, secrets.Passwords[AclUsers.Application])
+            yield return Secret("auth", metadata.Of(names.Auth, "auth"), secrets => Entry(PasswordKey, secrets.Passwords[AclUsers.Application])
                 .AddRange(Settings.Auth.Users.Keys.Select(user => KeyValuePair.Create(PasswordKeyOf(user), secrets.Passwords[user]))));
         }
 
         // The provider would replace a Secret with empty data, because the API server drops that field.
         foreach (var team in Settings.Auth.AllTeams.Keys)
-            yield return Secret($"team-{team}", TeamSecrets.NameOf(names.Deployment, team), _ => Entry("team", team));
+            yield return Secret($"team-{team}", MetadataOfTeam(team), _ => Entry("team", team));
 
         var generations = AclUsers.Own.Concat(Settings.Auth.Users.Keys)
             .Select(user => KeyValuePair.Create(user, PasswordReuse.GenerationOf(Settings.Auth, user)));
-        yield return Secret("internal", names.Internal, InternalFiles, SecretLayout.Annotate(generations));
+        yield return Secret("internal", metadata.Of(names.Internal, "auth", SecretLayout.Annotate(generations)), InternalFiles);
     }
 
     private ImmutableSortedDictionary<string, string> FormFiles()
@@ -126,14 +127,19 @@ internal sealed class KubernetesFiles(
             Data = Metadata.Map(files),
         }, request.Child());
 
-    private Secret Secret(
-        string suffix,
-        string name,
-        Func<NodeSecrets, ImmutableSortedDictionary<string, string>> files,
-        ImmutableSortedDictionary<string, string>? annotations = null) =>
+    // This is an annotation, because the provider replaces a Secret whose data changes, which would delete the team's users.
+    private ObjectMetaArgs MetadataOfTeam(string team)
+    {
+        var result = metadata.Of(TeamSecrets.NameOf(names.Deployment, team), "auth");
+        result.Annotations.Add(KubernetesLayout.TeamAccessAnnotation, Output.Unsecret(credentials.Secrets.Apply(secrets =>
+            TeamAccess.Of(plan, Settings, secrets.Certificates.GetValueOrDefault(NodeSecrets.Client)?.Authority).ToJson())));
+        return result;
+    }
+
+    private Secret Secret(string suffix, ObjectMetaArgs objectMetadata, Func<NodeSecrets, ImmutableSortedDictionary<string, string>> files) =>
         new($"{request.Name}-{suffix}", new SecretArgs
         {
-            Metadata = metadata.Of(name, "auth", annotations),
+            Metadata = objectMetadata,
             Type = "Opaque",
             StringData = Output.CreateSecret(credentials.Secrets.Apply(secrets => files(secrets).ToImmutableDictionary(StringComparer.Ordinal))),
         }, request.Child());
