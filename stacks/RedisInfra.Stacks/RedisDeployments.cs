@@ -55,7 +55,7 @@ public sealed class RedisDeployments
         var config = StackProgram.Load(engine, references);
         StackConfig.ThrowIfAny(StackCluster.ValidateOptions(shared));
         var isUnderPulumi = engine == DeploymentEngine.Pulumi;
-        config = isUnderPulumi ? config : AksAdminRole.Without(AksBackupDefaults.WithoutResources(config));
+        config = isUnderPulumi ? config : AksBackupDefaults.WithoutResources(config);
 
         // The caller relies on the guards having passed when this returns, so it has to wait for them.
         var update = isUnderPulumi ? OutputGuard.Wait(Task.Run(() => BeginUpdateAsync(config, shared))) : null;
@@ -151,7 +151,7 @@ public sealed class RedisDeployments
 
         if (config.Cluster.Aks is { Backups.Enabled: true })
         {
-            outputs[AksBackupDefaults.OutputName] = cluster.DescribeBackups();
+            outputs[AksBackupDefaults.OutputName] = cluster.DescribeBackups(AksBackupDefaults.NextStep(config, Deployment.Instance.StackName));
         }
 
         if (OwnedCluster.Of(config.Cluster) is { } owned)

@@ -26,16 +26,15 @@ internal sealed class RenderUpdate(EngineSession session, IRunView view, string 
         StackConfig.ThrowIfAny(
         [
             .. new AksBackupDefaults(config.Cluster).ValidateRendering(),
-            .. AksAdminRole.ValidateRendering(config.Cluster),
             .. StackSampleValues.ValidateRendering(config),
         ]);
-        var named = cluster.SelectIfNamed(config.Cluster);
+        var (named, whyNoCluster) = cluster.SelectIfNamed(config.Cluster);
         session.Servers = await ClusterServers.FindForRenderingAsync(config, named, _changes);
         config = config.With(session.Servers);
         using var store = withSecrets ? session.OpenStore(file.EncryptionSalt) : null;
         var secrets = store is null ? null : new RenderedSecrets(session, store, await new ExistingSecrets(session, config, store.State, new(directory), cluster).FindAsync(stop));
         var request = EmbeddedPreflight.Request(session, config, RecordOwner.Render, stop);
-        var rendered = _changes.Describe(request.Deployments, named);
+        var rendered = _changes.Describe(request.Deployments, named, whyNoCluster);
         request = request with
         {
             Deployments = rendered,
@@ -45,7 +44,11 @@ internal sealed class RenderUpdate(EngineSession session, IRunView view, string 
         var verdict = await EmbeddedPreflight.Sequence(session, request, view, stop).GuardAsync();
         EmbeddedPreflight.Enforce(session, verdict);
         if (verdict.Unconfirmed.IsEmpty)
-            return await WriteAsync(verdict.Updates, secrets, units);
+        {
+            string[] uncompared = _changes.HasUncompared(verdict.Updates) ? [$"rendered as new, without a comparison with running deployments: {whyNoCluster}"] : [];
+            return [.. await WriteAsync(verdict.Updates, secrets, units), .. uncompared];
+        }
+
         var instructions = $"Nothing was written. To confirm, {StackPreflight.Instructions(session.Stack, verdict.Unconfirmed)}";
         throw CommandException.Usage(string.Join('\n', [.. verdict.Unconfirmed.Select(confirmation => confirmation.ToString()), instructions]));
     }

@@ -92,6 +92,8 @@ internal sealed class Preflight
             return new() { Errors = [move] };
         if (_request.Memory is { Origins.IsEmpty: true } && RenameRules.RefuseTakeover(previous, _request.Owner, _request.Parents) is { } takeover)
             return new() { Errors = [takeover] };
+        if (next.Production?.RefuseSwitch(previous, _request.Owner.Stack, isComponent: _request.SettingsPath is null) is { } switched)
+            return new() { Errors = [switched] };
         var update = new DeploymentUpdate(_request, spec, _request.InspectsHosts ? next.Access : null, previous)
         {
             Key = await RecordKey.FindAsync(previous),

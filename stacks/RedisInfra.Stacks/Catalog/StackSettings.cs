@@ -58,7 +58,8 @@ public static class StackSettings
         },
         SettingDescriber.Of("environment", typeof(StackEnvironment)) with
         {
-            Description = "The stack's environment. Production has stricter rules. Default: inferred from the stack's name (`prod…`, `stag…`), otherwise development.",
+            Description = "The stack's environment. Production has stricter rules. "
+                + "Default: production if the stack's name has the word `prod`, `production` or `prd`, staging for `staging`, `stage`, `stag` or `stg`, and otherwise development.",
         },
         SettingDescriber.Of("cluster", typeof(ClusterConfig)),
         SettingDescriber.Of(ExtensionLoader.Key, typeof(ImmutableArray<string>)) with

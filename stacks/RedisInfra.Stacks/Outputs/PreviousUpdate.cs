@@ -27,6 +27,9 @@ internal sealed record PreviousUpdate
     /// <summary>Null if the stack created no AKS cluster, or if an earlier release ran the last update.</summary>
     public OwnedCluster? OwnedCluster { get; private init; }
 
+    /// <summary>The name of the storage account and the registry of <c>aks.backups</c>. Null if the last update had none.</summary>
+    public string? BackupsName { get; private init; }
+
     /// <summary>Returns a deployment's settings, or null if they are unknown. All count as secret if the last update did not record which are.</summary>
     public Dictionary<string, SettingValue>? SettingValuesOf(string deployment)
     {
@@ -83,6 +86,7 @@ internal sealed record PreviousUpdate
         Verification = outputs.GetValueOrDefault(VerificationOutputs.SummaryOutput) as string,
         Kubeconfig = outputs.GetValueOrDefault("kubeconfig") as string,
         ClusterIdentifier = outputs.GetValueOrDefault(ClusterMemory.OutputName) as string,
+        BackupsName = Map(outputs.GetValueOrDefault(AksBackupDefaults.OutputName)).GetValueOrDefault("name") as string,
         OwnedCluster = OwnedCluster.FromOutput(Texts(outputs.GetValueOrDefault(OwnedCluster.OutputName))),
     };
 

@@ -271,7 +271,7 @@ public sealed class CacheRulesTests
         RedisTopology topology = kind switch { "standalone" => new StandaloneTopology(), "cluster" => Clustered, _ => Replicated };
         var plan = CachePlan(topology);
         Assert.Equal(sku, plan.SkuName);
-        MessageAssert.Verify(why, plan.Advice().First().Message);
+        MessageAssert.Verify(why, $"{plan.SkuName}: {plan.SkuReason}");
     }
 
     private static RedisSettings WithPersistence(PersistenceMode mode) => Small with { Persistence = new() { Mode = mode } };

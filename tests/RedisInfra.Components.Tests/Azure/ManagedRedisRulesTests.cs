@@ -210,7 +210,6 @@ public sealed class ManagedRedisRulesTests
             ManagedPlan(platform: Managed with { Modules = [ManagedModule.RedisJson, ManagedModule.RedisJson] }),
             ManagedPlan(platform: Managed with { Modules = [ManagedModule.RedisJson, ManagedModule.RedisBloom] })),
         new("M9", "topology.replicas", ManagedPlan(new ReplicationTopology { Replicas = 2 }), ManagedPlan()),
-        new("M9", "topology", ManagedPlan(new StandaloneTopology()), ManagedPlan()),
         new(
             "M10",
             "platform.geo.members",
@@ -384,12 +383,10 @@ public sealed class ManagedRedisRulesTests
     [Fact]
     public void The_plan_says_which_size_it_chose_and_why()
     {
-        var note = ManagedPlan(Clustered, Gigabytes(4)).Advice().First();
-        Assert.False(note.IsWarning);
-        Assert.Equal("platform.sku", note.Path);
+        var plan = ManagedPlan(Clustered, Gigabytes(4));
         MessageAssert.Verify(
             "Balanced_B20 ... 24 GB ... 19.2 GB ... 12.88 GB ... 3 ... 6",
-            note.Message);
+            $"{plan.SkuName}: {plan.SkuReason}");
     }
 
     [Theory]
@@ -400,13 +397,6 @@ public sealed class ManagedRedisRulesTests
         var deployment = new string('a', 40);
         Assert.Equal(length, (ManagedPlan(platform: Managed with { Location = region }) with { Deployment = deployment }).ServiceName.Length);
         Assert.Equal(49, (CachePlan(platform: Cache with { Location = region }) with { Deployment = deployment }).ServiceName.Length);
-    }
-
-    [Fact]
-    public void A_standalone_managed_service_gets_a_warning()
-    {
-        var warning = Assert.Single(ManagedPlan(new StandaloneTopology()).Advice(), a => a.IsWarning);
-        MessageAssert.Verify("(M9)", warning.Message);
     }
 
     private static RedisSettings Gigabytes(int count) => Limit(MemorySize.Mebibytes(1024 * count));

@@ -98,7 +98,7 @@ internal sealed class Credentials
             var args = request.Args;
             var (path, text) = ($"{AuthSettings.PathOf(user)}.password", supplied.Current);
             DeploymentRules.ThrowIfErrors(request.Name, DeploymentRules.Password(path, text));
-            if (args.Production)
+            if (args.IsProduction)
                 DeploymentRules.ThrowIfErrors(request.Name, ProductionRules.ValidatePassword(path, text, args.Settings));
             var warnings = args.IsFromStackFile ? [] : ProductionRules.AdviseOnPassword($"{request.Name}.{path}", text, args.Settings);
             foreach (var warning in warnings)

@@ -13,10 +13,10 @@ internal sealed class RenderedPreflight(PreflightRequest request, DeploymentUpda
         var notes = new List<SettingAdvice>();
         try
         {
-            if (access is null)
-                notes.Add(NotRun("no cluster is named, or its kubeconfig cannot be read. Pass --context or --kubeconfig"));
-            else
+            if (access is not null)
                 live = await new ClusterFactsReader(access).ReadAsync(update.Next, needs);
+            else if (!earlier.StatefulSets.IsEmpty)
+                notes.Add(NotRun(earlier.WhyNoCluster!));
         }
         catch (CommandException e)
         {
