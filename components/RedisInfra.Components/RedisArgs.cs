@@ -37,7 +37,7 @@ public sealed class RedisArgs : ResourceArgs
         ImmutableSortedDictionary.Create<string, Input<string>>(StringComparer.Ordinal);
 
     /// <summary>
-    /// Consent to one change that gives up data, or to a loss of keys. The error that refuses such an update prints the value, which is valid for
+    /// Consent to one change that gives up data or cuts off applications, or to a loss of keys. The error that refuses such an update prints the value, which is valid for
     /// that change only. <c>unprotect</c> lets Pulumi delete a <c>local</c> or production deployment, on Kubernetes together with <see cref="KubernetesPlatform.Protect"/>.
     /// Default: none.
     /// </summary>

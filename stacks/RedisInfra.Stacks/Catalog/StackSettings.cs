@@ -71,7 +71,7 @@ public static class StackSettings
         Verification(),
         SettingDescriber.Of(StackConfig.ConfirmKey, typeof(ImmutableSortedDictionary<string, string>)) with
         {
-            Description = "Tokens, by deployment name, that approve a change that discards data or accept a detected loss of keys. The refused update prints the token, which is valid for that change only.",
+            Description = "Tokens, by deployment name, that approve a change that discards data or cuts off applications, or accept a detected loss of keys. The refused update prints the token, which is valid for that change only.",
             Example = new JsonObject { ["cache"] = "remove-3fa9c1d2" },
         },
     ];

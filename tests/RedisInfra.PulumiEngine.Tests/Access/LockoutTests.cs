@@ -51,15 +51,15 @@ public sealed class LockoutTests
         const string Files = "enabled: true, issuer: files, files: { certificate: own.crt, key: own.key, authority: own-ca.crt }";
         using var authority = new TestAuthority(stack.Project.Root);
         authority.Issue("own", days: 100, "127.0.0.1", "localhost");
-        await ChangeAsync(stack, File(Files), Client(), Fate.CannotReconnect);
+        await ChangeAsync(stack, File(Files), Client(), Fate.CannotReconnect, needsConsent: true);
         authority.Issue("own", days: 200, "127.0.0.1", "localhost");
         await ChangeAsync(stack, File(Files), Client(), Fate.Unaffected);
 
         const string Newest = $"{Files}, minimumVersion: 1.3";
-        await ChangeAsync(stack, File(Newest), Client(protocols: SslProtocols.Tls12), Fate.CannotReconnect);
-        await ChangeAsync(stack, File($"{Newest}, clientCertificates: required"), Client(), Fate.CannotReconnect);
+        await ChangeAsync(stack, File(Newest), Client(protocols: SslProtocols.Tls12), Fate.CannotReconnect, needsConsent: true);
+        await ChangeAsync(stack, File($"{Newest}, clientCertificates: required"), Client(), Fate.CannotReconnect, needsConsent: true);
         await ChangeAsync(stack, File(Files), Client(hasCertificate: true), Fate.Unaffected);
-        await ChangeAsync(stack, File("enabled: false"), Client(), Fate.CutOff);
+        await ChangeAsync(stack, File("enabled: false"), Client(), Fate.CutOff, needsConsent: true);
     }
 
     [Theory, Runs(Tier.Thorough, Needs.Pulumi, Needs.Docker, InParallel = true)]
@@ -127,7 +127,7 @@ public sealed class LockoutTests
         await ChangeAsync(stack, Shop(6, "commands: read"), AsShop(6), Fate.CutOff);
         await ChangeAsync(stack, Shop(6), new("shop", Password(6)) { Command = "STRLEN shop:count" }, Fate.Unaffected);
         await ChangeAsync(stack, Shop(6, keys: "shop:cart:*"), AsShop(6), Fate.CutOff);
-        await ChangeAsync(stack, File(""), new("shop", Password(6)) { Command = "INCR shop:cart:1" }, Fate.CutOff);
+        await ChangeAsync(stack, File(""), new("shop", Password(6)) { Command = "INCR shop:cart:1" }, Fate.CutOff, needsConsent: true);
 
         var generated = (string)(await stack.Outputs())["deployments"]!["cache"]!["password"]!;
         var supplied = $"password: {Password(7)}";
@@ -140,14 +140,16 @@ public sealed class LockoutTests
             File($"{supplied}, rotation: 1, disabledCommands: [append]"),
             new("default", Password(7)) { Command = "APPEND log x" },
             Fate.CutOff);
-        await ChangeAsync(stack, File("enabled: false"), new("default", Password(7)), Fate.CutOff);
-        await ChangeAsync(stack, File(""), new("default", password: null), Fate.CutOff);
+        await ChangeAsync(stack, File("enabled: false"), new("default", Password(7)), Fate.CutOff, needsConsent: true);
+        await ChangeAsync(stack, File(""), new("default", password: null), Fate.CutOff, needsConsent: true);
     }
 
-    private static async Task ChangeAsync(EngineStack stack, string file, Writer writer, Fate expected)
+    private static async Task ChangeAsync(EngineStack stack, string file, Writer writer, Fate expected, bool needsConsent = false)
     {
         using var disposed = writer;
         await writer.StartAsync();
+        if (needsConsent)
+            file += (await stack.Up(file)).ConfirmationLines();
         var sentinels = SentinelsOf(stack.Project);
         var preview = await stack.Preview(file);
         var text = Unwrapped(preview.Output);

@@ -81,6 +81,7 @@ public sealed class GeoReplicationTests
     public async Task A_cache_gets_its_identities_its_endpoint_and_its_link_in_one_update_and_is_destroyed_in_one()
     {
         await using var stack = await InitAsync(Common + Cache);
+        stack.WriteStack(Common + Cache + (await stack.UpFails()).ConfirmationLines());
 
         await stack.Up("--skip-preview");
         Assert.True(stack.AzureHas(ArmTypeNames.CacheLink));

@@ -63,7 +63,7 @@ internal sealed class Credentials
 
     /// <summary>When the earliest certificate expires, or null without certificates. Not secret.</summary>
     public Output<DateTimeOffset?> CertificatesEnd =>
-        Output.Unsecret(_certificates.Apply(c => c.Values.Min(key => RunningCertificates.EndOf(key.Certificate))));
+        Output.Unsecret(_certificates.Apply(c => c.Values.Min(key => RunningCertificates.EndOf($"{key.Certificate}\n{key.Authority}"))));
 
     /// <summary>Returns a hash that changes with a node's certificate. Not secret.</summary>
     public Output<string> FingerprintOfCertificate(string node) => Output.Unsecret(_certificates.Apply(c => Fingerprint([c[node]])));
