@@ -71,6 +71,22 @@ public sealed class AccessChangeTests
         Assert.All(change.Lockouts, lockout => Assert.True(lockout.Concerns("orders.worker") && lockout.Cause.Contains(cause!, StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData("shop", true, null, null)]
+    [InlineData("web", true, null, "shop")]
+    [InlineData("shop", false, null, "")]
+    [InlineData("shop", true, "own", null)]
+    public void Only_a_change_without_an_overlap_needs_consent(string user, bool enabled, string? secret, string? lockedOut)
+    {
+        static AuthSettings With(string name) => new() { Users = new AuthSettings().Users.Add(name, new() { Keys = ["*"] }) };
+        var files = DeployedFiles.OfAccepted($"default {AclUsers.Hashes(["a", "b"])}\nshop {AclUsers.Hashes(["c", "d"])}\n");
+        var next = Describe(new() { Auth = enabled ? With(user) with { ExistingSecret = secret } : new() { Enabled = false } });
+
+        var changes = new UserChanges(Describe(new() { Auth = With("shop") }).ToSpec(), new(files, remembered: null), next, [], DateTimeOffset.UtcNow);
+
+        Assert.Equal(lockedOut is null ? [] : [lockedOut], changes.FindUnavoidable().Select(lockout => lockout.User ?? ""));
+    }
+
     [Fact]
     public void Without_the_deployed_users_the_preview_promises_nothing()
     {

@@ -149,7 +149,7 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
         (platform, settings, var backupUse) = backups.ApplyTo(name, platform, settings);
         if (asksMachine && platform is not null && !references.PostponesGuards)
             platform = (platform with { Stack = stack }).OnThisMachine(name, options: null);
-        var errors = references.Checkable(ValidateSettings(name, topology, platform, settings)).ToList();
+        var errors = references.Checkable(ValidateSettings(name, topology, platform, settings)).Where(Stops).ToList();
 
         DeploymentConfig? deployment = null;
         if (errors.Count == 0 && topology is not null && platform is not null)
@@ -160,12 +160,15 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
                 References = references,
                 AksBackups = backupUse,
             };
-            errors.AddRange(references.Checkable(deployment.Platform.Check(deployment.Plan(), settings.ToRedisSettings())));
+            errors.AddRange(references.Checkable(deployment.Platform.Check(deployment.Plan(), settings.ToRedisSettings())).Where(Stops));
         }
 
         _binder.Add(errors.Select(error => WithStackFilePath(error, node, path)));
         return deployment;
     }
+
+    // A running deployment may have a guessable or no password. That must stop its next update, but not its backups.
+    private bool Stops(SettingError error) => !AcceptsBreaches || error.Code is not (SecretPlaceholder.Code or NetworkRules.ExposedCode);
 
     private static List<SettingError> ValidateSettings(string name, RedisTopology? topology, RedisPlatform? platform, DeploymentSettings settings)
     {

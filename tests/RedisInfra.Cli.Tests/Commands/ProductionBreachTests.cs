@@ -22,4 +22,20 @@ public sealed class ProductionBreachTests
 
         Assert.Equal((0, ""), (await rig.RunAsync("backups", "--stack", "shop-prod"), rig.Error));
     }
+
+    [Fact, Runs(Needs.Linux)]
+    public async Task A_placeholder_password_stops_the_update_but_not_the_backups()
+    {
+        using var rig = new ProjectRig();
+        rig["Pulumi.yaml"] = "name: redisinfra\n";
+        rig["Pulumi.local.yaml"] = """
+            config:
+              redisinfra:deployments:
+                cache: { topology: { kind: standalone }, platform: { kind: local }, auth: { password: $REDIS_PASSWORD }, backup: { to: { directory: backups } } }
+            """;
+
+        Assert.Equal(2, await rig.RunAsync("up"));
+        MessageAssert.Contains("cache.auth.password: ... [secret-placeholder]", rig.Error);
+        Assert.Equal((0, ""), (await rig.RunAsync("backups"), rig.Error));
+    }
 }
