@@ -9,11 +9,11 @@ internal static class PreviousPasswords
 {
     /// <param name="users">The lines of <see cref="RunningDeployment.Logins"/>, or of a server's ACL without their first word.</param>
     public static IEnumerable<string> Describe(string users, DateTimeOffset now) =>
-        from words in users.Split('\n').Select(line => line.Split(' '))
-        from end in words.Select(PasswordEnd.Parse).OfType<PasswordEnd>()
-        where end.At > now
-        group words[words[0] == ExternalPassword.Start ? 1 : 0] by end.At.UtcDateTime.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture) into same
-        orderby same.Key
+        from same in users.Split('\n').Select(line => line.Split(' '))
+            .SelectMany(words => words.Select(PasswordEnd.Parse).OfType<PasswordEnd>(), (words, end) => (User: UserOf(words), end.At))
+            .Where(end => end.At > now)
+            .OrderBy(end => end.At)
+            .GroupBy(end => end.At.UtcDateTime.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture), end => end.User, StringComparer.Ordinal)
         let names = same.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList()
         select $"the previous password of {(names.Count == 1 ? "user" : "users")} {AccessChangeText.List(names)} works until {same.Key} UTC. "
             + "Give the applications the new one before then [previous-password]";
@@ -36,4 +36,6 @@ internal static class PreviousPasswords
 
         return [];
     }
+
+    private static string UserOf(string[] words) => words[0] == ExternalPassword.Start ? words[1] : words[0];
 }
