@@ -120,7 +120,7 @@ public sealed class TlsStepTests
         await AssertServedAsync(encrypted);
 
         // A client that asks the sentinels soon follows them to the TLS port, and so leaves the plain-text one.
-        await plain.CloseAsync();
+        await plain.DisposeAsync();
         var password = (string?)(await project.Outputs())["deployments"]!["cache"]!["password"];
         await using var straggler = await ConnectionMultiplexer.ConnectAsync("127.0.0.1:12100,name=straggler", options => options.Password = password);
         project.WriteStack(Stack("require"));
