@@ -34,7 +34,7 @@ internal static class EmbeddedPreflight
             // The guards print none of these values.
             ChangedSettingsOf = update => SettingChange.Between(
                 memory.Settings.GetValueOrDefault(update.Name)?.ToDictionary(each => each.Key, each => new SettingValue(each.Value, each.Value), StringComparer.Ordinal),
-                config.Deployments.Single(next => next.Name == update.Name).SettingValues([])),
+                config.Deployments.FirstOrDefault(next => next.Name == update.Name)?.SettingValues([]) ?? []),
         };
     }
 
