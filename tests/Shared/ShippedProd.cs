@@ -3,7 +3,8 @@ namespace RedisInfra.Tests;
 /// <summary>Replaces the placeholders for backups in a <c>Pulumi.prod.yaml</c> that we ship, in the ways that a user can.</summary>
 internal static class ShippedProd
 {
-    public const string Waiver = "waivers: { backup: the test has no storage }";
+    /// <summary>It is written as the Pulumi CLI writes it, which reformats a stack file.</summary>
+    public const string Waiver = "waivers: {backup: the test has no storage}";
 
     private const string Image = "your-registry.example/redis-verifier:1";
     private const string Backup =

@@ -17,9 +17,10 @@ internal static partial class ScriptPacker
 
     private const string ReconcilerLoader = "mounted-reconciler.sh";
 
-    /// <summary>The node scripts as pods have them, without the <see cref="Reconciler"/>.</summary>
+    /// <summary>The node scripts as pods have them, without the <see cref="Reconciler"/> and the verbs that only the other platforms run.</summary>
     public static string PodEntry => field ??= Join(
-        NodeScripts.All.SetItem(Reconciler, $"SCRIPTS_DIGEST={Digest}\n{NodeScripts.All[ReconcilerLoader]}"), NodeScripts.Entry);
+        NodeScripts.All.SetItem(Reconciler, $"SCRIPTS_DIGEST={Digest}\n{NodeScripts.All[ReconcilerLoader]}").SetItem("run.sh", "").SetItem("preflight.sh", ""),
+        NodeScripts.Entry);
 
     /// <summary>The <see cref="Reconciler"/> as <see cref="PodEntry"/> loads it in the form Job.</summary>
     public static string MountedReconciler => field ??= $"RECONCILER_DIGEST={Digest}\n{Join(NodeScripts.All, Reconciler)}";

@@ -154,7 +154,8 @@ state_log_in_as_operator() {
 }
 
 state_keeps_password() {
-  old=$(printf '#%064d' 1) new=$(printf '#%064d' 2)
+  old=$(printf '#%064d' 1 | tr 0 a) new=$(printf '#%064d' 2 | tr 0 a) end=#$(printf %064d 0)
+  fails keeps_password shop "shop$old shop$end" "shop$new shop$end"
   holds keeps_password shop "$(password_pairs "user other on $new${NL}user shop on $old ~*")" "$(password_pairs "user shop on $new $old")"
   fails keeps_password shop "$(password_pairs "user shop on $old${NL}user shop2 on $old")" "$(password_pairs "user shop on $new${NL}user shop2 on $old")"
   holds keeps_password monitor "monitor$old" "monitor$new"

@@ -47,7 +47,7 @@ internal static class NodeScript
     public static ProcessStartInfo Command(string home, string[] verb, string shell, string? folder = null)
     {
         var words = shell.Split(' ');
-        var subfolder = verb is ["run" or "leave", ..] ? OutsidePods : "";
+        var subfolder = verb is ["run" or "leave" or "readable", ..] ? OutsidePods : "";
         return new ProcessStartInfo(words[0], [.. words[1..], Path.Combine(folder ?? Folder, subfolder, "node.sh"), .. verb])
         {
             Environment = { ["NODE_HOME"] = home, ["LC_ALL"] = "C" },

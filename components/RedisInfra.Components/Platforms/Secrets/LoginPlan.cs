@@ -30,7 +30,10 @@ internal sealed class LoginPlan(PlatformRequest request, SecretReuse? existing)
     {
         var accepted = planned.ToImmutableSortedDictionary(each => each.User, each => Accept(each.User, each.Passwords), StringComparer.Ordinal);
         ImmutableArray<ExternalPassword> external = _auth is { Enabled: true, ExistingSecret: not null } ? [.. _auth.ApplicationUsers.Select(External)] : [];
-        return AtUpdate((accepted, external), _startsOverlap);
+
+        // Rendering runs the program as a preview, and no update follows that would know more.
+        var isRendered = request.Args.Platform.NeedsPulumi && !HostInspection.IsEnabled;
+        return AtUpdate((accepted, external), _startsOverlap && !isRendered);
     }
 
     private ImmutableArray<string> Accept(string user, ImmutableArray<string> planned)
@@ -50,7 +53,7 @@ internal sealed class LoginPlan(PlatformRequest request, SecretReuse? existing)
 
         var after = passwords.After(deployed, OverlapEndOf(user));
         _startsOverlap |= after.StartsOverlapAfter(deployed);
-        return after.Words.SetItem(0, chosen[0]);
+        return [.. isSupplied ? chosen[..1] : chosen, .. after.Words.Skip(isSupplied ? 1 : chosen.Length)];
     }
 
     private ExternalPassword External(string user)

@@ -50,7 +50,7 @@ public sealed class RedisTeamUserTests
         var entries = mocks.OfType("kubernetes:core/v1:SecretPatch")
             .SelectMany(patch => (IReadOnlyDictionary<string, object>)patch.Inputs["data"])
             .ToDictionary(entry => entry.Key, entry => Encoding.UTF8.GetString(Convert.FromBase64String((string)entry.Value)), StringComparer.Ordinal);
-        MessageAssert.Contains($" {AclUsers.Hashes(["new", "old", "old"])} {AclUsers.Hashes(["old"])[..33]}0 ...  ~orders:* %R~prices:* +@read ", entries["user-1"]);
+        Assert.Matches($@" {AclUsers.Hashes(["new", "old", "old"])} {AclUsers.Hashes(["old"])[..33]}\d{{32}} ~orders:\* %R~prices:\* \+@read ", entries["user-1"]);
         Assert.Contains($" {AclUsers.Hashes(["secret-of-worker-password-1"])} ~orders:jobs:* +", entries["user-2"]);
         var variables = await Deployed.Value(worker!.Environment);
         Assert.Equal(
