@@ -31,7 +31,7 @@ build_bridge() {
   touch "$bridge"
 }
 
-# usage: install_plugin KIND NAME PACKAGE. Programs ask for the version of their NuGet package, which may be the last release's.
+# usage: install_plugin KIND NAME PACKAGE. Programs ask for the version of their NuGet package, which may be an earlier release's.
 install_plugin() {
   for version in $(echo "$versions" | sed -nE "s/.*Include=\"$3\" Version=\"([^\"]+)\".*/\1/p"); do
     install_launcher "$1" "$2" "$version"
@@ -60,9 +60,11 @@ if grep -q '>offline<' "$root/packages.props"; then
   flock 9
   install_cli
   [ -n "$bridge" ] || build_bridge
-  # A shallow clone does not have the release.
-  released=$(tail -n 1 "$root/build/released-commits.txt")
-  versions=$(cat "$root/Directory.Packages.props" && { git -C "$root" show "$released:Directory.Packages.props" 2>/dev/null || :; })
+  # A shallow clone does not have the releases.
+  versions=$({
+    cat "$root/Directory.Packages.props"
+    sed 's/$/:Directory.Packages.props/' "$root/build/released-commits.txt" | git -C "$root" cat-file --batch 2>/dev/null || :
+  } | sort -u)
   install_plugin language dotnet Pulumi
   install_plugin resource azure-native Pulumi.AzureNative
   install_plugin resource command Pulumi.Command

@@ -1,9 +1,10 @@
 #!/bin/sh
-# Builds the CLI and the Pulumi program of the last commit in released-commits.txt from git history, once, and prints the path of its
+# usage: released.sh [COMMIT]
+# Builds the CLI and the Pulumi program of that commit, or of the last in released-commits.txt, from git history, once, and prints the path of its
 # redisinfra.dll. The upgrade tests deploy with it. Exits with 3 if this clone does not have the commit.
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
-commit=$(tail -n 1 "$root/build/released-commits.txt")
+commit=${1:-$(tail -n 1 "$root/build/released-commits.txt")}
 built=$root/artifacts/released/$commit
 
 build() {

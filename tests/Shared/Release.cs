@@ -11,10 +11,11 @@ internal static class Release
     public static bool IsInHistory => Run("git", ["cat-file", "-e", First]).ExitCode == 0;
 
     /// <summary>Returns the path of the latest release's CLI assembly. The first call in a checkout builds it.</summary>
-    public static Task<string> CliAsync() => Task.Run(() => OutputOf("sh", ["build/released.sh"]).Trim());
+    /// <param name="commit">An earlier release to build instead.</param>
+    public static Task<string> CliAsync(string commit = "") => Task.Run(() => OutputOf("sh", ["build/released.sh", commit]).Trim());
 
     /// <summary>Returns the path of the latest release's Pulumi program, which is built with the CLI.</summary>
-    public static async Task<string> ProgramAsync() => Path.Combine(Path.GetDirectoryName(await CliAsync())!, "RedisInfra.Stacks.dll");
+    public static async Task<string> ProgramAsync(string commit = "") => Path.Combine(Path.GetDirectoryName(await CliAsync(commit))!, "RedisInfra.Stacks.dll");
 
     /// <summary>Runs git in this repository and returns its output.</summary>
     public static string Git(params string[] arguments) => OutputOf("git", arguments);

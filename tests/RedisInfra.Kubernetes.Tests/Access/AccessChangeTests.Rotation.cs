@@ -12,7 +12,7 @@ public sealed partial class AccessChangeTests
         stack.Auth["password"] = Second;
 
         var report = await WithoutLossAsync(client, async () =>
-            MessageAssert.Contains("data: user default: a new password ... [previous-password]", (await stack.UpAsync("--skip-preview")).Output));
+            MessageAssert.Contains("data: the previous password of user default ... [previous-password]", (await stack.UpAsync("--skip-preview")).Output));
 
         Assert.True(report.Acknowledged > 0);
         foreach (var pod in new[] { "data-node-0", "data-node-1", "data-sentinel-0" })

@@ -54,10 +54,11 @@ public sealed class KeyVaultTests
         Assert.Equal("theirs", ValueIn(stack));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Pulumi, "git", Needs.StandIns)]
-    public async Task The_last_releases_secret_is_kept_by_an_upgrade_after_the_retirement()
+    [Fact, Runs(Tier.Thorough, Needs.Pulumi, "git", Needs.StandIns)]
+    public async Task A_secret_from_the_retired_API_is_kept_by_an_upgrade()
     {
-        await using var stack = await InitAsync(await Release.ProgramAsync());
+        const string LastReleaseWithThatApi = "10c7c9f5";
+        await using var stack = await InitAsync(await Release.ProgramAsync(LastReleaseWithThatApi));
         stack.Environment[AzureDouble.BeforeRetirement] = "true";
         await stack.Up("--skip-preview");
         stack.Environment.Remove(AzureDouble.BeforeRetirement);

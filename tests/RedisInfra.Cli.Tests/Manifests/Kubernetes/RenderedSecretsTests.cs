@@ -113,7 +113,10 @@ public sealed class RenderedSecretsTests : IDisposable
         Assert.Equal([AcceptedPasswords.HashOf(Chosen)], PasswordsIn(Secrets(), "default").Previous);
         await RenderAsync(Stack(more: "acceptFormer: false"));
         Assert.Empty(PasswordsIn(Secrets(), "default").Previous);
-        await RefusedAsync(Stack(more: $"password: {Chosen}"), "auth.password: ", "[password-revoked]");
+
+        _rig["Pulumi.local.yaml"] = Stack(more: $"password: {Chosen}");
+        Assert.NotEqual(0, await _rig.RunAsync("render", "--with-secrets", "--out", "out"));
+        MessageAssert.Contains("auth.password: ... [password-revoked]", _rig.Error);
     }
 
     private static AcceptedPasswords PasswordsIn(DeployedSecrets secrets, string user) => secrets.ToAccess().PasswordsOf(user)!.Accepted;
