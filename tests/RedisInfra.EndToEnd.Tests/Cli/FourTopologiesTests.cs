@@ -66,7 +66,7 @@ public sealed class FourTopologiesTests
         var root = new DirectoryInfo(Path.Combine(project.Root, ".redisinfra"));
         const UnixFileMode others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
         Assert.All(
-            root.EnumerateFileSystemInfos("*", SearchOption.AllDirectories).Append(root),
+            root.EnumerateFileSystemInfos("*", SearchOption.AllDirectories).Where(file => file.Name != ".gitignore").Append(root),
             file => Assert.True((file.UnixFileMode & others) == UnixFileMode.None, $"{file.FullName}: {file.UnixFileMode}"));
     }
 

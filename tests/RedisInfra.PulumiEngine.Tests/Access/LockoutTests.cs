@@ -121,7 +121,7 @@ public sealed class LockoutTests
         await ChangeAsync(stack, Shop(3, keys: "sh*"), AsShop(1), Fate.CannotReconnect);
 
         // A vault's pair, and a leak.
-        await ChangeAsync(stack, Shop(5, $"previousPassword: {Password(4)}"), AsShop(3), Fate.Unaffected);
+        await ChangeAsync(stack, Shop(5, $"previousPassword: {Password(4)}"), AsShop(2), Fate.CannotReconnect);
         await ChangeAsync(stack, Shop(6, "acceptFormer: false"), AsShop(4), Fate.CutOff);
 
         await ChangeAsync(stack, Shop(6, "commands: read"), AsShop(6), Fate.CutOff);
