@@ -38,13 +38,14 @@ public sealed class UsersTests
         Assert.Equal(0, disconnects);
 
         project.WriteStack(StackWith(topology, "shop: { keys: [\"store:*\"] }"));
-        await project.Up();
+        Assert.Contains("[confirmation-required]", (await project.Run("up", "--skip-drills")).Error, StringComparison.Ordinal);
+        await project.Succeeds("up", "--skip-drills", "--yes");
         Assert.True(await shop.GetDatabase().StringSetAsync("store:1", "two"));
         Assert.DoesNotContain("jobs", await project.RedisCli(node, "cache", "ACL", "USERS"), StringComparison.Ordinal);
         Assert.DoesNotContain("user=jobs", await project.RedisCli(node, "cache", "CLIENT", "LIST"), StringComparison.Ordinal);
 
         project.WriteStack(StackWith(topology));
-        await project.Up();
+        await project.Succeeds("up", "--skip-drills", "--yes");
         Assert.DoesNotContain("shop", await project.RedisCli(node, "cache", "ACL", "USERS"), StringComparison.Ordinal);
         Assert.Equal(processes, project.ServerIds());
     }
