@@ -59,7 +59,8 @@ public sealed class RenderedSecretsTests : IDisposable
 
         await RenderAsync(Stack(passwords: 1, ca: 1));
         var after = Secrets();
-        Assert.Equal((PasswordsIn(before, "operator").Hashes[1], PasswordsIn(before, "operator").Hashes[0]), (PasswordsIn(after, "operator").Hashes[0], PasswordsIn(after, "operator").Hashes[2]));
+        var (was, now) = (PasswordsIn(before, "operator").Hashes, PasswordsIn(after, "operator").Hashes);
+        Assert.Equal((was[1], was[0]), (now[0], now[2]));
         Assert.NotEqual(before.Certificates!.Certificate, after.Certificates!.Certificate);
 
         DeleteState();
