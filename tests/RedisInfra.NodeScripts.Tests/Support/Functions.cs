@@ -36,6 +36,7 @@ internal static partial class Functions
             . "$ENTRY"
             . "$SCRIPTS/reconciler.sh"
             . "$SCRIPTS/preflight.sh"
+            . "$SCRIPTS/run.sh"
             set --
             LOG_PREFIX=node ME=10.0.0.9:6379 PORT=6379 AUTH=no CLI=true
             {body}
