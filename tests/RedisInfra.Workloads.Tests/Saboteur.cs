@@ -11,8 +11,9 @@ internal sealed class Saboteur(IDatabase database, IServer server)
     {
         while (!work.IsCompleted)
         {
-            await foreach (var key in server.KeysAsync(pattern: "redisinfra:workload:*", pageSize: 1000))
-                await SpoilAsync(key, key.ToString().Split(':'));
+            // In one batch, because a round trip for each key can outlast the run on a starved machine.
+            var keys = await server.KeysAsync(pattern: "redisinfra:workload:*", pageSize: 1000).ToListAsync();
+            await Task.WhenAll(keys.Select(key => SpoilAsync(key, key.ToString().Split(':'))));
             await server.ExecuteAsync("CLIENT", ["KILL", "TYPE", "pubsub"]);
         }
 

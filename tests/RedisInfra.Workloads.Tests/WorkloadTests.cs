@@ -55,9 +55,12 @@ public sealed class WorkloadTests
         };
 
         // Retry, because the saboteur can miss a lock that is held for 2 ms, or kill a subscription before it is established.
-        for (var tries = 10; expected.Count > 0 && tries > 0; tries--)
+        // Only the undetected workloads run again. Beside the others on a starved machine, the rate limiter's users stay below their limit.
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        while (expected.Count > 0 && !patience.IsCancellationRequested)
         {
-            var running = RunAsync(deployment.Running, s_all);
+            var undetected = s_all.Where(workload => expected.ContainsKey(WireName.Of(workload.Key))).ToDictionary();
+            var running = RunAsync(deployment.Running, undetected);
             await saboteur.DuringAsync(running);
             foreach (var result in (await running).Where(result => result.Status == VerificationStatus.Failed))
             {
