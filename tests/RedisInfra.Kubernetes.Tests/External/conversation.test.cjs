@@ -49,6 +49,22 @@ check("a shard that was added later", false, GET, "-MOVED 7 b-shard-3-1.svc:6379
 check("a shard of another deployment", false, GET, "-MOVED 7 c-shard-3-1.svc:6379\r\n", "-MOVED 7 c-shard-3-1.svc:6379\r\n");
 check("a snapshot", false, list("SYNC"), "$EOF:x\r\n" + MOVED, "$EOF:x\r\n" + MOVED);
 
+for (const [name, start] of Object.entries({ "a snapshot": list("SYNC"), "skipped replies": list("CLIENT", "REPLY", "OFF"), "unread replies": "" })) {
+  test(`endless questions after ${name}`, () => {
+    const conversation = new Conversation(translator, false);
+    conversation.passRequests(Buffer.from(start + ASK.repeat(1024)));
+    assert.throws(() => conversation.passRequests(Buffer.from(ASK)), /over 1024 requests/);
+  });
+}
+
+test("endless questions that are answered", () => {
+  const conversation = new Conversation(translator, false);
+  for (let round = 0; round < 3; round++) {
+    conversation.passRequests(Buffer.from(ASK.repeat(1000)));
+    assert.equal(conversation.passReplies(Buffer.from(INSIDE.repeat(1000))).toString(), OUTSIDE.repeat(1000));
+  }
+});
+
 check("the primary", true, "", list("a-0.svc", "6379"), list("a-0.example.test", "30010"));
 check("a replica", true, "",
   list("ip", "a-1.svc", "port", "6379", "master-host", "a-0.svc", "master-port", "6379", "offset", "6379"),

@@ -5,6 +5,7 @@ const { Framer } = require("./resp.cjs");
 
 const HEAD_BYTES = 48; // enough for a command and its subcommand
 const MAX_HELD_BYTES = 4 * 1024 * 1024; // more than the topology of the largest cluster
+const MAX_QUESTIONS = 1024; // a client asks for the topology once at a time
 const [ERROR, PUSH] = Buffer.from("->");
 const COMMAND = /^\*\d+\r\n\$\d+\r\n(\S*)(?:\r\n\$\d+\r\n(\w+))?/;
 const INLINE_COMMAND = /^\s*([^\s*]\S*) *(\w*)/;
@@ -39,7 +40,7 @@ class Conversation {
   }
 
   /**
-   * Takes the client's next bytes, and returns them unchanged.
+   * Takes the client's next bytes, and returns them unchanged. Throws if the client makes it remember too much.
    * @param {Buffer} chunk
    */
   passRequests(chunk) {
@@ -87,6 +88,7 @@ class Conversation {
     if (command === "client" && subcommand === "reply") this.#maySkipReplies = true;
     if (!this.#maySkipReplies && !SUBSCRIPTION.test(command)) this.#requests++;
     if (command === "cluster" && TOPOLOGY.has(subcommand)) this.#questions.push(this.#requests);
+    if (this.#questions.length > MAX_QUESTIONS) throw new Error(`over ${MAX_QUESTIONS} requests for the topology are unanswered`);
   }
 
   /** @param {number} kind */
