@@ -55,10 +55,11 @@ internal sealed class UpdateSequence(PreflightRequest request, UpdateVerifier ve
         var users = auth is { Enabled: true, ExistingSecret: not null } ? auth.ApplicationUsers.Where(user => !auth.AcceptsPreviousOf(user)).ToList() : [];
         if (users.Count == 0 || update.Previous is null || !request.InspectsHosts)
             return;
-        using var revocation = await PasswordRevocation.OpenAsync(update.Access, update.Next, TimeProvider.System);
-        if (revocation is null)
-            request.Warn($"{update.Name}: the pods cannot be reached from here, so a password that the Secret had before works for up to an hour [not-revoked]");
-        else
-            await revocation.CloseConnectionsAsync(await revocation.RemovePreviousAsync(users));
+        using var revocation = await PasswordRevocation.OpenAsync(update.Access, update.Next, TimeProvider.System)
+            ?? throw CommandException.Failed(
+                "not-revoked",
+                $"{update.Name}: the pods cannot be reached from here, so a password that the Secret had before works for up to an hour, "
+                + "despite `acceptFormer: false`. Run the update with the Role redisinfra-connect");
+        await revocation.CloseConnectionsAsync(await revocation.RemovePreviousAsync(users));
     }
 }
