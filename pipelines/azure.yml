@@ -324,7 +324,7 @@ stages:
                     set -euo pipefail
                     status=0
                     ./redisinfra drift --stack "$STACK" || status=$?
-                    ./redisinfra verify --stack "$STACK" --drill restore --stored
+                    ./redisinfra verify --stack "$STACK" --drill restore --stored --leave-out no-backup-target,backups-in-claim
                     exit "$status"
                 env:
                   PULUMI_CONFIG_PASSPHRASE: $(PULUMI_CONFIG_PASSPHRASE)

@@ -284,7 +284,7 @@ jobs:
         run: |
           status=0
           ./redisinfra drift --stack "$STACK" || status=$?
-          ./redisinfra verify --stack "$STACK" --drill restore --stored
+          ./redisinfra verify --stack "$STACK" --drill restore --stored --leave-out no-backup-target,backups-in-claim
           exit "$status"
         env:
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using RedisInfra.Stacks;
 using RedisInfra.Topology;
@@ -14,6 +15,8 @@ internal abstract record StackServices
 
     /// <summary>Reads a deployment's live status.</summary>
     public Func<RunningDeployment, Task<DeploymentStatus>> Status { get; init; } = new Verifier(TimeProvider.System).StatusAsync;
+
+    public Func<RunningDeployment, Task<ImmutableArray<string>>> FindUnplannedDirectives { get; init; } = UnplannedDirectives.FindAsync;
 
     public required Func<string, string?> Environment { get; init; }
 

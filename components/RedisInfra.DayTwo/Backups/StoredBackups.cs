@@ -14,7 +14,7 @@ internal sealed record StoredBackups(IBackupStore Store, string Stack, bool IsCo
         StoredBackups? stored, RunningDeployment deployment, TimeProvider time, CancellationToken stop)
     {
         if (stored is null)
-            return RestoreDrill.Result(VerificationStatus.NotApplicable, "`backup.to` is not set, or is a claim that only a pod can read [no-backup-target]");
+            return RestoreDrill.Result(VerificationStatus.NotApplicable, "`backup.to` is not set [no-backup-target]");
         var maintenance = NodeMaintenance.Of(deployment, time);
         var restore = new RestoreDrill(time)
         {

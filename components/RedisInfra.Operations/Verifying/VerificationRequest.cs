@@ -19,6 +19,9 @@ internal sealed record VerificationRequest(ImmutableArray<DrillKind> Drills, int
     /// <summary>Whether the stack is production, even if its deployments do not say so.</summary>
     public bool IsProduction { get; init; }
 
+    /// <summary>The <see cref="SkippedParts"/> without which <c>verify</c> may pass.</summary>
+    public IReadOnlyCollection<string> LeftOut { get; init; } = [];
+
     /// <summary>Records the nodes that drills disturb. Null if no later run could read the journal.</summary>
     public IDrillJournal? Journal { get; init; }
 

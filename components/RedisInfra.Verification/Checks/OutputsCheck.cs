@@ -13,7 +13,7 @@ internal sealed class OutputsCheck() : Check(CheckName)
 
     public override Applicability ApplicabilityTo(RunningDeployment deployment) => Applicability.OnlyIf(
         !deployment.Shape.HasPrimaryService || deployment.PrimaryService is not null,
-        otherwise: "the outputs of an earlier release lack the primary Service's address; run an update");
+        otherwise: "the outputs of an earlier release lack the primary Service's address; run an update [outputs-untested]");
 
     protected override async Task<Finding> ExamineAsync(VerificationContext context)
     {
@@ -37,7 +37,7 @@ internal sealed class OutputsCheck() : Check(CheckName)
         }
         catch (RedisNodeException e) when (e.InnerException is TunnelException { IsForbidden: true } refusal)
         {
-            return new([], "not tested") { Warning = $"{entry.Name} cannot be tested from here: {refusal.Message}" };
+            return new([], "not tested") { Warning = $"{entry.Name} cannot be tested from here: {refusal.Message} [outputs-untested]" };
         }
     }
 

@@ -36,6 +36,12 @@ internal sealed class CommandRig : IDisposable
     /// <summary>The status that <c>redisinfra status</c> reads.</summary>
     public DeploymentStatus Status { get; set; } = new() { Name = "cache", Topology = "standalone" };
 
+    /// <summary>Returns the directives that <c>drift</c> finds outside the plan, or throws.</summary>
+    public Func<ImmutableArray<string>> Unplanned { get; set; } = () => [];
+
+    /// <summary>The detail of every drill's result.</summary>
+    public string DrillDetail { get; set; } = "as the rig says";
+
     public VerificationStatus Check { get; set; } = VerificationStatus.Passed;
 
     /// <summary>The key counts to return, in order. The last count repeats.</summary>
@@ -119,6 +125,7 @@ internal sealed class CommandRig : IDisposable
                 d => Task.FromResult(new DeploymentFacts { Topology = d.Topology, Platform = d.Platform }),
                 TimeProvider.System),
             Status = _ => Task.FromResult(Status),
+            FindUnplannedDirectives = _ => Task.FromResult(Unplanned()),
             Terminal = new(output, error, () => Answer, Interactive: Answer is not null, Colour: false) { OnGitHub = OnGitHub },
             Environment = name => name switch
             {
@@ -244,7 +251,7 @@ internal sealed class CommandRig : IDisposable
         {
             Name = kind.ToString().ToLowerInvariant(),
             Status = Drill(kind),
-            Detail = "as the rig says",
+            Detail = DrillDetail,
             WriteGapMs = 100 * DrillsRun.Count,
             TotalAcknowledged = 3000,
             TotalLost = LostWrites,

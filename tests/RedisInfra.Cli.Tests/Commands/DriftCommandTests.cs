@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Engine;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Tests.Commands;
 
@@ -29,4 +31,38 @@ public sealed class DriftCommandTests : IDisposable
         await _rig.RunAsync("up");
         Assert.Equal(0, await _rig.RunAsync("drift"));
     }
+
+    [Fact]
+    public async Task A_directive_outside_the_plan_is_drift_that_an_update_does_not_undo()
+    {
+        await _rig.RunAsync("up");
+        _rig.Unplanned = () => ["cache-node-0: maxclients is 77"];
+
+        Assert.Equal(3, await _rig.RunAsync("drift"));
+        MessageAssert.Contains("maxclients is 77", _rig.Out);
+        MessageAssert.Contains("redisinfra restart", _rig.Out);
+        Assert.DoesNotContain("redisinfra up", _rig.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_node_that_does_not_answer_is_not_taken_for_unchanged()
+    {
+        await _rig.RunAsync("up");
+        _rig.Unplanned = () => throw new RedisNodeException("cache-node-0", "no answer", refused: false);
+
+        Assert.Equal(1, await _rig.RunAsync("drift", "--leave-out", "resources"));
+        MessageAssert.Contains("cache-node-0: no answer ... [drift-incomplete]", _rig.Error);
+        Assert.Empty(_rig.Out.Trim());
+    }
+
+    [Theory]
+    [InlineData("10000", true)]
+    [InlineData("992", true)]
+    [InlineData("4064", true)]
+    [InlineData("4968", true)]
+    [InlineData("77", false)]
+    [InlineData("4096", false)]
+    [InlineData("20000", false)]
+    public void A_maxclients_that_follows_the_limit_on_open_files_is_no_drift(string value, bool isDefault) =>
+        Assert.Equal(isDefault, UnplannedDirectives.IsDefault("maxclients", value));
 }

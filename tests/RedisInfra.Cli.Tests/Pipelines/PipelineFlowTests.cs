@@ -77,7 +77,7 @@ public sealed class PipelineFlowTests : IDisposable
         var results = await RunAsync(file, PipelineTrigger.Schedule, failing: "redisinfra drift --stack staging");
 
         Assert.Equal([("drift_staging", 1), ("drift_prod", 0)], results);
-        Assert.Contains("redisinfra verify --stack staging --drill restore --stored", Commands());
+        Assert.Contains("redisinfra verify --stack staging --drill restore --stored --leave-out no-backup-target,backups-in-claim", Commands());
     }
 
     [Theory, Runs(Tier.Ci)]

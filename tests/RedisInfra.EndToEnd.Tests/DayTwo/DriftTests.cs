@@ -21,7 +21,15 @@ public sealed class DriftTests
         foreach (var facts in expected)
             MessageAssert.Contains(facts, drift.Output);
 
+        // The stack file leaves this directive at its default, so the update keeps what someone has set.
+        Assert.Equal("OK", await project.RedisCli(node, "cache", "CONFIG", "SET", "maxclients", "7700"));
         await project.Up();
+        drift = await project.Run("drift");
+        Assert.True(drift.ExitCode == 3, drift.ToString());
+        MessageAssert.Contains($"{node} ... maxclients ... 7700 ... [unplanned-directive]", drift.Output);
+        Assert.DoesNotContain("-differs]", drift.Output, StringComparison.Ordinal);
+
+        await project.Succeeds("restart", "--node", node);
         Assert.Equal(0, (await project.Run("drift")).ExitCode);
     }
 }

@@ -71,7 +71,8 @@ public sealed class PartitionTests
         await project.Up();
 
         var report = Path.Combine(project.Root, "report.json");
-        await project.Succeeds("verify", "--drill", "partition", "--json", report);
+        Assert.Equal(1, (await project.Run("verify", "--drill", "partition")).ExitCode);
+        await project.Succeeds("verify", "--drill", "partition", "--leave-out", "not-permitted", "--json", report);
         var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]!["sessions"]!["drills"]![0]!;
         Assert.Equal("notApplicable", (string?)drill["status"]);
         Assert.Contains("Permission denied", (string?)drill["detail"], StringComparison.Ordinal);

@@ -51,6 +51,9 @@ public sealed class SafetyTests
             await AssertComplete(drill);
         }
 
+        // Neither this server's defaults nor what the scripts set during the faults count as drift.
+        await project.Succeeds("drift");
+
         Assert.Equal("lib", await AskPrimary("FUNCTION", "LOAD", "#!lua name=lib\nredis.register_function('one', function() return 1 end)"));
         await project.Succeeds("backup", "--deployment", "data", "--to", "backups");
         var backup = Path.GetFileName(Assert.Single(Directory.GetDirectories(Path.Combine(project.Root, "backups/local/data"))));

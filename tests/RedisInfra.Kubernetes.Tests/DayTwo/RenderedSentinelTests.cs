@@ -97,7 +97,8 @@ public sealed class RenderedSentinelTests
     {
         var deployed = clone.StackFile;
         clone.StackFile = deployed.Replace("128Mi", "256Mi", StringComparison.Ordinal);
-        await clone.AssertExitsAsync("drift", ["drift"], 0, "[changes-not-applied]");
+        await clone.AssertExitsAsync("drift", ["drift"], 1, "[changes-not-applied]", "[drift-incomplete]");
+        await clone.AssertExitsAsync("drift", ["drift", "--leave-out", "resources"], 0, "[changes-not-applied]");
         await clone.AssertExitsAsync("drift", ["verify", "--proof", "proof.json"], 1, "[changes-not-applied]");
         clone.StackFile = deployed;
 

@@ -66,11 +66,12 @@ public sealed class LocalDayTwoTests
         await File.WriteAllTextAsync(Path.Combine(project.Root, "targets.json"), targets.Output);
         string[] commands =
         [
-            "status", "drift", "outputs", "repair",
+            "status", "drift --leave-out resources", "outputs", "repair",
             "backup --to backups", "restore --deployment cache --from backups --overwrite", "restart", "connect PING",
         ];
         foreach (var command in commands)
             await project.Succeeds([.. command.Split(' '), "--targets", "targets.json"]);
+        Assert.Equal(1, (await project.Run("drift", "--targets", "targets.json")).ExitCode);
         await cache.Ask("cache-node-0", "CONFIG", "SET", "maxmemory-policy", "allkeys-random");
         Assert.Equal(3, (await project.Run("drift", "--targets", "targets.json")).ExitCode);
         await cache.Stack.Up();

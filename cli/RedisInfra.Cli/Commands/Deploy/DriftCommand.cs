@@ -9,31 +9,50 @@ namespace RedisInfra.Cli.Commands;
 /// <summary><c>redisinfra drift</c>: reports resources that have changed since the last update.</summary>
 internal static class DriftCommand
 {
+    private const string Resources = "resources";
+
     public static Command Create(Services services)
     {
         var common = new DayTwoOptions();
         var json = new Option<bool>("--json") { Description = "Print JSON" };
-        var command = new Command("drift", "Show resources that have changed since the last `up`. Exit 3 if there are any") { json };
+        var leaveOut = new PartsOption([Resources], Resources);
+        var command = new Command("drift", "Show resources that have changed since the last `up`. Exit 3 if there are any") { json, leaveOut };
         common.AddWithoutOverridesTo(command);
         command.SetAction(async (parsed, stop) =>
         {
+            var leavesOutResources = leaveOut.Read(parsed).Count > 0;
             var (session, stack) = await common.FindAsync(parsed, services, stop);
-            return await RunAsync(session, stack, parsed.GetValue(json), stop);
+            return await RunAsync(session, stack, parsed.GetValue(json), leavesOutResources, stop);
         });
         return command;
     }
 
-    private static async Task<int> RunAsync(Session session, DeployedStack stack, bool json, CancellationToken stop)
+    private static async Task<int> RunAsync(Session session, DeployedStack stack, bool json, bool leavesOutResources, CancellationToken stop)
     {
         var drift = await new DriftDetector(session, stack, session.CreateView(json)).CompareAsync(stop);
+        foreach (var skipped in drift.SkippedResources)
+            session.Warn(skipped);
+        if (!drift.Changes.Any())
+            RequireComplete(drift, leavesOutResources);
         if (json)
-            session.Services.Terminal.Out.WriteLine(RunJson.Text(RunJson.Of(session.Stack, drift with { Operations = [.. drift.Changes] })));
+            session.Services.Terminal.Out.WriteLine(RunJson.Text(RunJson.Of(session.Stack, drift.Plan with { Operations = [.. drift.Changes] })));
         else
             Write(session, stack, drift);
         return drift.Changes.Any() ? ExitCodes.Differs : ExitCodes.Done;
     }
 
-    private static void Write(Session session, DeployedStack stack, Plan drift)
+    private static void RequireComplete(DriftReport drift, bool leavesOutResources)
+    {
+        if (!drift.Unanswered.IsEmpty)
+            throw CommandException.Failed("drift-incomplete", $"the directives could not be compared: {string.Join("; ", drift.Unanswered)}");
+        if (!drift.SkippedResources.IsEmpty && !leavesOutResources)
+        {
+            throw CommandException.Failed(
+                "drift-incomplete", $"the servers have not changed, but not all resources were compared. To accept that, add --leave-out {Resources}");
+        }
+    }
+
+    private static void Write(Session session, DeployedStack stack, DriftReport drift)
     {
         var console = session.Console;
         foreach (var operation in drift.Changes)
@@ -42,15 +61,19 @@ internal static class DriftCommand
             PlanText.WriteDifference(console, operation);
         }
 
-        console.MarkupLine(Markup.Escape(Summary(stack, drift)));
+        foreach (var line in Summary(stack, drift))
+            console.MarkupLine(Markup.Escape(line));
     }
 
-    private static string Summary(DeployedStack stack, Plan drift)
+    private static IEnumerable<string> Summary(DeployedStack stack, DriftReport drift)
     {
         if (!drift.Changes.Any())
-            return "no resource has changed since the last `up`";
+            yield return "no resource has changed since the last `up`";
         var isAppliedByPulumi = stack.Source != StackSource.Embedded && !stack.IsRendered;
         var remedy = isAppliedByPulumi ? $"{stack.UpCommand} --refresh" : stack.UpCommand;
-        return $"{DisplayText.Count(drift.Changes.Count(), "resource")} changed since the last `up`. Run `{remedy}` to undo that";
+        if (drift.Plan.Changes.Any())
+            yield return $"{DisplayText.Count(drift.Plan.Changes.Count(), "resource")} changed since the last `up`. Run `{remedy}` to undo that";
+        if (!drift.Unplanned.IsEmpty)
+            yield return "an update keeps a directive that the stack file does not set, and a restart loses it. Add it under `redis`, or run `redisinfra restart` to undo it";
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
+using RedisInfra.Backups;
 using RedisInfra.Cli.Rendering;
 using RedisInfra.Engine;
 using RedisInfra.Engine.Verifying;
@@ -32,9 +33,10 @@ internal static class VerifyCommand
         var reports = new ReportOptions();
         var deployment = new Option<string?>("--deployment") { Description = "Verify only this deployment", HelpName = "NAME" };
         var disturb = new Option<bool>("--disturb-production") { Description = "Allow drills that may lose writes on a production stack" };
+        var leaveOut = new PartsOption(SkippedParts.Names, "private-endpoint or not-permitted");
         var command = new Command("verify", "Check the deployments, and optionally run failover drills and workloads")
         {
-            drill, repeat, workload, duration, json, schema, deployment, disturb,
+            drill, repeat, workload, duration, json, schema, deployment, disturb, leaveOut,
         };
         var stored = AddStoredOption(command, drill);
         var proof = new ProofOption();
@@ -46,6 +48,7 @@ internal static class VerifyCommand
             string Json(VerificationReport report) => report.ToJson(parsed.GetValue(schema)) + Environment.NewLine;
 
             var printsJson = parsed.GetValue(json) is "-";
+            var leftOut = leaveOut.Read(parsed);
             var (session, stack) = await common.FindAsync(parsed, services, stop);
             // A proof requires deployments that match the stack file. They may still run an earlier commit, or be partly updated.
             var canCompareWithStackFile = stack.Outputs["settings"] is not null || stack.Source == StackSource.Cluster;
@@ -62,6 +65,7 @@ internal static class VerifyCommand
             var request = new VerificationRequest([.. parsed.GetValue(drill) ?? []], parsed.GetValue(repeat))
             {
                 Workloads = workloads.ToImmutableSortedDictionary(kind => kind, _ => new WorkloadSettings()),
+                LeftOut = leftOut,
             };
             if (parsed.GetValue(duration) is { } minimum)
                 request = request with { MinimumWorkloadDuration = minimum };
@@ -92,6 +96,8 @@ internal static class VerifyCommand
 
         async Task<DrillResult> DrillAsync(RunningDeployment target, CancellationToken stop)
         {
+            if (StackBackups.SettingsOf(config, target) is { To.Pvc: not null })
+                return RestoreDrill.Result(VerificationStatus.NotApplicable, "`backup.to` is a claim, which only a pod can read [backups-in-claim]");
             var stored = await new StackBackups(session).OpenIfReadableAsync(config, target);
             return await StoredBackups.DrillAsync(stored, target, session.Time, stop);
         }
@@ -142,6 +148,7 @@ internal static class VerifyCommand
         request = request with { Recorded = await KeyRecords.ReadAsync(session.FoundState, targets), Journal = session.DrillJournal };
         var report = await view.WhileAsync("verifying", () =>
             session.Services.Verification.RunAsync(targets, request, new(view.Print, view.Progress), stop));
+        report = SkippedParts.AddTo(report, request.LeftOut);
         if (stack.Source != StackSource.TargetsFile)
             report = report with { Stack = report.Stack ?? session.Stack };
         if (deployment is null)

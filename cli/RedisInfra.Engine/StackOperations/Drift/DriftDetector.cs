@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Engine.Core;
 using RedisInfra.Engine.State;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Engine;
 
@@ -10,8 +11,33 @@ internal sealed class DriftDetector(EngineSession session, DeployedStack stack, 
 {
     private const string ComponentType = "redisinfra:index:Redis";
 
+    private const string NoStackFile =
+        "no stack file describes the platform's resources, so only the running servers are compared. `pulumi preview --refresh` compares the resources [objects-not-compared]";
+
+    private readonly List<string> _skippedResources = [];
+
+    public async Task<DriftReport> CompareAsync(CancellationToken stop)
+    {
+        var report = new DriftReport(await PlanRepairsAsync(stop)) { SkippedResources = [.. _skippedResources.Distinct(StringComparer.Ordinal)] };
+        foreach (var deployment in stack.Deployments.Where(deployment => deployment.Service is null))
+        {
+            try
+            {
+                var lines = await session.Services.FindUnplannedDirectives(deployment);
+                var change = new Operation(OperationKind.Repair, new(ComponentType, deployment.Name)) { Difference = string.Join('\n', lines) };
+                report = report with { Unplanned = lines.IsEmpty ? report.Unplanned : report.Unplanned.Add(change) };
+            }
+            catch (RedisNodeException e)
+            {
+                report = report with { Unanswered = report.Unanswered.Add(e.Message) };
+            }
+        }
+
+        return report;
+    }
+
     /// <summary>Returns a plan whose changes would undo the drift.</summary>
-    public async Task<Plan> CompareAsync(CancellationToken stop)
+    private async Task<Plan> PlanRepairsAsync(CancellationToken stop)
     {
         if (stack.Source == StackSource.Embedded)
         {
@@ -27,7 +53,11 @@ internal sealed class DriftDetector(EngineSession session, DeployedStack stack, 
             // Use Pulumi's preview only if the stack file is unchanged, because the preview also lists the file's edits, which are not drift.
             if (DeployedSettings.Match(deployed, config))
                 return await CompareWithPulumiAsync(onKubernetes, stop);
-            session.Warn("the stack file has unapplied changes, so only the running servers are compared with the last update [changes-not-applied]");
+            _skippedResources.Add("the stack file has unapplied changes, so only the running servers are compared with the last update [changes-not-applied]");
+        }
+        else if (onKubernetes.Count < all.Count)
+        {
+            _skippedResources.Add(NoStackFile);
         }
 
         var objectDifferences = await CompareObjectsAsync(onKubernetes, stop);
@@ -63,7 +93,7 @@ internal sealed class DriftDetector(EngineSession session, DeployedStack stack, 
             return [];
         if (!EngineChoice.UsesKubernetes(session))
         {
-            session.Warn("no stack file describes the Kubernetes objects, so only the running servers are compared. `pulumi preview --refresh` compares the objects [objects-not-compared]");
+            _skippedResources.Add(NoStackFile);
             return [];
         }
 
@@ -72,7 +102,7 @@ internal sealed class DriftDetector(EngineSession session, DeployedStack stack, 
         {
             var unapplied = differences.FirstOrDefault(difference => difference.Cause == DifferenceCause.NotApplied);
             if (unapplied is not null)
-                session.Warn($"{name}: the stack file or this release has unapplied changes ({unapplied.Text}), so missing objects and fields do not count as drift [changes-not-applied]");
+                _skippedResources.Add($"{name}: the stack file or this release has unapplied changes ({unapplied.Text}), so missing objects and fields do not count as drift [changes-not-applied]");
             var counted = differences.Where(difference => unapplied is null || difference.Cause == DifferenceCause.Edited);
             if (!stack.IsRendered && counted.Select(difference => difference.ConflictsWith).OfType<string>().FirstOrDefault() is { } manager)
             {

@@ -38,7 +38,7 @@ public sealed record DrillBudget
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public TimeSpan? ApplicationGap { get; init; }
 
-    /// <summary>The longest time without steady success of <c>verification.probe</c>. Without it, a probe that stays down is only a warning.</summary>
+    /// <summary>The longest time without steady success of <c>verification.probe</c>. A probe that stays down fails the drill even without it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public TimeSpan? ProbeGap { get; init; }
 

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
-/// <summary>What a drill saw of the applications and the probe. A finding is a warning, unless its budget is set.</summary>
+/// <summary>What a drill saw of the applications and the probe. A finding about the applications is a warning, unless their budget is set.</summary>
 internal sealed record WitnessReport
 {
     private const int MaxNamed = 5;
@@ -28,9 +28,9 @@ internal sealed record WitnessReport
         ProbeGapMs = ProbeGap is { } gap ? Math.Round(gap.TotalMilliseconds, 1) : null,
     };
 
-    public IEnumerable<string> Problems(DrillBudget budget) => Findings(budget).Where(f => f.HasBudget).Select(f => f.Text);
+    public IEnumerable<string> Problems(DrillBudget budget) => Findings(budget).Where(f => f.Fails).Select(f => f.Text);
 
-    public IEnumerable<string> Warnings(DrillBudget budget) => Findings(budget).Where(f => !f.HasBudget).Select(f => f.Text);
+    public IEnumerable<string> Warnings(DrillBudget budget) => Findings(budget).Where(f => !f.Fails).Select(f => f.Text);
 
     /// <summary>Returns null if no application matches.</summary>
     private string? Name(Func<ApplicationResult, bool> matches)
@@ -39,7 +39,7 @@ internal sealed record WitnessReport
         return titles.Count == 0 ? null : ShortList.Of(titles, MaxNamed);
     }
 
-    private IEnumerable<(string Text, bool HasBudget)> Findings(DrillBudget budget)
+    private IEnumerable<(string Text, bool Fails)> Findings(DrillBudget budget)
     {
         var limitsApplications = budget.ApplicationGap is not null;
         if (Name(application => application.State == ApplicationState.Stuck) is { } stuck)
@@ -55,6 +55,6 @@ internal sealed record WitnessReport
         if (WhyNotListed is { } reason)
             yield return ($"the applications were not judged, because the clients could not be listed: {reason} [clients-not-listed]", limitsApplications);
         if (ProbeProblem is { } problem)
-            yield return ($"{problem} [probe-failed]", budget.ProbeGap is not null);
+            yield return ($"{problem} [probe-failed]", true);
     }
 }

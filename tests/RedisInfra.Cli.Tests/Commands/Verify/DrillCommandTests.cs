@@ -32,6 +32,22 @@ public sealed class DrillCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_drill_that_did_not_run_fails_verify_until_the_user_leaves_it_out()
+    {
+        await _rig.RunAsync("up", "--skip-drills");
+        (_rig.Drill, _rig.DrillDetail) = (_ => VerificationStatus.NotApplicable, "iptables refuses [not-permitted]");
+
+        Assert.Equal(1, await _rig.RunAsync("verify", "--drill", "partition", "--leave-out", "no-replica", "--json", "-"));
+        MessageAssert.Contains("partition ... --leave-out not-permitted ... [verification-incomplete]", _rig.Out);
+        Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "partition", "--leave-out", "not-permitted"));
+
+        _rig.DrillsRun.Clear();
+        Assert.Equal(2, await _rig.RunAsync("verify", "--drill", "partition", "--leave-out", "not-permited"));
+        MessageAssert.Contains("not-permitted ... [unknown-value]", _rig.Error);
+        Assert.Empty(_rig.DrillsRun);
+    }
+
+    [Fact]
     public async Task A_drill_gets_the_probe_and_the_output_and_the_state_do_not()
     {
         WriteStack("redisinfra:verification: { probe: 'http://shop.example.com/?token=s3cret' }");
