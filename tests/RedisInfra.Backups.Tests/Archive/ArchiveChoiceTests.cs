@@ -27,6 +27,27 @@ public sealed class ArchiveChoiceTests : IDisposable
     }
 
     [Fact]
+    public async Task A_moment_is_found_without_listing_the_rest_of_the_archive()
+    {
+        const int Day = 24 * 60;
+        async Task<int> CountListedSegmentsAsync()
+        {
+            var store = new ListingStore(_folder.Store);
+            var backups = await Segments.ListBackupsAsync(CancellationToken.None);
+            var ranges = await new ArchiveCatalog(new(store, "test", "cache")).FindRangesForAsync(Minute((5 * Day) + 3), backups, CancellationToken.None);
+            Assert.Equal(Minute((5 * Day) + 5), Assert.Single(ranges).To);
+            return store.Listed.Count(name => SegmentName.Parse(name) is not null);
+        }
+
+        await StoreChainAsync("wanted", from: 5 * Day, to: (5 * Day) + 5, keys: 100);
+        var alone = await CountListedSegmentsAsync();
+        foreach (var day in Enumerable.Range(0, 10).Except([5]))
+            await StoreChainAsync($"day-{day}", from: day * Day, to: (day * Day) + 2, keys: 100);
+
+        Assert.Equal(alone, await CountListedSegmentsAsync());
+    }
+
+    [Fact]
     public async Task A_missing_segment_refuses_the_moments_after_it_until_the_next_base()
     {
         var names = await StoreChainAsync("one", from: 0, to: 10, keys: 100);
@@ -271,8 +292,12 @@ public sealed class ArchiveChoiceTests : IDisposable
     private async Task<ImmutableArray<ArchiveRange>> FindRangesAsync() => await new ArchiveCatalog(Segments).FindRangesAsync(
         await Segments.ListFilesAsync(CancellationToken.None), await Segments.ListBackupsAsync(CancellationToken.None), CancellationToken.None);
 
-    private async Task<ArchiveRange> ChooseAsync(DateTimeOffset? moment) =>
-        new RangeChoice(Segments, await FindRangesAsync(), await Segments.ListBackupsAsync(CancellationToken.None), _warnings.Add).Choose(new(moment));
+    private async Task<ArchiveRange> ChooseAsync(DateTimeOffset? moment)
+    {
+        var backups = await Segments.ListBackupsAsync(CancellationToken.None);
+        var ranges = await new ArchiveCatalog(Segments).FindRangesForAsync(moment, backups, CancellationToken.None);
+        return new RangeChoice(Segments, ranges, backups, _warnings.Add).Choose(new(moment));
+    }
 
     private async Task AssertRefusedAsync(DateTimeOffset? moment, string facts) =>
         MessageAssert.Contains(facts, (await Assert.ThrowsAsync<BackupException>(() => ChooseAsync(moment))).Message);

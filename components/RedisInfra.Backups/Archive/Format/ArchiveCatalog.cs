@@ -5,6 +5,9 @@ namespace RedisInfra.Backups;
 /// <summary>Finds the ranges of time that an archive can restore. It reads two segments of each range, and the names of the others.</summary>
 internal sealed class ArchiveCatalog(SegmentStore segments)
 {
+    /// <summary>A running archiver takes a base about once a day. Listing a longer time hour by hour would save nothing.</summary>
+    private static readonly TimeSpan s_longestBaseAge = TimeSpan.FromDays(2);
+
     /// <summary>Returns the ranges, newest first.</summary>
     public async Task<ImmutableArray<ArchiveRange>> FindRangesAsync(
         IEnumerable<string> files, ImmutableArray<BackupManifest> backups, CancellationToken stop)
@@ -22,6 +25,25 @@ internal sealed class ArchiveCatalog(SegmentStore segments)
         }
 
         return ranges.ToImmutable();
+    }
+
+    /// <summary>
+    /// Returns the ranges that decide how a moment is restored. A week has over 100,000 segments, so only the hours since the moment's
+    /// base are listed, if they hold one unbroken chain. A gap, a crash or a second site needs the whole archive.
+    /// </summary>
+    /// <param name="moment">Null for the newest, which is judged against all earlier ranges.</param>
+    public async Task<ImmutableArray<ArchiveRange>> FindRangesForAsync(
+        DateTimeOffset? moment, ImmutableArray<BackupManifest> backups, CancellationToken stop)
+    {
+        var nearestBase = backups.FirstOrDefault(backup => ArchiveRange.FirstMomentOf(backup) <= moment);
+        if (moment is { } at && at - nearestBase?.At < s_longestBaseAge)
+        {
+            var nearby = await FindRangesAsync(await segments.ListFilesAsync(nearestBase!.At, at, stop), backups, stop);
+            if (nearby is [{ Damage: null } only] && only.Contains(at) && only.Bases.Contains(nearestBase))
+                return nearby;
+        }
+
+        return await FindRangesAsync(await segments.ListFilesAsync(stop), backups, stop);
     }
 
     /// <summary>Follows the names' links back from each end. Where two archivers overlapped, the branch that reaches further counts.</summary>

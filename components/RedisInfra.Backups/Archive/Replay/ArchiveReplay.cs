@@ -85,7 +85,7 @@ internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer serve
     {
         string OptionFor(BackupManifest foreign) => ArchiveOwner.OptionFor(foreign, ownership.OwnerOf(foreign));
 
-        var ranges = await new ArchiveCatalog(segments).FindRangesAsync(await segments.ListFilesAsync(stop), ownership.Usable, stop);
+        var ranges = await new ArchiveCatalog(segments).FindRangesForAsync(point.Moment, ownership.Usable, stop);
         if (ranges.All(range => range.Bases.IsEmpty))
             ownership.RequireData(chosen: null, OptionFor);
         if (ownership.Sharing is { } sharing)
