@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Backups.Tests;
@@ -20,6 +21,8 @@ public sealed class FollowTests(TestDeployments deployments)
         ["FLUSHDB"],
         ["SWAPDB", "0", "2"],
     ];
+
+    private readonly ConcurrentQueue<string> _reports = [];
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
     public async Task A_cut_over_is_refused_if_the_source_would_take_writes_again_by_itself()
@@ -124,12 +127,62 @@ public sealed class FollowTests(TestDeployments deployments)
         Assert.Equal("mine", await data.Database.StringGetAsync("key-0"));
     }
 
+    [Theory, Runs(Tier.Ci, Needs.Redis)]
+    [InlineData(AclUsers.Operator)]
+    [ThoroughData("visitor")]
+    public async Task An_idle_writer_is_named_and_keeps_the_import_running_until_it_disconnects(string user)
+    {
+        var standalone = await deployments.StandaloneAsync();
+        await using (var from = await Data.OfAsync(standalone))
+        {
+            await from.EmptyAsync();
+            await from.WriteAsync(1);
+            await from.AllowAsync("visitor", "~* +@all -sync -psync");
+        }
+
+        var source = TestDeployments.AsSource(standalone, AclUsers.Operator);
+        var time = new TimeSkipper();
+        var (import, target) = await FollowAsync(time.Clock, user, leavesOut: DataParts.None);
+
+        using (var shop = new SourceNode(source, source.Address, source.Credentials, TimeProvider.System))
+        {
+            await shop.AskAsync("CLIENT", "SETNAME", "shop");
+            await shop.AskAsync("SET", "first", "order");
+            await Eventually.TrueAsync(async () =>
+            {
+                await time.SkipAsync(TimeSpan.FromSeconds(5), import);
+                return import.IsCompleted || _reports.Any(line => MessageAssert.Has("name=shop ... cmd=set ... [writers-connected]", line));
+            });
+            Assert.False(import.IsCompleted, $"{import.Exception}");
+            await shop.AskAsync("SET", "second", "order");
+        }
+
+        while (!import.IsCompleted)
+            await time.SkipAsync(TimeSpan.FromSeconds(10), import);
+        await import;
+        await using var data = await Data.OfAsync(target);
+        Assert.Equal(2, await data.Database.KeyExistsAsync(["first", "second"]));
+    }
+
+    [Fact, Runs(Tier.Ci, Needs.Redis)]
+    public async Task A_source_that_hides_its_clients_is_refused_before_the_copy()
+    {
+        await using var from = await Data.OfAsync(await deployments.StandaloneAsync());
+        await from.AllowAsync("visitor", "~* +@all -client|list");
+
+        var refused = await Assert.ThrowsAsync<BackupException>(() => FollowAsync(TimeProvider.System, "visitor", leavesOut: DataParts.None));
+
+        MessageAssert.Contains("--leave-out late-writes [writers-unknown]", refused.Message);
+    }
+
     /// <summary>Starts an import from the standalone deployment, and returns when the initial copy is complete.</summary>
-    private async Task<(Task<KeyTally> Import, RunningDeployment Target)> FollowAsync(TimeProvider time, string user = AclUsers.Operator, int? database = null)
+    /// <param name="leavesOut">By default, the import does not wait for the test's own connection.</param>
+    private async Task<(Task<KeyTally> Import, RunningDeployment Target)> FollowAsync(
+        TimeProvider time, string user = AclUsers.Operator, int? database = null, DataParts leavesOut = DataParts.LateWrites)
     {
         var (source, target) = (await deployments.StandaloneAsync(), await deployments.SentinelAsync());
         var copied = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var import = new ImportRun(target, time).FromServerAsync(
+        var import = new ImportRun(target, time) { LeavesOut = leavesOut, Report = _reports.Enqueue }.FromServerAsync(
             TestDeployments.AsSource(source, user) with { Database = database }, empties: true, _ => { }, CancellationToken.None, copied.SetResult);
         await await Task.WhenAny(copied.Task, import);
         return (import, target);
