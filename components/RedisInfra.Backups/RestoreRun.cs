@@ -8,7 +8,7 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
     /// <summary>Whether to convert values whose RDB version the deployment cannot read, as between Redis 8 and Valkey 9. Default: such data is refused.</summary>
     public bool Converts { get; init; }
 
-    /// <summary>Called if data such as search indexes cannot be loaded, if kept keys differ from the backup, or if a primary ends up full.</summary>
+    /// <summary>Called if data is left out, if kept keys differ from the backup, or if a primary ends up full.</summary>
     public Action<string>? Warn { get; init; }
 
     /// <summary>Receives a line with the current phase and how far it has come, a few times a second and on any thread.</summary>
@@ -16,6 +16,9 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
 
     /// <summary>Restores only the keys that match this pattern, as in <c>SCAN MATCH</c>. All other keys and the function libraries stay as they are.</summary>
     public string? Match { get; init; }
+
+    /// <summary>What the restore may leave out. Default: a backup that cannot be loaded completely is refused.</summary>
+    public DataParts LeavesOut { get; init; }
 
     /// <param name="empties">Whether the deployment's existing keys and function libraries may be deleted first. With <see cref="Match"/>, whether existing keys are replaced.</param>
     /// <param name="report">Called periodically with the number of keys written.</param>
@@ -34,6 +37,7 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
             await source.VerifyAsync(stop);
             var loader = new KeyLoader(deployment, (IKeySource?)part ?? source, empties, Converts, time)
             {
+                LeavesOut = LeavesOut,
                 Warn = Warn,
                 Progress = Progress,
                 Merges = part is not null,

@@ -120,9 +120,11 @@ internal static class InClusterBackupCommands
         var match = new Option<string?>("--match") { Description = "Restore only matching keys. Existing keys are kept, unless --overwrite is given", HelpName = "PATTERN" };
         var at = new Option<string?>("--at") { Description = "The moment to restore. It needs the container that `redisinfra restore --in-cluster` adds", HelpName = "TIME" };
         var archive = new Option<string?>("--archive") { Description = "With --at, another deployment's archive", HelpName = "STACK/DEPLOYMENT" };
+        var leaveOut = new Option<string[]>(LeaveOut.Option) { Description = "A part that the restore may leave out", HelpName = "PART" };
+        leaveOut.AcceptOnlyFromAmong([.. LeaveOut.Names]);
         var command = new Command("restore", "Writes a backup's keys to the deployment")
         {
-            s_stack, s_location, s_keep, Protocol, name, at, archive, match, overwrite, convert,
+            s_stack, s_location, s_keep, Protocol, name, at, archive, match, overwrite, convert, leaveOut,
         };
         target.AddTo(command);
         command.SetAction((parsed, stop) => RunAndReportAsync(async () =>
@@ -130,7 +132,9 @@ internal static class InClusterBackupCommands
             using var sidecar = parsed.GetValue(at) is null ? null : new ReplaySidecar(Path.GetTempPath(), TimeProvider.System);
             var deployment = await target.ReadAsync(parsed, stop);
             var request = new RestoreRequest(parsed.GetValue(name), parsed.GetValue(match), parsed.GetValue(overwrite), parsed.GetValue(convert))
-                .ToMoment(parsed.GetValue(at), parsed.GetValue(archive), TimeProvider.System);
+            {
+                LeavesOut = LeaveOut.Parse(parsed.GetValue(leaveOut) ?? []),
+            }.ToMoment(parsed.GetValue(at), parsed.GetValue(archive), TimeProvider.System);
             var restore = new DeploymentRestore(StoreOf(parsed), parsed.GetRequiredValue(s_stack), deployment, TimeProvider.System)
             {
                 Owner = await ClusterBackupOwner.ReadInPodAsync(deployment, stop),

@@ -73,7 +73,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         await after.EmptyAsync();
 
         var changing = Task.CompletedTask;
-        var tally = await new ImportRun(target, TimeProvider.System).FromServerAsync(
+        var tally = await new ImportRun(target, TimeProvider.System) { LeavesOut = DataParts.LateWrites }.FromServerAsync(
             TestDeployments.AsSource(source, user), empties: false, _ => { }, CancellationToken.None,
             follows: () => changing = ChangeAsync(before));
 
@@ -208,7 +208,7 @@ public sealed class ImportTests(TestDeployments deployments) : IDisposable
         bool empties = false,
         Action<long>? report = null,
         CancellationToken stop = default) =>
-        new ImportRun(target, TimeProvider.System).FromServerAsync(
+        new ImportRun(target, TimeProvider.System) { LeavesOut = DataParts.LateWrites }.FromServerAsync(
             TestDeployments.AsSource(source, user), empties, report ?? (_ => { }), stop, follows);
 
     private static async Task ChangeAsync(Data data)

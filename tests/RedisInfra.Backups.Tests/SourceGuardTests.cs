@@ -51,7 +51,7 @@ public sealed class SourceGuardTests(TestDeployments deployments)
     [InlineData("copy", "visitor")]
     [ThoroughData("follow", AclUsers.Operator)]
     [ThoroughData("follow", "visitor")]
-    public async Task Keys_that_no_client_can_read_are_left_out_and_named(string way, string user)
+    public async Task Keys_that_no_client_can_read_are_named_and_left_out_only_on_request(string way, string user)
     {
         var (cluster, target) = (await deployments.ClusterAsync(), await EmptyStandaloneAsync());
         await using var from = await Data.OfAsync(cluster);
@@ -62,7 +62,10 @@ public sealed class SourceGuardTests(TestDeployments deployments)
         await from.Database.StringSetAsync("replaced", "live");
         try
         {
-            await RunAsync(way, TestDeployments.AsSource(cluster, user), target);
+            var source = TestDeployments.AsSource(cluster, user);
+            var refused = await Assert.ThrowsAsync<BackupException>(() => RunAsync(way, source, target));
+            MessageAssert.Contains("--leave-out orphan-keys [orphan-keys]", refused.Message);
+            await RunAsync(way, source, target, DataParts.OrphanKeys);
         }
         finally
         {
@@ -72,7 +75,7 @@ public sealed class SourceGuardTests(TestDeployments deployments)
         await using var data = await Data.OfAsync(target);
         Assert.Equal((1, "live"), (await data.CountAsync(), (string?)await data.Database.StringGetAsync("replaced")));
         var names = user is AclUsers.Operator ? "\"deleted\" ... " : ""; // SCAN may hide them
-        Assert.Contains(_warnings, warning => MessageAssert.Has($"left out 2 ... {names}[orphan-keys]", warning));
+        Assert.Contains(_warnings, warning => MessageAssert.Has($"2 of its keys ... {names}[orphan-keys]", warning));
     }
 
     [Fact, Runs(Tier.Ci, Needs.Redis)]
@@ -104,20 +107,58 @@ public sealed class SourceGuardTests(TestDeployments deployments)
     }
 
     [Theory, Runs(Needs.Redis)]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Libraries_that_may_not_be_read_are_reported(bool hasLibrary)
+    [InlineData("copy", NoReplication)]
+    [InlineData("compare", NoReplication)]
+    [InlineData("follow", "~* +@all")] // the snapshot has the libraries, but not their later changes
+    public async Task Libraries_that_may_not_be_read_are_refused_before_any_change(string way, string rules)
+    {
+        var (standalone, target) = (await EmptyStandaloneAsync(), await deployments.SentinelAsync());
+        await using var from = await Data.OfAsync(standalone);
+        await using var to = await Data.OfAsync(target);
+        await Task.WhenAll(from.WriteAsync(1), from.LoadLibraryAsync("library"), from.AllowAsync("visitor", $"{rules} -function"), to.EmptyAsync());
+
+        var refused = await Assert.ThrowsAsync<BackupException>(() => RunAsync(way, TestDeployments.AsSource(standalone, "visitor"), target));
+
+        MessageAssert.Contains("--leave-out functions [functions-skipped]", refused.Message);
+        Assert.Equal(0, await to.CountAsync());
+    }
+
+    [Theory, Runs(Needs.Redis)]
+    [InlineData(DataParts.Functions)]
+    [InlineData(DataParts.None)]
+    public async Task A_user_who_may_not_read_libraries_imports_if_they_are_left_out_or_absent(DataParts leavesOut)
     {
         var (standalone, target) = (await EmptyStandaloneAsync(), await deployments.SentinelAsync());
         await using var from = await Data.OfAsync(standalone);
         await from.WriteAsync(1);
         await from.AllowAsync("visitor", $"{NoReplication} -function");
-        if (hasLibrary)
+        if (leavesOut == DataParts.Functions)
             await from.LoadLibraryAsync("library");
 
-        await RunAsync("copy", TestDeployments.AsSource(standalone, "visitor"), target);
+        await RunAsync("copy", TestDeployments.AsSource(standalone, "visitor"), target, leavesOut);
 
-        Assert.Equal(hasLibrary, _warnings.Any(warning => MessageAssert.Has("[functions-skipped]", warning)));
+        await using var to = await Data.OfAsync(target);
+        Assert.Equal(1, await to.CountAsync());
+    }
+
+    [Fact, Runs(Needs.Redis)]
+    public async Task Libraries_are_copied_and_compared_unless_they_are_left_out()
+    {
+        var (standalone, target) = (await EmptyStandaloneAsync(), await deployments.SentinelAsync());
+        await using var from = await Data.OfAsync(standalone);
+        await using var to = await Data.OfAsync(target);
+        await to.EmptyAsync();
+        await Task.WhenAll(from.LoadLibraryAsync("theirs"), to.LoadLibraryAsync("ours"));
+        var source = TestDeployments.AsSource(standalone, AclUsers.Operator);
+
+        await RunAsync("copy", source, target, DataParts.Functions);
+        Assert.Equal(["ours"], await to.LibrariesAsync());
+        await RunAsync("compare", source, target, DataParts.Functions);
+        var refused = await Assert.ThrowsAsync<BackupException>(() => RunAsync("compare", source, target));
+        MessageAssert.Contains("theirs ... --leave-out functions [data-differs]", refused.Message);
+
+        await RunAsync("copy", source, target);
+        await RunAsync("compare", source, target);
     }
 
     private async Task<RunningDeployment> EmptyStandaloneAsync()
@@ -128,11 +169,12 @@ public sealed class SourceGuardTests(TestDeployments deployments)
         return deployment;
     }
 
-    private Task RunAsync(string way, ImportSource source, RunningDeployment target)
+    private Task RunAsync(string way, ImportSource source, RunningDeployment target, DataParts leavesOut = DataParts.None)
     {
         var run = new ImportRun(target, TimeProvider.System)
         {
             Warn = _warnings.Enqueue,
+            LeavesOut = leavesOut | DataParts.LateWrites,
             Compares = way is "follow",
             CutsOverWhen = way is "cut-over" ? () => true : null,
         };

@@ -10,7 +10,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
     /// <summary>Whether to convert values whose RDB version the deployment cannot read, as between Redis 8 and Valkey 9. Default: such data is refused.</summary>
     public bool Converts { get; init; }
 
-    /// <summary>Called before anything changes, if the source has data that cannot be loaded, such as search indexes.</summary>
+    /// <summary>Receives each warning, such as what <see cref="LeavesOut"/> has let the run leave out.</summary>
     public Action<string>? Warn { get; init; }
 
     /// <summary>Receives a line with the current phase and how far it has come, a few times a second and on any thread.</summary>
@@ -22,11 +22,11 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
     /// <summary>Whether an import from a server follows its writes, and compares all keys meanwhile. A difference fails the import.</summary>
     public bool Compares { get; init; }
 
-    /// <summary>Whether a comparison also reads keys above 128 MiB, or above the source's free memory. Default: it warns of them.</summary>
+    /// <summary>Whether a comparison also reads keys above 128 MiB, or above the source's free memory. Default: such a key fails it.</summary>
     public bool ComparesLargeKeys { get; init; }
 
-    /// <summary>Whether a comparison fails, and so prevents a cut-over, unless it proves every key equal. Default: it warns of the other keys.</summary>
-    public bool IsStrict { get; init; }
+    /// <summary>What the run may leave out. Default: a run that cannot copy or compare everything fails.</summary>
+    public DataParts LeavesOut { get; init; }
 
     /// <summary>
     /// If set, an import from a server follows its writes until this returns true. It then compares all keys, makes the source reject
@@ -46,7 +46,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
             var source = new RdbFileSource(path, file);
             Progress?.Invoke("verifying the file");
             await source.VerifyAsync(stop);
-            return await new KeyLoader(deployment, source, empties, Converts, time) { Warn = Warn, Progress = Progress }.RunAsync(report, stop);
+            return await new KeyLoader(deployment, source, empties, Converts, time) { LeavesOut = LeavesOut, Warn = Warn, Progress = Progress }.RunAsync(report, stop);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or NotSupportedException)
         {
@@ -56,7 +56,8 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
 
     /// <summary>Imports a snapshot of each source primary, as a new replica would. If the source refuses, as managed services do, copies key by key.</summary>
     /// <param name="follows">
-    /// If set, the source's later writes are copied too, until it has had no writes for ten seconds. Called when the initial copy is complete.
+    /// If set, the source's later writes are copied too, until it has had no writes for ten seconds and its writers have disconnected.
+    /// Called when the initial copy is complete.
     /// </param>
     public async Task<KeyTally> FromServerAsync(ImportSource source, bool empties, Action<long> report, CancellationToken stop, Action? follows = null)
     {
@@ -70,9 +71,9 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         }, stop);
     }
 
-    /// <summary>Compares the keys, types, values and expiry times of the deployment and a source, and changes neither.</summary>
+    /// <summary>Compares the keys, types, values, expiry times and function libraries of the deployment and a source, and changes neither.</summary>
     /// <returns>The number of the source's keys.</returns>
-    /// <exception cref="BackupException">Keys differ. The message lists the first of them.</exception>
+    /// <exception cref="BackupException">Keys differ, or could not be compared. The message lists the first of them.</exception>
     public Task<long> CompareAsync(ImportSource source, CancellationToken stop) => WithSourceAsync(source, watches: true, async running =>
     {
         var keys = 0L;
@@ -81,7 +82,9 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
             await using var writer = await KeyWriter.ConnectAsync(deployment, time);
             await SourceGuards.CheckAsync(running, deployment.Name, writer);
             var target = await TargetFacts.ReadAsync(deployment, writer.Primaries);
+            await running.RetryAsync(() => LibraryComparison.RunAsync(running, target), stop);
             await running.RetryAsync(async () => keys = await new DataComparison(running, writer, target, this, time).RunAsync(stop), stop);
+            running.RequireAllReplicas();
             return keys;
         }
         catch (Exception e) when (RedisFailure.Is(e, stop))
@@ -112,7 +115,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         try
         {
             source = await new FirstContact(source, time).CheckAsync().WaitAsync(stop);
-            await using var running = new SourceDeployment(source, time) { Report = Report, Warn = Warn };
+            await using var running = new SourceDeployment(source, time) { LeavesOut = LeavesOut, Report = Report, Warn = Warn };
             await running.OpenAsync(watches);
             running.WarnOf(running.Memory.DescribeHiddenLimit());
             try

@@ -18,6 +18,9 @@ internal sealed class LiveImport(
     /// <summary>The keys that the source counts, and that the copy has left out.</summary>
     public required OrphanKeys Orphans { get; init; }
 
+    /// <summary>Null if the import need not wait for the source's clients to disconnect.</summary>
+    public required WriterWatch? Writers { get; init; }
+
     private bool CutsOver => run.CutsOverWhen is not null;
 
     /// <param name="state">What the deployment has, as a sentence without its full stop.</param>
@@ -69,7 +72,8 @@ internal sealed class LiveImport(
             if (CutsOver)
                 await _following.RetryAsync(() => PauseSourceAsync(stop), stop);
             else
-                await _following.FollowUntilQuietAsync(stop);
+                await _following.FollowUntilQuietAsync(Writers, stop);
+            source.RequireAllReplicas();
             tally = await CountSourceAsync(tally);
         }
         catch (IOException e) when (e is not HistoryLostException)
@@ -99,6 +103,7 @@ internal sealed class LiveImport(
             }
 
             await source.RequireSamePrimariesAsync();
+            source.RequireAllReplicas();
             run.Report?.Invoke($"stopping the source's writes. To go back afterwards, run {fence.Undo}");
             await fence.PauseAsync();
             await _following.DrainAsync(stop);

@@ -52,14 +52,15 @@ internal sealed class OrphanKeys
             long.TryParse(RespReader.TextOf(reply), CultureInfo.InvariantCulture, out var number) ? number : null;
     }
 
-    /// <summary>Returns the warning, or null if there are no such keys.</summary>
-    public string? Describe()
+    /// <summary>Returns null if there are no such keys.</summary>
+    public Omission? Describe()
     {
         if (Count == 0)
             return null;
         var examples = _listed.Count == 0 ? "" : $". They include {string.Join(", ", _listed)}";
-        return string.Create(
+        var finding = string.Create(
             CultureInfo.InvariantCulture,
-            $"left out {Count:#,0} of its keys, which no client can read, because their nodes do not own their hash slots{examples} [orphan-keys]");
+            $"{Count:#,0} of its keys cannot be imported or read by any client, because their nodes do not own their hash slots{examples}");
+        return new(DataParts.OrphanKeys, finding, "If the applications still need them, run `redis-cli --cluster fix`", "[orphan-keys]");
     }
 }

@@ -37,11 +37,14 @@ internal sealed class ServerImport(SourceDeployment source, RunningDeployment de
         }
 
         await source.RetryAsync(RequireCutOverRightsAsync, stop);
+        // The libraries are read again at the end, even from a source that sends a snapshot.
+        await source.RetryAsync(source.ReadLibrariesAsync, stop);
+        await using var writers = await WatchWritersAsync(stop);
         for (var copies = 1; ; copies++)
         {
             try
             {
-                return await CopyAndFollowAsync(empties, Announce, stop);
+                return await CopyAndFollowAsync(empties, writers, Announce, stop);
             }
             catch (Exception e) when (e is IOException or SocketException)
             {
@@ -72,6 +75,15 @@ internal sealed class ServerImport(SourceDeployment source, RunningDeployment de
         }
     }
 
+    /// <summary>Returns null if the import need not wait for the source's clients.</summary>
+    private async Task<WriterWatch?> WatchWritersAsync(CancellationToken stop)
+    {
+        WriterWatch? writers = null;
+        if (run.CutsOverWhen is null && !run.LeavesOut.HasFlag(DataParts.LateWrites))
+            await source.RetryAsync(async () => writers = await WriterWatch.StartAsync(source, time), stop);
+        return writers;
+    }
+
     private async Task<ServerSource> OpenKeysAsync(Func<Action<Stream>, CancellationToken, Task<bool>>? tryReplicate)
     {
         var slots = await ServerSource.ReadSlotsAsync(source.Primaries[0]);
@@ -86,20 +98,23 @@ internal sealed class ServerImport(SourceDeployment source, RunningDeployment de
     {
         // A key that has just moved would look like an orphan.
         await SourceGuards.RefuseMigrationAsync(source);
-        source.WarnOnce(keys.Orphans.Describe());
-        if (!keys.Facts.ListsLibraries)
-            source.WarnOfUnreadLibraries();
+        source.RequireConsent(keys.Orphans.Describe());
+        if (!keys.Facts.ListsLibraries && !run.LeavesOut.HasFlag(DataParts.Functions))
+            source.RequireConsent(Omission.UnreadLibraries);
+        if (keys.WasScanned && await SearchIndexes.MayExistAsync(source.Primaries[0]))
+            source.RequireConsent(Omission.ModuleData);
     }
 
     private KeyLoader CreateLoader(ServerSource keys, bool overwrites) => new(deployment, keys, overwrites, run.Converts, time)
     {
+        LeavesOut = run.LeavesOut,
         Warn = run.Warn,
         Progress = run.Progress,
         CheckSource = writer => SourceGuards.CheckAsync(source, deployment.Name, writer),
         ConfirmSource = keys.RequireSameSlotsAsync,
     };
 
-    private async Task<KeyTally> CopyAndFollowAsync(bool empties, Action onCopied, CancellationToken stop)
+    private async Task<KeyTally> CopyAndFollowAsync(bool empties, WriterWatch? writers, Action onCopied, CancellationToken stop)
     {
         await using var changes = new SourceChanges(source, run, time);
         using var keys = await OpenKeysAsync(changes.TryReplicateAsync);
@@ -109,7 +124,7 @@ internal sealed class ServerImport(SourceDeployment source, RunningDeployment de
         {
             var before = await loader.CountAsync(stop);
             await using var watch = new TargetWatch(deployment, before, run.Report, time, stop);
-            var import = new LiveImport(source, changes.Follower, loader, load, watch, _fence, run, time) { Orphans = keys.Orphans };
+            var import = new LiveImport(source, changes.Follower, loader, load, watch, _fence, run, time) { Orphans = keys.Orphans, Writers = writers };
             try
             {
                 return await import.RunAsync(report, onCopied, stop);

@@ -26,6 +26,9 @@ internal sealed class ServerSource(
 
     public OrphanKeys Orphans { get; } = new();
 
+    /// <summary>Whether a primary was read key by key, because it refused to send a snapshot.</summary>
+    public bool WasScanned { get; private set; }
+
     public string Name => source.Address.ToString();
 
     public bool IsLive => true;
@@ -75,7 +78,7 @@ internal sealed class ServerSource(
     private async Task<SourceFacts> DownloadAsync(EntrySpool spool, Func<DateTimeOffset> now, CancellationToken stop)
     {
         var before = await Task.WhenAll(primaries.Select(p => KeyScan.InfoAsync(p)));
-        var (listsLibraries, wasScanned) = (true, false);
+        var listsLibraries = true;
         // Copy one primary at a time, because a server disconnects a replica that does not read its snapshot.
         foreach (var primary in primaries)
         {
@@ -83,7 +86,7 @@ internal sealed class ServerSource(
                 continue;
             if (await TryCopySnapshotAsync(primary, spool, stop))
                 continue;
-            wasScanned = true;
+            WasScanned = true;
             var knownOrphans = Orphans.Count;
             await foreach (var entry in scan.ReadAllAsync(primary, Orphans, now, stop).SelectMany(key => Splits ? ValueReader.Split(key) : [key]))
                 spool.Add(_downloaded.CountKey(entry));
@@ -98,7 +101,7 @@ internal sealed class ServerSource(
         await RequireSameSlotsAsync();
         var after = await Task.WhenAll(primaries.Select(p => KeyScan.InfoAsync(p)));
         // A SCAN cursor means nothing to another process, so a scan that went on after a failover has skipped keys.
-        if (wasScanned && before.Zip(after).Any(info => info.First["run_id"] != info.Second["run_id"]))
+        if (WasScanned && before.Zip(after).Any(info => info.First["run_id"] != info.Second["run_id"]))
             throw new BackupException($"{source.Address}: a primary changed while its keys were read, so some may be missing; run the same command again [source-failed-over]");
         // The source's memory use says nothing about one database among several.
         var isPartial = (await scan.ListSkippedDatabasesAsync()).Count > 0;

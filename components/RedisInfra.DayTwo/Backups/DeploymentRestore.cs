@@ -22,6 +22,9 @@ internal sealed class DeploymentRestore(IBackupStore store, string stack, Runnin
     /// <inheritdoc cref="ArchiveReplay.RequireScratch"/>
     public Action<long>? RequireScratch { get; init; }
 
+    /// <summary>Gets the chosen data before the user is asked, and throws if it may not be restored.</summary>
+    public Action<RestoredData>? CheckData { get; init; }
+
     /// <summary>Null until <see cref="RunAsync"/> begins to load.</summary>
     public RestoredData? Data { get; private set; }
 
@@ -35,6 +38,7 @@ internal sealed class DeploymentRestore(IBackupStore store, string stack, Runnin
         if (BackupClock.FindProblem(backup, time.GetUtcNow()) is { } problem)
             Warn($"{target.Name}: {problem}");
         Print(RestoredData.DescribeBackup(backup));
+        CheckData?.Invoke(RestoredData.Of(backup));
         if (!confirm())
             return null;
 
@@ -57,6 +61,8 @@ internal sealed class DeploymentRestore(IBackupStore store, string stack, Runnin
         var replayTime = time.GetElapsedTime(began);
         var (backup, moment) = (replayed.Manifest, MomentText.Of(replayed.Manifest.At));
         Print(RestoredData.DescribeMoment(backup, replayed.Furthest, replayed.Base));
+        replayed.RequireExact(request.LeavesOut);
+        CheckData?.Invoke(RestoredData.Of(backup));
         if (!confirm())
             return null;
 
@@ -78,7 +84,14 @@ internal sealed class DeploymentRestore(IBackupStore store, string stack, Runnin
     private Task<KeyTally> LoadAsync(IBackupStore from, BackupManifest backup, RestoreRequest request, CancellationToken stop)
     {
         Data = RestoredData.Of(backup);
-        var restore = new RestoreRun(from, time) { Converts = request.Convert, Match = request.Match, Warn = Warn, Progress = View.Progress };
+        var restore = new RestoreRun(from, time)
+        {
+            Converts = request.Convert,
+            Match = request.Match,
+            LeavesOut = request.LeavesOut,
+            Warn = Warn,
+            Progress = View.Progress,
+        };
         return View.WhileAsync($"restoring {target.Name}", () => restore.RestoreAsync(backup, target, request.Overwrite, report: _ => { }, stop));
     }
 }

@@ -25,7 +25,7 @@ internal sealed record ImportRequest
 
     public bool LargeKeys { get; init; }
 
-    public bool Strict { get; init; }
+    public DataParts LeavesOut { get; init; }
 
     public bool CutsOver { get; init; }
 

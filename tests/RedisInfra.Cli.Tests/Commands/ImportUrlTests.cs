@@ -119,7 +119,8 @@ public sealed class ImportUrlTests
     [InlineData("rediss://localhost --key file", "--certificate ... [conflicting-options]")]
     [InlineData("redis://localhost --sentinel-password-file file", "--primary-name ... [conflicting-options]")]
     [InlineData("redis://localhost --large-keys", "--compare ... [conflicting-options]")]
-    [InlineData("redis://localhost --follow --strict", "--strict ... --compare ... [conflicting-options]")]
+    [InlineData("redis://localhost --compare --large-keys --leave-out functions,large-keys", "--large-keys ... [conflicting-options]")]
+    [InlineData("redis://localhost --leave-out module-data --leave-out function", "`functions` ... [unknown-value]")]
     [InlineData("redis://localhost --cut-over-when .", "[cut-over-refused]")]
     public async Task An_option_that_cannot_be_applied_is_refused(string arguments, string message)
     {

@@ -46,6 +46,13 @@ public sealed class LostKeysTests
         Assert.True(up.ExitCode == 1, up.ToString());
         MessageAssert.Contains("[shard-empty] ... redisinfra restore --stack ... --deployment cache", up.Output.ReplaceLineEndings(" "));
 
+        await project.Succeeds("backup", "--to", "later");
+        string[] fromLater = ["restore", "--deployment", "cache", "--from", "later"];
+        var useless = await project.Run(fromLater);
+        Assert.True(useless.ExitCode == 1, useless.ToString());
+        MessageAssert.Contains("nothing was changed ... --leave-out lost-keys [loss-remains]", useless.Error);
+        MessageAssert.Contains("[loss-remains]", (await project.Succeeds([.. fromLater, "--leave-out", "lost-keys"])).Error);
+
         var partial = await project.Run("restore", "--deployment", "cache", "--match", "key-1*");
         Assert.True(partial.ExitCode == 0, partial.ToString());
         MessageAssert.Contains("key-1* ... [loss-remains]", partial.Error);

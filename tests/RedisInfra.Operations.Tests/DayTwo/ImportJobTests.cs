@@ -1,6 +1,7 @@
 using System.Text.Json;
 using k8s;
 using k8s.Models;
+using RedisInfra.Backups;
 
 namespace RedisInfra.Operations.Tests;
 
@@ -11,6 +12,7 @@ public sealed class ImportJobTests
     {
         Source = new() { Address = new("redis.shop.svc", 26379), PrimaryName = "mymaster", Password = "hunter2", SentinelPassword = "hunter2", Key = "hunter2", Database = 0 },
         CutsOver = true,
+        LeavesOut = DataParts.Functions | DataParts.LargeKeys,
         NextStep = "create the file",
     };
 
@@ -19,6 +21,13 @@ public sealed class ImportJobTests
     {
         Assert.Equal(s_request, ImportRequest.FromJson(s_request.ToJson()));
         Assert.Throws<JsonException>(() => ImportRequest.FromJson("""{ "later": true }"""));
+    }
+
+    [Fact]
+    public void A_restores_pod_gets_the_parts_to_leave_out()
+    {
+        var request = new RestoreRequest(Backup: null, Match: null, Overwrite: false, Convert: false) { LeavesOut = DataParts.Functions | DataParts.ModuleData };
+        Assert.Equal(["--leave-out=functions", "--leave-out=module-data"], request.ToArguments());
     }
 
     [Fact]

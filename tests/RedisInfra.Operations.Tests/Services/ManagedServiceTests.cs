@@ -62,7 +62,8 @@ public sealed class ManagedServiceTests : IDisposable
         var written = Task.CompletedTask;
         void Change() => written = Task.WhenAll(source.Keys.StringSetAsync("key-1", "changed"), source.Keys.KeyDeleteAsync("key-2"));
 
-        var tally = await new ImportRun(target.Deployment, s_time).FromServerAsync(source.AsSource, empties: false, _ => { }, CancellationToken.None, Change);
+        var import = new ImportRun(target.Deployment, s_time) { LeavesOut = DataParts.LateWrites };
+        var tally = await import.FromServerAsync(source.AsSource, empties: false, _ => { }, CancellationToken.None, Change);
 
         await written;
         Assert.Equal((KeyCount - 1, 1), (tally.Written, tally.Followed));

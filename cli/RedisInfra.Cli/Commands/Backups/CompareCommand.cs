@@ -8,9 +8,6 @@ internal static class CompareCommand
     public static Option<bool> CreateLargeKeysOption() =>
         new("--large-keys") { Description = "Also compare keys above 128 MiB, each of which can block the source for seconds" };
 
-    public static Option<bool> CreateStrictOption() =>
-        new("--strict") { Description = "Fail unless the comparison proves every key equal, instead of warning of the keys that it could not compare" };
-
     public static Command Create(Services services)
     {
         var common = new DayTwoOptions();
@@ -18,18 +15,18 @@ internal static class CompareCommand
         var deployment = new Option<string>("--deployment") { Description = "The deployment to compare", HelpName = "NAME", Required = true };
         var from = new Option<string>("--from") { Description = "The source's URL or connection string, as for import", HelpName = "URL", Required = true };
         var largeKeys = CreateLargeKeysOption();
-        var strict = CreateStrictOption();
+        var leaveOut = new LeaveOutOption();
         var inCluster = InClusterImport.CreateOption();
-        var command = new Command("compare", "Compare a deployment's keys, values and expiry times with another Redis") { deployment, from, largeKeys, strict, inCluster };
+        var command = new Command("compare", "Compare a deployment's keys, values and expiry times with another Redis") { deployment, from, largeKeys, leaveOut.Option, inCluster };
         source.AddTo(command);
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
             var url = ImportUrl.ParseServer(parsed.GetRequiredValue(from), services.WorkingDirectory);
             var server = source.Apply(url, parsed, services);
+            var request = new ImportRequest { Source = server, LargeKeys = parsed.GetValue(largeKeys), LeavesOut = leaveOut.Read(parsed, largeKeys) };
             var (session, stack) = await common.FindAsync(parsed, services, stop);
             var target = await session.ChooseForAsync(DayTwoOperation.Import, stack, parsed.GetRequiredValue(deployment), stop);
-            var request = new ImportRequest { Source = server, LargeKeys = parsed.GetValue(largeKeys), Strict = parsed.GetValue(strict) };
             if (parsed.GetValue(inCluster))
                 return await new InClusterImport(session, stack, target, request).CompareAsync(stop);
             var view = session.CreateView(json: false);

@@ -5,7 +5,7 @@ namespace RedisInfra.Cli.Commands;
 /// <summary>The options that make <c>import</c> go on after the first copy.</summary>
 internal sealed class FollowOptions
 {
-    private readonly Option<bool> _follow = new("--follow") { Description = "Keep copying new writes until the source has had none for ten seconds" };
+    private readonly Option<bool> _follow = new("--follow") { Description = "Keep copying new writes until the source has had none for ten seconds, and its writers have disconnected" };
 
     private readonly Option<bool> _cutOver = new("--cut-over")
     {
@@ -22,9 +22,7 @@ internal sealed class FollowOptions
 
     public Option<bool> LargeKeys { get; } = CompareCommand.CreateLargeKeysOption();
 
-    public Option<bool> Strict { get; } = CompareCommand.CreateStrictOption();
-
-    public Option[] All => [_follow, Compare, LargeKeys, Strict, _cutOver, _cutOverWhen];
+    public Option[] All => [_follow, Compare, LargeKeys, _cutOver, _cutOverWhen];
 
     /// <summary>Returns the condition for the cut-over, or null if the user wants none.</summary>
     public Func<bool>? ReadCutOver(ParseResult parsed, Services services)
@@ -32,7 +30,7 @@ internal sealed class FollowOptions
         if (parsed.GetValue(_cutOverWhen) is not { } file)
         {
             if (!parsed.GetValue(_cutOver) && !parsed.GetValue(Compare))
-                SourceOptions.Refuse(parsed, [LargeKeys, Strict], "needs --compare or a cut-over");
+                SourceOptions.Refuse(parsed, [LargeKeys], "needs --compare or a cut-over");
             return parsed.GetValue(_cutOver) ? () => true : null;
         }
 
@@ -57,7 +55,7 @@ internal sealed class FollowOptions
             return $"{Copied}. The cut-over follows the comparison";
         var stop = parsed.GetValue(Compare) ? "After the comparison, stop" : "Stop";
         return parsed.GetValue(_follow) || parsed.GetValue(Compare)
-            ? $"{Copied}. {stop} the source's clients. The import ends ten seconds after the last write; then move them here"
+            ? $"{Copied}. {stop} the source's clients. Move them here when the import ends, at least ten seconds after the last write"
             : null;
     }
 }

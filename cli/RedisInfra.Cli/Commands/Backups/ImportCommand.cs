@@ -16,7 +16,7 @@ internal static class ImportCommand
         var inCluster = InClusterImport.CreateOption(". The import goes on if this command ends, and the same command attaches to it again");
         var command = new Command("import", "Copy keys into a deployment from another Redis server or an RDB file")
         {
-            keyLoad.Deployment, from, keyLoad.Overwrite, keyLoad.Convert, keyLoad.Yes, inCluster,
+            keyLoad.Deployment, from, keyLoad.Overwrite, keyLoad.Convert, keyLoad.LeaveOut.Option, keyLoad.Yes, inCluster,
         };
         source.AddTo(command);
         Array.ForEach(follow.All, command.Add);
@@ -40,7 +40,7 @@ internal static class ImportCommand
                 Convert = parsed.GetValue(keyLoad.Convert),
                 Compare = parsed.GetValue(follow.Compare),
                 LargeKeys = parsed.GetValue(follow.LargeKeys),
-                Strict = parsed.GetValue(follow.Strict),
+                LeavesOut = keyLoad.LeaveOut.Read(parsed, follow.LargeKeys),
                 CutsOver = cutOver is not null,
                 NextStep = follow.DescribeNextStep(parsed),
             };
@@ -74,7 +74,7 @@ internal static class ImportCommand
                 await import.FromFileAsync(Path.GetFullPath(urlOrFile, services.WorkingDirectory), held.Stop);
             else
                 await import.FromServerAsync(held.Stop);
-            await new LossRecovery(session, target, view.Print).AfterImportAsync(held.Stop);
+            await new LossRecovery(session, target, view.Print).AfterImportAsync(request, held.Stop);
             return ExitCodes.Done;
         });
         return command;

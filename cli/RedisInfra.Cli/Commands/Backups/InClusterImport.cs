@@ -40,7 +40,7 @@ internal sealed class InClusterImport(Session session, DeployedStack stack, Runn
         var report = new PodReport(view.Print, session.Warn, view.Progress);
         var exitCode = await view.WhileAsync($"importing to {target.Name}", () => job.FollowImportAsync(report, isCutOverRequested, stop));
         if (exitCode == ExitCodes.Done)
-            await new LossRecovery(session, target, view.Print).AfterImportAsync(stop);
+            await new LossRecovery(session, target, view.Print).AfterImportAsync(request, stop);
         return exitCode;
     }
 

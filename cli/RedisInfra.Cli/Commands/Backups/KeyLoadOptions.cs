@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Backups;
 
 namespace RedisInfra.Cli.Commands;
 
@@ -11,6 +12,8 @@ internal sealed class KeyLoadOptions
 
     public Option<bool> Convert { get; } = new("--convert") { Description = "Convert values that the deployment's server can't read, as between Redis 8 and Valkey 9" };
 
+    public LeaveOutOption LeaveOut { get; } = new();
+
     public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for confirmation before deleting data" };
 
     public Option<string?> Match { get; } = new("--match")
@@ -22,7 +25,8 @@ internal sealed class KeyLoadOptions
     /// <summary>Returns false if data would be deleted and the user declines.</summary>
     public bool Confirm(ParseResult parsed, Session session)
     {
-        var effect = parsed.GetValue(Match) is { } pattern ? $"replaces the keys that match '{pattern}'" : "deletes all keys and function libraries";
+        var libraries = LeaveOut.Read(parsed).HasFlag(DataParts.Functions) ? "" : " and function libraries";
+        var effect = parsed.GetValue(Match) is { } pattern ? $"replaces the keys that match '{pattern}'" : $"deletes all keys{libraries}";
         return !parsed.GetValue(Overwrite) || parsed.GetValue(Yes)
             || session.Services.Terminal.ConfirmOrProceed($"This {effect} in {parsed.GetRequiredValue(Deployment)}. Continue?");
     }

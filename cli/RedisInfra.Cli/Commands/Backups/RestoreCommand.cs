@@ -17,7 +17,7 @@ internal static class RestoreCommand
         var from = BackupLocationOption.Option("--from", "Where the backup is stored");
         var command = new Command("restore", "Restore a backup's keys to a deployment and check the key count")
         {
-            keyLoad.Deployment, backup, at, archive, from, keyLoad.Match, keyLoad.Overwrite, keyLoad.Convert, keyLoad.Yes,
+            keyLoad.Deployment, backup, at, archive, from, keyLoad.Match, keyLoad.Overwrite, keyLoad.Convert, keyLoad.LeaveOut.Option, keyLoad.Yes,
         };
         var inCluster = BackupLocationOption.AddInCluster(command, from);
         common.AddTo(command);
@@ -26,7 +26,9 @@ internal static class RestoreCommand
             var deployment = parsed.GetRequiredValue(keyLoad.Deployment);
             var request = new RestoreRequest(
                 parsed.GetValue(backup), parsed.GetValue(keyLoad.Match), parsed.GetValue(keyLoad.Overwrite), parsed.GetValue(keyLoad.Convert))
-                .ToMoment(parsed.GetValue(at), parsed.GetValue(archive), services.Time);
+            {
+                LeavesOut = keyLoad.LeaveOut.Read(parsed),
+            }.ToMoment(parsed.GetValue(at), parsed.GetValue(archive), services.Time);
             var (session, stack) = await common.FindAsync(parsed, services, stop);
             var restore = new StackRestore(session, stack, session.CreateView(json: false).Print, () => keyLoad.Confirm(parsed, session));
             var isRestored = parsed.GetValue(inCluster)

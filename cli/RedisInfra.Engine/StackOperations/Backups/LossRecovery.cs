@@ -1,3 +1,4 @@
+using RedisInfra.Backups;
 using RedisInfra.Engine.Verifying;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -11,24 +12,61 @@ internal sealed class LossRecovery(EngineSession session, RunningDeployment targ
     /// <exception cref="CommandException">The deployment's record cannot be read.</exception>
     public async Task<bool> HasLostEverythingAsync(CancellationToken stop) => await FindAsync(stop) is { IsTotal: true };
 
+    /// <summary>Returns a check that refuses data which would not bring the lost keys back. Null if any data may be restored.</summary>
+    public async Task<Action<RestoredData>?> PrepareCheckAsync(RestoreRequest request, CancellationToken stop)
+    {
+        try
+        {
+            if (MayLeaveLoss(request) || await FindAsync(stop) is not { } loss)
+                return null;
+            return data =>
+            {
+                if (loss.FindShortfall(request, data) is { } shortfall)
+                    throw Refusal($"nothing was changed. The lost keys would not come back, because {shortfall}");
+            };
+        }
+        catch (CommandException)
+        {
+            // An unreadable record must not prevent a restore. It is reported afterwards.
+            return null;
+        }
+    }
+
     /// <param name="data">Null if it is not known what was restored.</param>
-    /// <exception cref="CommandException">The loss cannot be marked as ended.</exception>
+    /// <exception cref="CommandException">The loss remains, or cannot be marked as ended.</exception>
     public Task AfterRestoreAsync(RestoreRequest request, RestoredData? data, CancellationToken stop) =>
-        EndAsync(loss => loss.FindShortfall(request, data), stop);
+        EndAsync(loss => loss.FindShortfall(request, data), MayLeaveLoss(request), stop);
 
-    /// <exception cref="CommandException">The loss cannot be marked as ended.</exception>
-    public Task AfterImportAsync(CancellationToken stop) => EndAsync(loss => loss.IsEmpty ? "the source is empty" : null, stop);
+    /// <exception cref="CommandException">The loss remains, or cannot be marked as ended.</exception>
+    public Task AfterImportAsync(ImportRequest request, CancellationToken stop) =>
+        EndAsync(loss => loss.IsEmpty ? "the source is empty" : null, request.LeavesOut.HasFlag(DataParts.LostKeys), stop);
 
-    private async Task EndAsync(Func<PendingLoss, string?> findShortfall, CancellationToken stop)
+    private static bool MayLeaveLoss(RestoreRequest request) => request.Match is not (null or "*") || request.LeavesOut.HasFlag(DataParts.LostKeys);
+
+    private CommandException Refusal(string finding) => CommandException.Failed(
+        "loss-remains",
+        $"{target.Name}: {finding}. Restore a whole backup from before the loss, or add {LeaveOut.OptionsFor(DataParts.LostKeys)}");
+
+    private async Task EndAsync(Func<PendingLoss, string?> findShortfall, bool mayRemain, CancellationToken stop)
+    {
+        if (await TryEndAsync(findShortfall, stop) is not { } shortfall)
+            return;
+        if (!mayRemain)
+            throw Refusal($"keys are still lost, because {shortfall}");
+        session.Warn($"{target.Name}: keys are still lost, because {shortfall}. Restore a whole backup from before the loss. {KeyLoss.HowToAccept} [loss-remains]");
+    }
+
+    /// <summary>Returns why the loss remains, or null.</summary>
+    private async Task<string?> TryEndAsync(Func<PendingLoss, string?> findShortfall, CancellationToken stop)
     {
         try
         {
             if (await FindAsync(stop) is not { } loss)
-                return;
-            if (findShortfall(loss) is { } shortfall)
-                session.Warn($"{target.Name}: keys are still lost, because {shortfall}. Restore a whole backup from before the loss. {KeyLoss.HowToAccept} [loss-remains]");
-            else
+                return null;
+            var shortfall = findShortfall(loss);
+            if (shortfall is null)
                 print(await loss.EndAsync(PlatformAccess.Of(target)!));
+            return shortfall;
         }
         catch (CommandException e)
         {

@@ -1,3 +1,5 @@
+using RedisInfra.Backups;
+
 namespace RedisInfra.Engine;
 
 /// <summary>Selects a backup, and says how <see cref="StackClient.RestoreAsync"/> loads it.</summary>
@@ -23,4 +25,7 @@ public sealed record RestoreOptions
 
     /// <summary>Restores only the keys that match this pattern. Existing keys are kept, and <see cref="Overwrite"/> replaces only those that are restored.</summary>
     public string? Match { get; init; }
+
+    /// <summary>What the restore may leave out, as with <c>--leave-out</c>. By default, a restore that would be incomplete fails.</summary>
+    public DataParts LeavesOut { get; init; }
 }

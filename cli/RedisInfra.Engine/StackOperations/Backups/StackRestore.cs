@@ -22,6 +22,7 @@ internal sealed class StackRestore(EngineSession session, DeployedStack stack, A
         {
             Owner = await new StackBackups(session).FindOwnerAsync(target, held.Stop),
             View = session.CreateView(json: false),
+            CheckData = await recovery.PrepareCheckAsync(request, held.Stop),
             Print = print,
             Warn = session.Warn,
             TemporaryServer = NodeMaintenance.Of(target, session.Time).TemporaryServer,

@@ -22,5 +22,14 @@ internal sealed class ReplayedBackup : IDisposable
     /// <summary>What the replay could not make exact, one message each.</summary>
     public IReadOnlyList<string> Doubts { get; set; } = [];
 
+    /// <exception cref="BackupException">The replay is not exact, and the user has not accepted that.</exception>
+    public void RequireExact(DataParts leftOut)
+    {
+        if (Doubts.Count == 0 || leftOut.HasFlag(DataParts.ExactReplay))
+            return;
+        const string Finding = "nothing was changed, because the keys in the warning may differ from what they were at that moment";
+        throw new Omission(DataParts.ExactReplay, Finding, "Only a backup, without --at, has them exactly", "[replay-inexact]").Refusal(Manifest.Deployment);
+    }
+
     public void Dispose() => System.IO.Directory.Delete(Directory, recursive: true);
 }

@@ -19,6 +19,7 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
     private static readonly TimeSpan s_progressInterval = TimeSpan.FromMilliseconds(250);
 
     private bool _hasApplied;
+    private (string Obstacle, long At)? _reportedWait;
 
     public ChangeWriter Changes => changes;
 
@@ -93,7 +94,8 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
     }
 
     /// <summary>Follows until the source's clients have stopped writing, and applies their last writes.</summary>
-    public async Task FollowUntilQuietAsync(CancellationToken stop)
+    /// <param name="writers">If set, the clients that may write must also have disconnected.</param>
+    public async Task FollowUntilQuietAsync(WriterWatch? writers, CancellationToken stop)
     {
         await using var progress = ShowProgress();
         ImmutableHashSet<string> writeCommands = [];
@@ -103,6 +105,8 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
         while (true)
         {
             var (previous, disruptions, checkedAt) = (counters, source.Disruptions, time.GetTimestamp());
+            // This precedes the counters, so that they include the last write of a client that has just disconnected.
+            var writersAreGone = writers?.HasNoWriterSince(lastWrite) ?? true;
             await RetryAsync(async () => counters = await WriteCounters.ReadAsync(source.Primaries, writeCommands), stop);
             var wasSlow = time.GetElapsedTime(checkedAt) >= s_slowAnswer;
             var hasChanged = await KeepUpAsync(stop);
@@ -110,7 +114,10 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
             // Changes include expiry and eviction, which the counters do not. But the counters do not tell databases apart.
             var usesCounters = source.Scan.ReadsAllDatabases && Array.TrueForAll(counters, primary => primary.AreReported);
             var mayHaveWritten = wasSlow || (usesCounters ? !counters.SequenceEqual(previous) : hasChanged);
-            var isQuiet = !mayHaveWritten && time.GetElapsedTime(lastWrite, checkedAt) >= s_quietPeriod;
+            var isIdle = !mayHaveWritten && time.GetElapsedTime(lastWrite, checkedAt) >= s_quietPeriod;
+            if (isIdle)
+                ReportWait(writers?.DescribeObstacle());
+            var isQuiet = isIdle && writersAreGone;
             if (isQuiet)
                 await RetryAsync(() => DrainAsync(stop), stop);
             if (mayHaveWritten || source.Disruptions != disruptions)
@@ -125,11 +132,19 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
     public async Task DrainAsync(CancellationToken stop)
     {
         await follower.DrainAsync(changes, stop);
-        if (await source.Scan.ReadLibrariesAsync() is { } libraries)
+        if (await source.ReadLibrariesAsync() is { } libraries)
             await changes.Writer.LoadLibrariesAsync(libraries, deletesOthers: false, stop);
-        else
-            source.WarnOfUnreadLibraries();
         await source.RequireSamePrimariesAsync();
+    }
+
+    // The list changes with each command of a listed client, so it is not reported every time.
+    private void ReportWait(string? obstacle)
+    {
+        var isKnown = _reportedWait is var (reported, at) && (reported == obstacle || time.GetElapsedTime(at) < s_quietPeriod);
+        if (obstacle is null || isKnown)
+            return;
+        run.Report?.Invoke($"waiting for {obstacle} [writers-connected]");
+        _reportedWait = (obstacle, time.GetTimestamp());
     }
 
     private Task<ImmutableHashSet<string>> ListWriteCommandsAsync(CancellationToken stop) =>

@@ -3,7 +3,7 @@ using StackExchange.Redis;
 namespace RedisInfra.Backups;
 
 /// <summary>Finds the keys among a command's words. It reads the source's command table once, so following needs no round trips.</summary>
-internal sealed class KeyPositions(SourceDeployment source, Action<string>? warn)
+internal sealed class KeyPositions(SourceDeployment source)
 {
     private readonly Dictionary<string, KeyLayout> _layouts = new(StringComparer.Ordinal);
 
@@ -73,9 +73,16 @@ internal sealed class KeyPositions(SourceDeployment source, Action<string>? warn
         var info = (await AskAsync(["INFO", name]))[0];
         var layout = info.IsNull ? new KeyLayout(0, 0, 1, IsMovable: false) : KeyLayout.Of(info);
         if (!layout.NamesKeys)
-            warn?.Invoke($"{source.Settings.Address}: ran {name}, which names no key and is not copied. Repeat it in the deployment [command-skipped]");
+            source.RequireConsent(OmissionOf(name));
         return layout;
     }
+
+    // By convention, only a module's command has a dot in its name.
+    private static Omission OmissionOf(string command) => new(
+        command.Contains('.', StringComparison.Ordinal) ? DataParts.ModuleData : DataParts.KeylessCommands,
+        $"ran {command}, which names no key and cannot be copied",
+        "Import again with --overwrite",
+        "[command-skipped]");
 
     private Task<RedisResult> AskAsync(object[] arguments) => KeyScan.AskSourceAsync(() => source.Primaries[0].ExecuteAsync("COMMAND", arguments));
 

@@ -8,7 +8,7 @@ internal sealed class SourceChanges(SourceDeployment source, ImportRun run, Time
 {
     private bool _hasSnapshot;
 
-    public IChangeFollower Follower { get; private set; } = new StreamFollower(source, run.Warn, time);
+    public IChangeFollower Follower { get; private set; } = new StreamFollower(source, time);
 
     /// <summary>Has the next primary's snapshot read. Returns false if the source refuses replication, and is tracked instead.</summary>
     public async Task<bool> TryReplicateAsync(Action<Stream> readSnapshot, CancellationToken stop)

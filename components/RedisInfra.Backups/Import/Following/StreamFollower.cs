@@ -5,7 +5,7 @@ using StackExchange.Redis;
 namespace RedisInfra.Backups;
 
 /// <summary>Follows a source through the replication stream of each shard.</summary>
-internal sealed class StreamFollower(SourceDeployment source, Action<string>? warn, TimeProvider time) : IChangeFollower
+internal sealed class StreamFollower(SourceDeployment source, TimeProvider time) : IChangeFollower
 {
     private const int BatchSize = 500;
     private const int PatchBatchSize = 4000;
@@ -16,7 +16,7 @@ internal sealed class StreamFollower(SourceDeployment source, Action<string>? wa
     private static readonly TimeSpan s_slowAnswer = TimeSpan.FromSeconds(1);
 
     private readonly List<ShardReplay> _shards = [];
-    private readonly KeyPositions _keyPositions = new(source, warn);
+    private readonly KeyPositions _keyPositions = new(source);
     private readonly RecopyThrottle _throttle = new(time);
     private ChangeWriter? _target;
     private long _commandsAtLastRound;

@@ -18,6 +18,12 @@ internal sealed class ReplicationFinder(ImportSource source, Action<string>? war
 
     public override async Task<SourceView> FindAsync(SourceView previous)
     {
+        var view = await FindPrimaryAsync(previous);
+        return view with { LostReplicas = [.. _replicas.Where(replica => replica.Value.IsLost).Select(replica => replica.Key)] };
+    }
+
+    private async Task<SourceView> FindPrimaryAsync(SourceView previous)
+    {
         var primary = Remember(previous.Primaries[0]);
         var info = await primary.TryReadReplicationAsync();
         if (info is not null && info["role"] is not "slave")
@@ -70,8 +76,8 @@ internal sealed class ReplicationFinder(ImportSource source, Action<string>? war
         if (!replica.IsLost)
         {
             warn?.Invoke(
-                $"{address}: this replica has left its primary and can't be reached, so the import goes on without it. If it was "
-                + "promoted, its writes are not copied. Check its role before you switch the applications [source-replica-lost]");
+                $"{address}: this replica has left its primary and can't be reached, so it may have been promoted. Unless it returns, "
+                + $"this command succeeds only with {LeaveOut.OptionsFor(DataParts.LostReplicas)} [source-replica-lost]");
         }
 
         replica.IsLost = true;

@@ -27,6 +27,11 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
 
     public ImportSource Settings => source;
 
+    public DataParts LeavesOut { get; init; }
+
+    /// <summary>Whether the source is known not to be the deployment, although both hide their run IDs.</summary>
+    public bool IsKnownToDiffer { get; set; }
+
     public Action<string>? Report { get; init; }
 
     public Action<string>? Warn { get; init; }
@@ -163,9 +168,35 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
             WarnOf(warning);
     }
 
-    public void WarnOfUnreadLibraries() => WarnOnce(
-        "refuses FUNCTION DUMP, so its function libraries may be missing or outdated in the deployment. Allow that command "
-        + "for this user, or load the libraries yourself with FUNCTION LOAD [functions-skipped]");
+    /// <summary>Fails unless the user has left the part out, and then warns once. Null is no omission.</summary>
+    public void RequireConsent(Omission? omission) => omission?.RequireConsent($"{source.Address}", LeavesOut, warning =>
+    {
+        if (_warnings.Add(warning))
+            Warn?.Invoke(warning);
+    });
+
+    /// <summary>Returns the function libraries, or null if the user has left them out.</summary>
+    /// <exception cref="BackupException">The source may have libraries, and refuses to show them.</exception>
+    public async Task<FunctionLibraries?> ReadLibrariesAsync()
+    {
+        if (LeavesOut.HasFlag(DataParts.Functions))
+            return null;
+        var libraries = await Scan.ReadLibrariesAsync();
+        RequireConsent(libraries is null ? Omission.UnreadLibraries : null);
+        return libraries;
+    }
+
+    /// <summary>Fails if a replica has left without a trace, because it may have been promoted and taken writes.</summary>
+    public void RequireAllReplicas()
+    {
+        if (Latest.LostReplicas is not [_, ..] lost)
+            return;
+        RequireConsent(new(
+            DataParts.LostReplicas,
+            $"may lack writes, because {string.Join(", ", lost)} left this primary, can't be reached, and may have been promoted",
+            "Find out which node the applications write to. Then run the command again, an import with --overwrite",
+            "[source-replica-lost]"));
+    }
 
     /// <summary>Warns of evictions and refused writes. If the source does not answer at once, the last reading counts.</summary>
     public async Task ReportLossesAsync()
@@ -253,6 +284,7 @@ internal sealed class SourceDeployment(ImportSource source, TimeProvider time) :
     {
         if (_connection is not null)
             await _connection.DisposeAsync();
+        options.ClientName = ConnectedClient.OwnName;
         // A command that waited for a dead primary would delay the move to its successor.
         if (_followsFailovers)
             options.BacklogPolicy = BacklogPolicy.FailFast;

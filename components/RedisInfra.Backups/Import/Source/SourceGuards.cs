@@ -32,8 +32,21 @@ internal static class SourceGuards
         var theirs = await KeyScan.AskSourceAsync(() => Task.WhenAll(source.Primaries.Select(IdentifyAsync)));
         if (own.Intersect(theirs).Any())
             throw new BackupException($"--from: is {name} itself; name another server [import-from-itself]");
-        if (own.Concat(theirs).All(identity => identity.RunId is null))
-            source.WarnOnce($"reports no run ID, and neither does {name}. Make sure that this is not another name of {name} [source-unidentified]");
+        if (own.Concat(theirs).Any(identity => identity.RunId is not null) || source.IsKnownToDiffer)
+            return;
+        var theirTraits = await KeyScan.AskSourceAsync(() => ReadTraitsAsync(source.Primaries));
+        source.IsKnownToDiffer = theirTraits != await ReadTraitsAsync(writer.Primaries);
+        if (source.IsKnownToDiffer)
+            return;
+        var finding = $"reports no run ID, and neither does {name}, so it may be {name} itself";
+        source.RequireConsent(new(DataParts.SourceIdentity, finding, $"Make sure that this is not another name of {name}", "[source-unidentified]"));
+    }
+
+    /// <summary>Returns facts that two names of one busy server would share.</summary>
+    private static async Task<(string Version, bool HasKeys)> ReadTraitsAsync(IEnumerable<IServer> primaries)
+    {
+        var infos = await Task.WhenAll(primaries.Select(primary => KeyScan.InfoAsync(primary)));
+        return (infos[0]["redis_version"], infos.Any(info => info.ParseDatabases().Values.Any(database => database.Number("keys") > 0)));
     }
 
     private static async Task<(string? RunId, string? Address)> IdentifyAsync(IServer server) =>

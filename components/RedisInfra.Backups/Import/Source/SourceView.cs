@@ -8,4 +8,7 @@ namespace RedisInfra.Backups;
 internal sealed record SourceView(IReadOnlyList<NodeAddress> Primaries, string? Doubt = null)
 {
     public bool SlotsMoved { get; init; }
+
+    /// <summary>The replicas that have been silent for too long to wait for them.</summary>
+    public IReadOnlyList<NodeAddress> LostReplicas { get; init; } = [];
 }

@@ -9,9 +9,9 @@ namespace RedisInfra.DayTwo;
 /// <summary>Reads a deployment's backup CronJob, and runs other commands of the verifier with its volumes and its identity.</summary>
 internal sealed class BackupCronJob(KubernetesAccess access, TimeProvider time)
 {
-    /// <summary>An image that would choose a backup or treat existing keys differently from this CLI refuses this option.</summary>
+    /// <summary>An image that would choose a backup, treat existing keys or judge a result differently from this CLI refuses this option.</summary>
     public const string ProtocolOption = "--protocol";
-    public const string Protocol = "1";
+    public const string Protocol = "2";
 
     private const string Container = "backup";
     private const string UnknownOption = "Unrecognized command or argument";
