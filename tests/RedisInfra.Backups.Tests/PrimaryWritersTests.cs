@@ -42,7 +42,7 @@ public sealed class PrimaryWritersTests
             closed += sample.StartsWith("+-", StringComparison.Ordinal) ? 1 : 0;
             var lines = sample.TrimStart('+', '-', ' ').Split(", ").Select(client => LineOf(client.Split(' '))).ToList();
             var info = $"rdb_changes_since_last_save:{changes}\nconnected_clients:{lines.Count}\ntotal_connections_received:{lines.Count + closed}";
-            connected = writers.Observe(InfoReply.Parse(info), string.Join('\n', lines), TimeSpan.FromSeconds(1));
+            connected = writers.Observe(InfoReply.Parse(info), "txt:" + string.Join('\n', lines), TimeSpan.FromSeconds(1));
         }
 
         return string.Join(' ', connected.Select(client => client.Id));

@@ -29,7 +29,8 @@ internal sealed class PrimaryWriters(ImmutableHashSet<string> writeCommands, int
     /// <param name="elapsed">The time since the previous sample began.</param>
     public List<ConnectedClient> Observe(InfoReply info, string clientList, TimeSpan elapsed)
     {
-        var all = ConnectedClient.ParseAll(clientList).ToList();
+        // With RESP3, the text begins with its format.
+        var all = ConnectedClient.ParseAll(clientList.StartsWith("txt:", StringComparison.Ordinal) ? clientList[4..] : clientList).ToList();
         var applications = all.FindAll(client => !client.IsOwn);
         var suspects = applications.Where(HasJustWritten).Concat(FindActiveDuringWrites(info, applications, elapsed));
         _writers.UnionWith(suspects.Where(client => database is null || client.Database == database).Select(IdentityOf));
