@@ -15,6 +15,11 @@ internal sealed partial record ConnectedClient
     /// <summary>The client's address, without its port.</summary>
     public required string Host { get; init; }
 
+    /// <summary>The client's address with its port, by which <c>MONITOR</c> names the connection.</summary>
+    public string Address { get; init; } = "";
+
+    public long Database { get; init; }
+
     /// <summary>The server's port to which the client connected.</summary>
     public int? LocalPort { get; init; }
 
@@ -94,6 +99,8 @@ internal sealed partial record ConnectedClient
     {
         Id = fields.Number("id") ?? 0,
         Host = HostOf(fields["addr"]),
+        Address = fields["addr"],
+        Database = fields.Number("db") ?? 0,
         LocalPort = int.TryParse(fields["laddr"].Split(':')[^1], CultureInfo.InvariantCulture, out var port) ? port : null,
         User = fields["user"],
         Name = fields["name"],
