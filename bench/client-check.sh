@@ -1,7 +1,8 @@
 #!/bin/sh
 # usage: client-check.sh [VALUE_BYTES [ROUNDS]]
-# Saturates a plain server with SET, and checks its clients against a cluster. Prints the server's throughput and its CPU time per command
-# during the check, and under an unbounded MONITOR, as ratios to the mean of the ten seconds before and after. Needs Linux, Redis, and port 5000.
+# Saturates two plain servers with SET, and checks the first one's clients against a cluster. Prints its throughput and its CPU time per
+# command as ratios to those of the second: while nothing observes it, during the check, and under an unbounded MONITOR.
+# Needs Linux, two cores, Redis, and ports 5000 and 5001.
 set -eu
 # shellcheck source=bench/project.sh
 . "$(dirname "$0")/project.sh"
@@ -15,35 +16,39 @@ config:
 YAML
 "$here/../redisinfra" up --skip-drills >/dev/null
 
-redis-server --port 5000 --bind 127.0.0.1 --save '' >/dev/null &
-started=$!
+started=
 # shellcheck disable=SC2086 # a list of process IDs
 trap 'kill $started 2>/dev/null || :; finish' EXIT
-until redis-cli -p 5000 PING >/dev/null 2>&1; do sleep 0.1; done
-redis-benchmark -p 5000 -t set -d "$bytes" -r 1000 -c 20 -P 8 -n 2000000000 -q >/dev/null &
-started="$started $!"
+for port in 5000 5001; do
+  # One core for both, so that other work on the machine slows them alike.
+  taskset -c 0 redis-server --port $port --bind 127.0.0.1 --save '' >/dev/null &
+  started="$started $!"
+  until redis-cli -p $port PING >/dev/null 2>&1; do sleep 0.1; done
+  taskset -c 1 redis-benchmark -p $port -t set -d "$bytes" -r 1000 -c 20 -P 8 -n 2000000000 -q >/dev/null 2>&1 &
+  started="$started $!"
+done
 
 counters() {
-  redis-cli -p 5000 INFO | awk -F: '/^server_time_usec/ { at = $2 / 1e6 } /^total_commands_processed/ { commands = $2 }
-    /^used_cpu_(sys|user):/ { cpu += $2 } END { printf "%f %.0f %f ", at, commands, cpu }'
+  for port in 5000 5001; do
+    redis-cli -p $port INFO | awk -F: '/^total_commands_processed/ { commands = $2 } /^used_cpu_(sys|user):/ { cpu += $2 }
+      END { printf "%.0f %f ", commands, cpu }'
+  done
 }
 
-# Prints the seconds, the commands a second and the CPU time per command while a command runs.
 measure() {
-  before=$(counters)
-  "$@" >>log 2>&1 || :
-  echo "$before $(counters)" | awk '{ printf "%f %f %.12f ", $4 - $1, ($5 - $2) / ($4 - $1), ($6 - $3) / ($5 - $2) }'
-}
-
-compare() {
   name=$1
   shift
-  echo "$(measure sleep 10) $(measure "$@") $(measure sleep 10)" | awk -v name="$name" '{
-    printf "%s: %.0f s, throughput x%.2f of %.0f a second, CPU per command x%.2f\n", name, $4, 2 * $5 / ($2 + $8), ($2 + $8) / 2, 2 * $6 / ($3 + $9) }'
+  began=$(date +%s)
+  before=$(counters)
+  "$@" >>log 2>&1 || :
+  echo "$before $(counters)" | awk -v name="$name" -v seconds=$(($(date +%s) - began)) '{
+    printf "%s: %d s, %.0f commands, throughput x%.2f, CPU per command x%.2f\n", name, seconds, $5 - $1,
+      ($5 - $1) / ($7 - $3), (($6 - $2) / ($5 - $1)) / (($8 - $4) / ($7 - $3)) }'
 }
 
+measure nothing sleep 15
 for _ in $(seq "$rounds"); do
-  compare 'the check' "$here/../redisinfra" compare --clients --deployment data --from redis://127.0.0.1:5000
+  measure 'the check' "$here/../redisinfra" compare --clients --deployment data --from redis://127.0.0.1:5000
 done
+measure MONITOR sh -c 'timeout 10 redis-cli -p 5000 MONITOR >/dev/null'
 grep "checked the source's clients" log
-compare MONITOR sh -c 'timeout 5 redis-cli -p 5000 MONITOR >/dev/null'

@@ -62,8 +62,8 @@ internal sealed class ClientCheck(SourceDeployment source, TargetLimits limits, 
 
     private static string Summarize(ClientObservation observation, List<string> unseen)
     {
-        var summary = string.Create(
-            CultureInfo.InvariantCulture, $"checked the source's clients: {observation.Connections:#,0} connections and {observation.Traffic.Commands:#,0} commands");
+        var summary = string.Create(CultureInfo.InvariantCulture,
+            $"checked the source's clients (connections: {observation.Connections:#,0}, sampled commands: {observation.Traffic.Commands:#,0})");
         return unseen.Count == 0 ? summary : $"{summary}. The source has also run {string.Join(", ", unseen)}, which fail if their keys are in several hash slots";
     }
 

@@ -22,7 +22,7 @@ internal static class ClientReport
     private static string NameOf(ConnectedClient? client)
     {
         if (client is null)
-            return "an unlisted client";
+            return "an unidentified client";
         var name = client.Name.Length > 0 ? PrintableText.Of(ConnectedClient.WithoutNumber(client.Name)) : "a client without a name";
         string[] traits = [$"{client.Library} {client.LibraryVersion}".Trim(), client.User.Length > 0 ? $"user {client.User}" : ""];
         var known = string.Join(", ", traits.Where(trait => trait.Length > 0).Select(trait => PrintableText.Of(trait)));

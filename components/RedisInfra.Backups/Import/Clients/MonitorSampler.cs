@@ -12,7 +12,7 @@ namespace RedisInfra.Backups;
 internal sealed class MonitorSampler(ImportSource source, NodeAddress address, TimeProvider time)
 {
     private const int BurstBytes = 128 * 1024;
-    private const double BytesPerSecond = 512 * 1024;
+    private const double BytesPerSecond = 256 * 1024;
 
     /// <summary>The most bytes that are read in one burst, including those that the server printed before it got our <c>QUIT</c>.</summary>
     private const int MaxBytes = 4 * 1024 * 1024;

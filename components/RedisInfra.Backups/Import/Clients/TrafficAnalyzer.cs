@@ -89,6 +89,7 @@ internal sealed class TrafficAnalyzer(TargetLimits limits, CommandTable table, i
     {
         if (_script is not var (call, slot))
             return;
+        Seen.Add((call.Address, line.Command.Name));
         CheckDatabases(call.Address, line);
         var keys = table.KeysOf(line.Command);
         if (keys.Count > 0)
