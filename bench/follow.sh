@@ -81,5 +81,5 @@ wait "$import" || :
 cat import.log
 [ "$(old GET writes)" = "$(new GET writes)" ]
 began=$(date +%s)
-"$here/../redisinfra" compare --deployment data --from redis://127.0.0.1:5001 --strict
+"$here/../redisinfra" compare --deployment data --from redis://127.0.0.1:5001
 echo "the comparison took $(($(date +%s) - began)) s"

@@ -76,7 +76,7 @@ public sealed class ComparisonTests(TestDeployments deployments)
         await using var to = await EmptyAsync(await deployments.SentinelAsync());
         await Task.WhenAll(from.Database.StringSetAsync("counter", 1), to.Database.StringSetAsync("counter", 1_000_000));
         var time = InPlaceOfWaits(() => Array.ForEach([from, to], data => data.Database.StringIncrement("counter")));
-        var import = new ImportRun(await deployments.SentinelAsync(), time) { IsStrict = true };
+        var import = new ImportRun(await deployments.SentinelAsync(), time);
         var source = TestDeployments.AsSource(await deployments.StandaloneAsync(), "operator");
 
         var refused = await Assert.ThrowsAsync<BackupException>(() => import.CompareAsync(source, CancellationToken.None));
@@ -114,7 +114,7 @@ public sealed class ComparisonTests(TestDeployments deployments)
         .Select(command => command.Replace("KEY", key, StringComparison.Ordinal).Split(' '))
         .Select(words => data.Database.ExecuteAsync(words[0], [.. words.Skip(1)], CommandFlags.DemandMaster)));
 
-    private async Task<long> CompareStrictlyAsync() => await new ImportRun(await deployments.SentinelAsync(), InPlaceOfWaits(() => { })) { IsStrict = true }
+    private async Task<long> CompareStrictlyAsync() => await new ImportRun(await deployments.SentinelAsync(), InPlaceOfWaits(() => { }))
         .CompareAsync(TestDeployments.AsSource(await deployments.StandaloneAsync(), "operator"), CancellationToken.None);
 
     /// <summary>Returns a clock that stands still. It runs an action in place of each wait between a comparison's readings.</summary>

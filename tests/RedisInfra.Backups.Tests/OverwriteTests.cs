@@ -200,18 +200,28 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
     }
 
     [Fact, Runs(Needs.Redis)]
-    public async Task Module_data_outside_keys_causes_a_warning_before_the_flush()
+    public async Task Module_data_outside_keys_is_refused_unless_it_is_left_out_or_empty()
     {
         var target = await deployments.StandaloneAsync();
-        await using var data = await FillAsync(target);
-        var warnings = new List<(string Text, long Keys)>();
-        var import = new ImportRun(target, TimeProvider.System) { Warn = text => warnings.Add((text, (long)data.Database.Execute("DBSIZE"))) };
+        var file = new RdbFile().ModuleData().Text("key").ToBytes();
+        await AssertRefusedAsync(target, file, "--leave-out module-data [module-data-skipped]");
+        var warnings = new List<string>();
+        var import = new ImportRun(target, TimeProvider.System) { LeavesOut = DataParts.ModuleData, Warn = warnings.Add };
 
-        await import.FromFileAsync(_folder.Write(new RdbFile().ModuleData().Text("key").ToBytes()), empties: true, _ => { }, CancellationToken.None);
-        await import.FromFileAsync(_folder.Write(new RdbFile().Text("key").ToBytes()), empties: true, _ => { }, CancellationToken.None);
+        await import.FromFileAsync(_folder.Write(file), empties: true, _ => { }, CancellationToken.None);
 
-        MessageAssert.Contains("[module-data-skipped]", Assert.Single(warnings).Text);
-        Assert.Equal(ExistingKeys, warnings[0].Keys);
+        MessageAssert.Contains("[module-data-skipped]", Assert.Single(warnings));
+        Assert.Equal(1, (await ImportAsync(target, new RdbFile().EmptyModuleData().Text("key").ToBytes())).Written);
+    }
+
+    [Fact, Runs(Needs.Redis)]
+    public async Task A_file_whose_keys_have_all_expired_deletes_nothing()
+    {
+        var target = await deployments.StandaloneAsync();
+        var file = new RdbFile().ExpiresAt(1000).Text("session");
+        await AssertRefusedAsync(target, file.ToBytes(), "100 ... expired ... [source-empty]");
+
+        Assert.Equal(new KeyTally(Written: 1, Expired: 1), await ImportAsync(target, file.Text("lasting").ToBytes()));
     }
 
     public void Dispose() => _folder.Dispose();

@@ -34,6 +34,20 @@ internal sealed class RdbFile
         return this;
     }
 
+    /// <summary>Adds what the search module stores if it has no index: a count of zero.</summary>
+    public RdbFile EmptyModuleData()
+    {
+        _output.Byte(247).Length(1).Length(2).Length(2).Length(2).Length(0).Length(0);
+        return this;
+    }
+
+    /// <summary>Gives the next key an expiry time, as Unix time in milliseconds.</summary>
+    public RdbFile ExpiresAt(long milliseconds)
+    {
+        _output.Byte(252).Int64(milliseconds);
+        return this;
+    }
+
     public byte[] ToBytes(bool checksum = true)
     {
         byte[] content = [.. DumpPayload.ValueOf(_output.ToPayload(RdbFormat.Oldest)), 255];

@@ -56,7 +56,7 @@ public sealed class StackClient(string directory, string stack)
     {
         options ??= new();
         var restore = new StackRestore(session, await finder.FindAsync(stop), session.Output.WriteLine, confirm: () => true);
-        var request = new RestoreRequest(options.Backup, options.Match, options.Overwrite, options.Convert)
+        var request = new RestoreRequest(options.Backup, options.Match, options.Overwrite, options.Convert) { LeavesOut = options.LeavesOut }
             .ToMoment(options.At, options.Archive, session.Time);
         return (await restore.RunAsync(deployment, options.From, request, stop))!;
     }, stop);

@@ -17,6 +17,8 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
     /// <summary>Whether the deployment's other keys stay. Overwriting then replaces only the keys that the source has.</summary>
     public bool Merges { get; init; }
 
+    public DataParts LeavesOut { get; init; }
+
     public Action<string>? Warn { get; init; }
 
     public Action<string>? Progress { get; init; }
@@ -68,14 +70,14 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
             await SurveyAsync(load, stop);
             _sourceKeys = survey.Keys;
             formats.RequirePermission();
+            if (source.Facts.HasModuleData && !Merges)
+                Omission.ModuleData.RequireConsent(deployment.Name, LeavesOut, Warn);
             var deletes = await CheckAsync(load, stop);
-            if (source.Facts.HasModuleData)
-                Warn?.Invoke($"{deployment.Name}: the source has module data outside keys, such as search indexes, which is not loaded. Create the indexes again afterwards [module-data-skipped]");
 
             stop.ThrowIfCancellationRequested();
             if (deletes)
                 await DeleteKeysAsync(writer, stop);
-            if (source.Facts.ListsLibraries)
+            if (source.Facts.ListsLibraries && !LeavesOut.HasFlag(DataParts.Functions))
                 await writer.LoadLibrariesAsync(survey.Libraries, deletesOthers: overwrites && target.HasFunctions, stop);
             try
             {
@@ -163,6 +165,8 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
     {
         var counter = CreateCounter(verb);
         var entries = source.ReadAsync(() => load.Writer.Now, stop);
+        if (LeavesOut.HasFlag(DataParts.Functions))
+            entries = entries.Where(entry => entry.Key is not null);
         if (Merges && !overwrites)
             entries = load.Existing.SkipAsync(entries, kept, stop);
         return entries.Select(entry => counter.CountKey(load.Formats.Adapt(entry)));
@@ -191,8 +195,8 @@ internal sealed class KeyLoader(RunningDeployment deployment, IKeySource source,
         var preflight = new LoadPreflight(target, survey, writer);
         preflight.CheckDatabases();
         var existing = await CountKeysToDeleteAsync(writer, stop);
-        if (existing > 0 && survey.Keys == 0)
-            throw new BackupException($"{deployment.Name}: holds {existing} keys, but {source.Name} is empty, so nothing was deleted; to empty the deployment, run FLUSHALL (`redisinfra connect`) [source-empty]");
+        if (existing > 0 && survey.Lifetime.HasEnded(writer.Now))
+            throw new BackupException($"{deployment.Name}: holds {existing} keys, but {source.Name} {(survey.Keys == 0 ? "is empty" : "has only expired keys")}, so nothing was deleted; to empty the deployment, run FLUSHALL (`redisinfra connect`) [source-empty]");
         var needsHeadroom = preflight.CheckMemory(source.Facts, deletes: existing > 0, Merges);
         await preflight.ProbeAsync(source.Facts.IsVerified ? null : Read(load, "tested", kept: null, stop), stop);
         if (needsHeadroom)

@@ -140,9 +140,10 @@ internal sealed class RdbReader(Stream stream)
                 _input.Length();
                 break;
             case 247: // MODULE_AUX
-                HasModuleData = true;
                 _input.Length();
-                RdbValue.SkipModule(_input);
+                _input.Length(); // when the module loads the data: a type, and its value
+                _input.Length();
+                HasModuleData |= RdbValue.SkipModule(_input);
                 break;
             default: // 244, SLOT_INFO: a hash slot and the sizes of its tables
                 _input.Length();

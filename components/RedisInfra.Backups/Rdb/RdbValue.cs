@@ -59,14 +59,17 @@ internal static class RdbValue
     public static int StreamVersionOf(byte type) => type switch { 15 => 1, 19 => 2, 21 => 3, 26 => 4, 27 => 5, _ => 0 };
 
     /// <summary>Skips a module's data, in which each item starts with an opcode that gives its type.</summary>
-    public static void SkipModule(RdbInput input)
+    /// <returns>Whether there was more than counts of zero, which the search module saves if it has no index.</returns>
+    public static bool SkipModule(RdbInput input)
     {
+        var hasContent = false;
         while (input.Length() is not 0 and var part)
         {
+            hasContent |= part > 2;
             switch (part)
             {
                 case 1 or 2:
-                    input.Length();
+                    hasContent |= input.Length() != 0;
                     break;
                 case 3:
                     input.Skip(sizeof(float));
@@ -81,6 +84,8 @@ internal static class RdbValue
                     throw new InvalidDataException($"invalid opcode {part} in module data");
             }
         }
+
+        return hasContent;
     }
 
     /// <summary>Skips a stream that has the given encoding version.</summary>

@@ -6,6 +6,8 @@ namespace RedisInfra.DayTwo;
 /// <summary>Selects a backup or a moment, and says how it is loaded. The members are the options of <c>restore</c>.</summary>
 internal sealed record RestoreRequest(string? Backup, string? Match, bool Overwrite, bool Convert)
 {
+    public DataParts LeavesOut { get; init; }
+
     /// <summary>The moment to restore from the archive; null to restore a backup.</summary>
     public RecoveryPoint? At { get; private init; }
 
@@ -55,5 +57,7 @@ internal sealed record RestoreRequest(string? Backup, string? Match, bool Overwr
             yield return $"--at={At}";
         if (Archive is not null)
             yield return $"--archive={Archive}";
+        foreach (var part in LeaveOut.NamesOf(LeavesOut))
+            yield return $"{LeaveOut.Option}={part}";
     }
 }

@@ -39,7 +39,7 @@ internal sealed class DeploymentImport(RunningDeployment target, ImportRequest r
         Converts = request.Convert,
         Compares = request.Compare,
         ComparesLargeKeys = request.LargeKeys,
-        IsStrict = request.Strict,
+        LeavesOut = request.LeavesOut,
         CutsOverWhen = request.CutsOver ? IsCutOverRequested : null,
         Report = Print,
         Warn = Warn,

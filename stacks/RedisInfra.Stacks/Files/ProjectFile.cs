@@ -7,10 +7,10 @@ internal sealed record ProjectFile(string Directory, string Name, SettingsDocume
 {
     public const string FileName = "Pulumi.yaml";
 
-    /// <summary>The minimal project file that this CLI needs. The Pulumi CLI also needs a program beside it.</summary>
-    public const string StarterText = "name: redisinfra\nruntime: dotnet\n";
-
     private static readonly string[] s_pulumiFileNames = [FileName, "Pulumi.yml", "Pulumi.json"];
+
+    /// <summary>The minimal project file that this CLI needs. The Pulumi CLI also needs a program beside it.</summary>
+    public string StarterText => StarterTextOf(Name);
 
     public string StateDirectory => Path.Combine(Directory, StateFolder.Name);
 
@@ -44,7 +44,8 @@ internal sealed record ProjectFile(string Directory, string Name, SettingsDocume
     }
 
     /// <summary>Returns a project whose <see cref="StarterText"/> has not been written yet.</summary>
-    public static ProjectFile New(string directory) => new(directory, "redisinfra", SettingsDocument.Parse(StarterText, Path.Combine(directory, FileName)));
+    public static ProjectFile New(string directory, string name = "redisinfra") =>
+        new(directory, name, SettingsDocument.Parse(StarterTextOf(name), Path.Combine(directory, FileName)));
 
     /// <summary>Reads the project in a directory, in any format that Pulumi accepts. Returns null if there is no project file.</summary>
     public static ProjectFile? In(string directory) =>
@@ -62,6 +63,8 @@ internal sealed record ProjectFile(string Directory, string Name, SettingsDocume
             return null;
         }
     }
+
+    private static string StarterTextOf(string name) => $"name: {name}\nruntime: dotnet\n";
 
     private static ProjectFile Read(string path)
     {

@@ -155,6 +155,7 @@ public sealed class MovingInTests
             await AskAsync(Primary, "FUNCTION", "LOAD", "#!lua name=one\nredis.register_function('one', function() return 1 end)");
         using var import = await StartImportAsync(project);
         await AskTargetAsync(project, "CONFIG", "SET", "min-replicas-to-write", "9");
+        await AskAsync(Primary, "CONFIG", "RESETSTAT");
 
         await RequestCutOverAsync(project);
         await (signal is "KILL"
@@ -231,20 +232,23 @@ public sealed class MovingInTests
         Assert.Equal("1", await AskAsync(Primary, "INCR", "late"));
     }
 
-    [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_silent_replica_delays_the_cut_over_and_is_reported()
+    [Theory, Runs(Tier.Thorough, Needs.Redis)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_silent_replica_prevents_the_cut_over_unless_it_is_left_out(bool isLeftOut)
     {
         await using var project = Create();
         using var old = new OldRedis(project);
         await Task.WhenAll(project.Up(), old.StartWithReplicaAsync());
         await AskAsync(Primary, "CONFIG", "SET", "repl-timeout", "3600"); // the primary goes on listing the replica
-        using var import = await StartImportAsync(project);
+        using var import = await RunningImport.StartAsync(project, FromGuide("import", ":6379") + (isLeftOut ? " --leave-out lost-replicas" : ""));
 
         await old.FreezeAsync(Replica);
         await import.WaitForAsync("may have been promoted");
-        await CutOverAsync(project, import);
+        await RequestCutOverAsync(project);
 
-        MessageAssert.Contains($"127.0.0.1:{Replica} ... [source-replica-lost]", import.Output);
+        await import.EndsAsync(succeeds: isLeftOut, $"127.0.0.1:{Replica} ... --leave-out lost-replicas [source-replica-lost]");
+        MessageAssert.Contains(isLeftOut ? "NOREPLICAS" : "1", await AskAsync(Primary, "INCR", "late"));
     }
 
     [Theory, Runs(Tier.Thorough, Needs.Redis)]
@@ -317,7 +321,7 @@ public sealed class MovingInTests
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public async Task A_key_that_was_not_compared_is_named_and_never_called_equal()
+    public async Task A_large_key_that_differs_is_named_and_never_called_equal()
     {
         await using var project = Create();
         using var old = new OldRedis(project);
@@ -327,9 +331,8 @@ public sealed class MovingInTests
 
         var result = await project.Run("compare", "--deployment", "sessions", "--from", $"redis://127.0.0.1:{Primary}", "--password-file", "old-password");
 
-        Assert.Equal(0, result.ExitCode);
-        MessageAssert.Contains("huge ... [keys-not-compared]", result.Error);
-        MessageAssert.Contains("incomplete", result.Output);
+        Assert.Equal(1, result.ExitCode);
+        MessageAssert.Contains("huge", result.Error);
         Assert.DoesNotContain("no difference", result.Output, StringComparison.Ordinal);
     }
 

@@ -38,7 +38,7 @@ internal static class InitCommand
             var name = Ask(services, "What is the stack called?", parsed.GetValue(stack), "local", []);
             var platformKind = Ask(services, "Where does it run?", parsed.GetValue(platform), "local", StackKinds.Platforms);
             var directory = common.DirectoryOf(parsed, services);
-            var project = ProjectFile.TryFind(directory) ?? ProjectFile.New(directory);
+            var project = ProjectFile.TryFind(directory) ?? ProjectFile.New(directory, NewProjectName.For(directory));
             var path = PathOfNewStack(project, name);
 
             DeploymentConfig Validate(StarterStackFile file) => services.Definition.Read(
@@ -77,7 +77,7 @@ internal static class InitCommand
         (string Path, string Text)[] files =
         [
             (path, stack.Text),
-            (Path.Combine(project.Directory, ProjectFile.FileName), ProjectFile.StarterText),
+            (Path.Combine(project.Directory, ProjectFile.FileName), project.StarterText),
             (Path.Combine(Path.GetDirectoryName(path)!, SchemaCommand.FileName), SchemaCommand.Text + Environment.NewLine),
         ];
         foreach (var (file, content) in files)

@@ -17,6 +17,8 @@ internal sealed class SourceSurvey(TargetFacts target)
 
     public MemoryEstimate Memory { get; } = new(target);
 
+    public SourceLifetime Lifetime { get; } = new();
+
     public StreamStates Streams { get; } = new();
 
     /// <summary>The size of the largest key or payload, in bytes.</summary>
@@ -42,6 +44,7 @@ internal sealed class SourceSurvey(TargetFacts target)
         if (!isLoaded)
             return;
         BlockingValues.Refuse(entry, target);
+        Lifetime.Add(entry);
         Databases.Add(entry.Database);
         Streams.Add(entry);
         Largest = Math.Max(Largest, Math.Max(entry.Key.Length, entry.LongestArgument));
