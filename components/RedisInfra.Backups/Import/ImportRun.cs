@@ -93,6 +93,21 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
         }
     }, stop);
 
+    /// <summary>Runs only an import's check of the source's clients, and changes nothing.</summary>
+    internal Task<bool> CheckClientsAsync(ImportSource source, CancellationToken stop) => WithSourceAsync(source, watches: false, async running =>
+    {
+        try
+        {
+            await using var writer = await KeyWriter.ConnectAsync(deployment, time);
+            await ClientCheck.RunAsync(running, deployment, writer, this, isAlone: true, time, stop);
+            return true;
+        }
+        catch (Exception e) when (RedisFailure.Is(e, stop))
+        {
+            throw new BackupException($"{deployment.Name}: {RedisFailure.ReasonOf(e)}", e);
+        }
+    }, stop);
+
     private async Task CheckDatabasesAsync(SourceDeployment running)
     {
         var source = running.Settings;

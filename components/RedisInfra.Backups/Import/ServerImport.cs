@@ -15,6 +15,7 @@ internal sealed class ServerImport(SourceDeployment source, RunningDeployment de
     private readonly SourceFence _fence = new(source.Settings, run.Warn, time);
     private bool _hasChangedKeys;
     private bool _hasCopied;
+    private bool _hasCheckedClients;
 
     /// <summary>What the last copy has left in the deployment.</summary>
     private string _state = "The deployment keeps the keys that it has";
@@ -22,7 +23,7 @@ internal sealed class ServerImport(SourceDeployment source, RunningDeployment de
     public async Task<KeyTally> CopyAsync(bool empties, CancellationToken stop)
     {
         using var keys = await OpenKeysAsync(tryReplicate: null);
-        return await CreateLoader(keys, empties).RunAsync(report, stop);
+        return await CreateLoader(keys, empties, stop).RunAsync(report, stop);
     }
 
     public async Task<KeyTally> FollowAsync(bool empties, Action? onCopied, CancellationToken stop)
@@ -105,12 +106,20 @@ internal sealed class ServerImport(SourceDeployment source, RunningDeployment de
             source.RequireConsent(Omission.ModuleData);
     }
 
-    private KeyLoader CreateLoader(ServerSource keys, bool overwrites) => new(deployment, keys, overwrites, run.Converts, time)
+    private async Task CheckSourceAsync(KeyWriter writer, CancellationToken stop)
+    {
+        await SourceGuards.CheckAsync(source, deployment.Name, writer);
+        if (!_hasCheckedClients)
+            await ClientCheck.RunAsync(source, deployment, writer, run, isAlone: false, time, stop);
+        _hasCheckedClients = true;
+    }
+
+    private KeyLoader CreateLoader(ServerSource keys, bool overwrites, CancellationToken stop) => new(deployment, keys, overwrites, run.Converts, time)
     {
         LeavesOut = run.LeavesOut,
         Warn = run.Warn,
         Progress = run.Progress,
-        CheckSource = writer => SourceGuards.CheckAsync(source, deployment.Name, writer),
+        CheckSource = writer => CheckSourceAsync(writer, stop),
         ConfirmSource = keys.RequireSameSlotsAsync,
     };
 
@@ -118,7 +127,7 @@ internal sealed class ServerImport(SourceDeployment source, RunningDeployment de
     {
         await using var changes = new SourceChanges(source, run, time);
         using var keys = await OpenKeysAsync(changes.TryReplicateAsync);
-        var loader = CreateLoader(keys, empties || _hasChangedKeys);
+        var loader = CreateLoader(keys, empties || _hasChangedKeys, stop);
 
         async Task<KeyTally> RunStepsAsync(PreparedLoad load)
         {

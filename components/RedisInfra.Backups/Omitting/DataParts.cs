@@ -41,4 +41,13 @@ public enum DataParts
 
     /// <summary>The keys that the deployment has lost, if the loaded data does not bring them back.</summary>
     LostKeys = 1 << 11,
+
+    /// <summary>The source's clients whose commands will get <c>CROSSSLOT</c> from the deployment.</summary>
+    CrossslotClients = 1 << 12,
+
+    /// <summary>The source's clients that are not in cluster mode, and will get <c>MOVED</c> from the deployment.</summary>
+    MovedClients = 1 << 13,
+
+    /// <summary>The source's clients that use a database which the deployment lacks.</summary>
+    SelectClients = 1 << 14,
 }

@@ -24,8 +24,9 @@ internal sealed class DeploymentImport(RunningDeployment target, ImportRequest r
         return ImportAsync(() => CreateRun().FromServerAsync(request.Source!, request.Overwrite, report: _ => { }, stop, onCopied));
     }
 
-    public Task CompareAsync(CancellationToken stop) =>
-        View.WhileAsync($"comparing {target.Name}", () => CreateRun().CompareAsync(request.Source!, stop));
+    public Task CompareAsync(CancellationToken stop) => request.Clients
+        ? View.WhileAsync($"checking the clients for {target.Name}", () => CreateRun().CheckClientsAsync(request.Source!, stop))
+        : View.WhileAsync($"comparing {target.Name}", () => CreateRun().CompareAsync(request.Source!, stop));
 
     private async Task ImportAsync(Func<Task<KeyTally>> import)
     {

@@ -29,6 +29,9 @@ internal sealed record ImportRequest
 
     public bool CutsOver { get; init; }
 
+    /// <summary>Whether a comparison checks the source's clients instead of the keys.</summary>
+    public bool Clients { get; init; }
+
     /// <summary>What to print after the first copy, or null if the import ends there.</summary>
     public string? NextStep { get; init; }
 
