@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Backups;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;
@@ -10,7 +11,7 @@ internal sealed class PartsOption : Option<string[]>
 
     /// <param name="parts">The parts that the command can leave out.</param>
     /// <param name="examples">Those of them that the help names.</param>
-    public PartsOption(IReadOnlyList<string> parts, string examples) : base("--leave-out")
+    public PartsOption(IReadOnlyList<string> parts, string examples) : base(LeaveOut.Option)
     {
         _parts = parts;
         Description = $"Succeed without this part, such as {examples}. Repeatable. An incomplete result fails, and names its part";

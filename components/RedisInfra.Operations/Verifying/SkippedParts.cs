@@ -17,7 +17,7 @@ internal static class SkippedParts
         ["private-endpoint", "entra-token-unavailable", "identity-not-assigned", "placement-unknown", "outputs-untested"];
 
     /// <summary>A check or a drill passed without one of its parts.</summary>
-    private static readonly ImmutableArray<string> s_partlyChecked = ["outputs-untested", GatewayReport.Unknown, "clients-not-listed"];
+    private static readonly ImmutableArray<string> s_partlyChecked = ["outputs-untested", GatewayReport.Unknown, "clients-not-listed", "replay-inexact"];
 
     /// <summary>Every part that the user may leave out.</summary>
     public static ImmutableArray<string> Names { get; } =
@@ -58,7 +58,7 @@ internal static class SkippedParts
         {
             var part = drill.Status == VerificationStatus.NotApplicable
                 ? PartIn(drill.Detail, Names) ?? Unsupported
-                : PartIn(string.Concat(drill.Warnings ?? []), s_partlyChecked);
+                : PartIn(string.Concat([drill.Detail, .. drill.Warnings ?? []]), s_partlyChecked);
             if (part is not null && !(s_nothingToTest.Contains(part, StringComparer.Ordinal) && drilled.Contains(drill.Name)))
                 yield return new($"the {drill.Name} drill", part);
         }

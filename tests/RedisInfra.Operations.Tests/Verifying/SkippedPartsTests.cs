@@ -22,6 +22,7 @@ public sealed class SkippedPartsTests
     {
         AssertNeeds("outputs-untested", new() { Checks = [new("outputs", VerificationStatus.Passed, "") { Warning = "forbidden [outputs-untested]" }] });
         AssertNeeds("clients-not-listed", new() { Drills = [s_drilled.Drills[0] with { Warnings = ["denied [clients-not-listed]"] }] });
+        AssertNeeds("replay-inexact", new() { Drills = [s_drilled.Drills[0] with { Detail = "recovered. 2 keys may differ [replay-inexact]" }] });
     }
 
     [Theory]
