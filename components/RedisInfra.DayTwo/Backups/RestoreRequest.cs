@@ -29,7 +29,7 @@ internal sealed record RestoreRequest(string? Backup, string? Match, bool Overwr
         if (point.OtherMeaning is { } other)
         {
             throw CommandException.Usage(
-                "ambiguous-moment", $"--at {at}: the clocks were changed in that hour. Pass --at {point} or --at {MomentText.Of(other)}");
+                "ambiguous-moment", $"--at {at}: {point.Ambiguity}. Pass --at {point} or --at {MomentText.Of(other)}");
         }
 
         return this with { At = point, Archive = archive };

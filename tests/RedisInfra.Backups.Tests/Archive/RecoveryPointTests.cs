@@ -19,7 +19,25 @@ public sealed class RecoveryPointTests
     [InlineData("1 hour 30 seconds ago", "2027-01-30T21:29:30.000Z")]
     [InlineData("1800000000", "2027-01-15T08:00:00.000Z")]
     [InlineData("1800000000500", "2027-01-15T08:00:00.500Z")]
-    [InlineData("01/02/2027 14:05", null)]
+    [InlineData("1800000000.500123", "2027-01-15T08:00:00.500Z")]
+    [InlineData("2027-01-30T14:05:09.123456789Z", "2027-01-30T14:05:09.123Z")]
+    [InlineData("2027-01-30 14:05:09,123", "2027-01-30T12:05:09.123Z")]
+    [InlineData("2027-01-30 14:05:09.123 +0100 CET", "2027-01-30T13:05:09.123Z")]
+    [InlineData("2027-01-30 14:05 UTC+1", "2027-01-30T13:05:00.000Z")]
+    [InlineData("2027-01-02 14:05", "2027-01-02T12:05:00.000Z")]
+    [InlineData("30 Jan 2027 14:05:09.123 UTC", "2027-01-30T14:05:09.123Z")]
+    [InlineData("Sat, 30 Jan 2027 14:05:09 GMT", "2027-01-30T14:05:09.000Z")]
+    [InlineData("Sat Jan 30 14:05:09 UTC 2027", "2027-01-30T14:05:09.000Z")]
+    [InlineData("30 January 2027, 14:05 UTC", "2027-01-30T14:05:00.000Z")]
+    [InlineData("Jan 30 14:05:09", "2027-01-30T12:05:09.000Z")]
+    [InlineData("Dec 31 23:00:00", "2026-12-31T21:00:00.000Z")]
+    [InlineData("1/30/2027 2:05 PM", "2027-01-30T12:05:00.000Z")]
+    [InlineData("30.01.2027 14:05", "2027-01-30T12:05:00.000Z")]
+    [InlineData("22:00Z", "2027-01-30T22:00:00.000Z")]
+    [InlineData("yesterday 3pm", "2027-01-30T13:00:00.000Z")]
+    [InlineData("01/02/27 14:05", null)]
+    [InlineData("01-02 14:05", null)]
+    [InlineData("2027-01-30 14:05 CST", null)]
     [InlineData("2027-02-30 14:05", null)]
     [InlineData("2027-01-30", null)]
     [InlineData("25:00", null)]
@@ -33,6 +51,22 @@ public sealed class RecoveryPointTests
         time.SetLocalTimeZone(TimeZoneInfo.CreateCustomTimeZone("east", TimeSpan.FromHours(2), "east", "east"));
 
         Assert.Equal(expected, RecoveryPoint.Parse(typed, time)?.ToString());
+    }
+
+    [Theory]
+    [InlineData("01/02/2027 14:05", 0, "2027-01-02T14:05:00.000Z", "2027-02-01T14:05:00.000Z")]
+    [InlineData("02/02/2027 14:05", 0, "2027-02-02T14:05:00.000Z", null)]
+    [InlineData("30 Jan 2027 14:05:09.123", 0, "2027-01-30T14:05:09.123Z", null)]
+    [InlineData("17:M 30 Jan 2027 14:05:09.123", 0, "2027-01-30T14:05:09.123Z", null)]
+    [InlineData("30 Jan 2027 14:05:09.123", 2, "2027-01-30T12:05:09.123Z", "2027-01-30T14:05:09.123Z")]
+    public void The_order_of_a_date_and_the_zone_of_a_log_are_never_guessed(string typed, int hoursEast, string meaning, string? otherMeaning)
+    {
+        var time = new FakeTimeProvider(new(2027, 3, 1, 0, 0, 0, TimeSpan.Zero));
+        time.SetLocalTimeZone(TimeZoneInfo.CreateCustomTimeZone("here", TimeSpan.FromHours(hoursEast), "here", "here"));
+
+        var point = RecoveryPoint.Parse(typed, time)!;
+
+        Assert.Equal((meaning, otherMeaning), (point.ToString(), point.OtherMeaning is { } other ? MomentText.Of(other) : null));
     }
 
     [Theory]
