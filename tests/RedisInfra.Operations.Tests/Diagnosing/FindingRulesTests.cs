@@ -96,6 +96,9 @@ public sealed class FindingRulesTests
         ["a full volatile cache"] = (
             With(s_full with { Policy = "volatile-lru" }) with { Status = WithProblem(new("OOM", "writes-rejected") { Error = "OOM" }).Status },
             "Critical keys-without-ttl ... order:*"),
+        ["a timestamp as the TTL"] = (
+            With(s_full) with { Keys = Profile(Prefix("session:*", 900, hasTtl: true) with { LongTtl = new(900_000, 900 * Mi, 1_800_000_000) }) },
+            "Critical ttl-of-years ... session:* ... 57 years"),
         ["a store that is filling up"] = (
             With(s_node with { Memory = 850 * Mi }) with { Keys = Profile(Prefix("session:*", 900, hasTtl: true)) },
             "Warning memory-running-out ... 85 %"),

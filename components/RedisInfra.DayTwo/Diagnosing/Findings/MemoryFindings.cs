@@ -102,7 +102,7 @@ internal static class MemoryFindings
             yield return $"the keys {prefix.Prefix} take {Bytes(prefix.Bytes)}";
     }
 
-    /// <summary>Finds keys without a TTL that fill a deployment, or else a node that has little room left.</summary>
+    /// <summary>Finds keys without a TTL, or with one of years, that fill a deployment, or else a node that has little room left.</summary>
     public static IEnumerable<Finding> FindFullNodes(FindingContext context)
     {
         if (context.Evidence.Nodes.Where(node => node.IsPrimary).MaxBy(node => node.MemoryShare) is not { } fullest)
@@ -112,10 +112,16 @@ internal static class MemoryFindings
         var isRunningOut = cannotEvict && fullest.MemoryShare >= NearlyFull;
         var severity = isRunningOut && fullest.MemoryShare >= Full ? Severity.Critical : Severity.Warning;
         var prefix = keys is null ? null : FindPrefixWithoutTtl(keys, fullest, isRunningOut);
-        if (prefix is null && !isRunningOut)
+        var lasting = keys is null ? null : FindPrefixWithLongTtl(keys, fullest, moreThan: prefix?.BytesWithoutTtl ?? 0);
+        if (prefix is null && lasting is null && !isRunningOut)
             yield break;
-        var finding = prefix is null ? RunningOut(context, severity, fullest) : WithoutTtl(context, severity, keys!, prefix, fullest);
-        var isInTheWay = isRunningOut || (EvictsOnlyWithTtl(fullest) && fullest.MemoryShare >= NearlyFull);
+        var finding = (lasting, prefix) switch
+        {
+            ({ }, _) => LongTtlFinding.Of(context, severity, lasting, DescribeRoom(fullest), ListKeys(context, fullest, lasting, LongTtlFinding.Code)),
+            (_, { }) => WithoutTtl(context, severity, keys!, prefix, fullest),
+            _ => RunningOut(context, severity, fullest),
+        };
+        var isInTheWay = isRunningOut || (lasting is null && EvictsOnlyWithTtl(fullest) && fullest.MemoryShare >= NearlyFull);
         var harm = severity is Severity.Critical ? Harm.Failures : Harm.Risk;
         yield return finding with
         {
@@ -156,6 +162,19 @@ internal static class MemoryFindings
         return (isException && isLarge) || (isRunningOut && share >= Quarter) ? largest : null;
     }
 
+    // One mistake in an application can affect several prefixes, so they count together.
+    private static PrefixUsage? FindPrefixWithLongTtl(KeyProfile keys, NodeActivity fullest, long moreThan)
+    {
+        var bytes = keys.Prefixes.Sum(prefix => prefix.LongTtl?.Bytes ?? 0);
+        var share = (double)bytes / keys.Bytes;
+        var isLarge = share * fullest.MemoryShare >= LargeShare || bytes >= HugeBytes;
+        var isMainUse = bytes > moreThan && share >= Quarter && keys.Bytes >= Quarter * fullest.Memory;
+        return isLarge && isMainUse ? keys.Prefixes.MaxBy(prefix => prefix.LongTtl?.Bytes ?? 0) : null;
+    }
+
+    private static string ListKeys(FindingContext context, NodeActivity node, PrefixUsage prefix, string code) =>
+        context.AskAbout(node.Name, "SCAN 0 COUNT 100 MATCH", PatternOf(prefix), code);
+
     private static Finding WithoutTtl(
         FindingContext context, Severity severity, KeyProfile keys, PrefixUsage prefix, NodeActivity fullest)
     {
@@ -168,7 +187,7 @@ internal static class MemoryFindings
                 DescribeRoom(fullest),
             ],
             Advice = RemedyWithoutTtl(keys, prefix),
-            Next = context.AskAbout(fullest.Name, "SCAN 0 COUNT 100 MATCH", PatternOf(prefix), "keys-without-ttl"),
+            Next = ListKeys(context, fullest, prefix, "keys-without-ttl"),
         };
     }
 

@@ -20,7 +20,7 @@ internal static class BackupKeyReader
             foreach (var shard in backup.Shards)
             {
                 await using var file = await store.ReadAsync($"{backup.Path}/{shard.Name}", stop);
-                await Task.Run(() => AddKeys(file, shard.Node, profile, stop), stop);
+                await Task.Run(() => AddKeys(file, shard.Node, backup.At, profile, stop), stop);
             }
         }
         catch (Exception e) when (IsUnreadable(e))
@@ -31,7 +31,7 @@ internal static class BackupKeyReader
         return profile.Build(limits) with { Source = backup.Path };
     }
 
-    private static void AddKeys(Stream file, string node, KeyProfileBuilder profile, CancellationToken stop)
+    private static void AddKeys(Stream file, string node, DateTimeOffset taken, KeyProfileBuilder profile, CancellationToken stop)
     {
         foreach (var entry in new RdbReader(file).Read(values: false))
         {
@@ -41,7 +41,12 @@ internal static class BackupKeyReader
             var elements = ElementsOf(entry);
             var scores = entry.Type == RdbType.SortedSet ? sizeof(double) * entry.Size.Strings : 0;
             var bytes = name.Length + entry.Size.Bytes + scores;
-            var key = new MeasuredKey(name, TypeOf(entry), bytes, HasTtl: entry.ExpiresAt is not null) { Elements = elements };
+            var ttl = entry.ExpiresAt - taken.ToUnixTimeMilliseconds();
+            var key = new MeasuredKey(name, TypeOf(entry), bytes, HasTtl: ttl is not null)
+            {
+                Elements = elements,
+                TtlMilliseconds = LongTtl.IsLong(ttl) ? ttl : null,
+            };
             profile.Add(key, node, entry.Database, weight: 1);
         }
     }

@@ -2,7 +2,7 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.DayTwo;
 
-/// <summary>Counts keys by when they expire.</summary>
+/// <summary>Counts keys by when they expire, unless that is years away.</summary>
 internal sealed class ExpiryTable
 {
     // A peak spans two slots, so that it is found wherever it begins.
@@ -13,7 +13,7 @@ internal sealed class ExpiryTable
     /// <param name="weight">The number of keys that the key stands for.</param>
     public void Add(MeasuredKey key, double weight)
     {
-        if (key.TtlMilliseconds / 1000 / SlotSeconds is { } slot)
+        if (!LongTtl.IsLong(key.TtlMilliseconds) && key.TtlMilliseconds / 1000 / SlotSeconds is { } slot)
             _slots[slot] = (KeysIn(slot) + weight, key.Name);
     }
 

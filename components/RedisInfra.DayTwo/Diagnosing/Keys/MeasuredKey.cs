@@ -7,6 +7,6 @@ internal sealed record MeasuredKey(byte[] Name, string Type, long Bytes, bool Ha
     /// <summary>Null if the type has no elements, or they were not counted.</summary>
     public long? Elements { get; init; }
 
-    /// <summary>The time until it expires. Null without a TTL, and in a backup.</summary>
+    /// <summary>The time until it expires. Null without a TTL. In a backup, only a <see cref="LongTtl"/> is given.</summary>
     public long? TtlMilliseconds { get; init; }
 }

@@ -131,6 +131,17 @@ public sealed class KeyProfileTests
         return sample;
     }
 
+    [Fact]
+    public void Keys_with_a_TTL_of_years_are_counted_and_are_no_peak_of_expiries()
+    {
+        MeasuredKey Key(string name, long seconds) => new(Encoding.UTF8.GetBytes(name), "string", 100, HasTtl: true) { TtlMilliseconds = seconds * 1000 };
+
+        var profile = ProfileOf([(Key("a:1", 1_800_000_000), 10), (Key("a:2", 86_400_000), 10), (Key("a:3", 366 * 86_400), 1)]);
+
+        Assert.Equal(new LongTtl(20, 2000, 1_800_000_000), Assert.Single(profile.Prefixes).LongTtl);
+        Assert.Equal(1, profile.ExpiryPeak!.Keys);
+    }
+
     private static KeyProfile ProfileOf(IEnumerable<(MeasuredKey Key, double Weight)> keys)
     {
         var profile = new KeyProfileBuilder();
