@@ -14,9 +14,14 @@ public static class NameSuggestions
         return $"unknown {what}{guess} Allowed: {(ordered.Count == 0 ? "none here" : string.Join(", ", ordered))}";
     }
 
-    /// <summary>Returns the closest known word, or null if none is close enough.</summary>
-    public static string? Of(string word, IEnumerable<string> known) =>
-        known.MinBy(k => Distance(word, k)) is { } nearest && Distance(word, nearest) <= Math.Max(2, word.Length / 3) ? nearest : null;
+    /// <summary>Returns the closest known word that does not mean the opposite, or null if none is close enough.</summary>
+    public static string? Of(string word, IEnumerable<string> known)
+    {
+        // Such a word is not misspelled, and is so short that `off` would be close to `aof`, and `on` to `none`.
+        if (Opposites.SynonymsOfSwitch(word) is { } synonyms)
+            return known.Where(k => synonyms.Contains(k, StringComparer.OrdinalIgnoreCase)).MinBy(k => Distance(word, k));
+        return known.Where(k => Distance(word, k) <= Math.Max(2, word.Length / 3) && !Opposites.Are(word, k, Distance)).MinBy(k => Distance(word, k));
+    }
 
     // Edit distance, ignoring case.
     private static int Distance(string left, string right)
