@@ -92,5 +92,5 @@ acl_directive() {
     [ -z "${IN_POD-}" ] || file=$SECRETS_DIR/valid-users.acl
     (umask 077 && without_ended "$acl" >"$file") || { log "cannot write $file" && exit 1; }
   fi
-  echo "aclfile \"$file\""
+  path_directive aclfile "$file"
 }

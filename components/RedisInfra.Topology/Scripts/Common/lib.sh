@@ -13,6 +13,9 @@ if command -v gnutimeout >/dev/null; then TIMEOUT=gnutimeout; else TIMEOUT=timeo
 # log TEXT...: logs a line to standard error, prefixed with LOG_PREFIX. If LOG_TIME is set, the time comes first.
 log() { printf '%s%s: %s\n' "${LOG_TIME:+$(log_time) }" "$LOG_PREFIX" "$*" >&2; }
 
+# path_directive NAME PATH: prints a directive whose value is a path, which may have quotes.
+path_directive() { echo "$2" | sed 's/"/\\"/g; s/.*/'"$1"' "&"/'; }
+
 # log_time: prints the local time in the format of the server's log. Some builds of busybox have no %N.
 log_time() {
   local time

@@ -96,7 +96,7 @@ write_sentinel_conf() {
   check_configuration # again, because the files may have been replaced while the sentinel waited for a primary
   {
     printf %s "$PLANNED_CONF" | grep -v -e '^sentinel ' -e "^$END_LINE\$"
-    echo "dir \"$DATA_DIR\""
+    path_directive dir "$DATA_DIR"
     [ "$AUTH" != yes ] || acl_directive
     tls_directives
     state '/^sentinel myid /p'

@@ -89,7 +89,7 @@ write_conf() {
     fi
     [ -z "${LOADS_STRICTLY-}" ] || echo "aof-load-truncated no"
     memory_directives
-    echo "dir \"$DATA_DIR\""
+    path_directive dir "$DATA_DIR"
     if [ "$AUTH" = yes ]; then
       acl_directive
       echo "masteruser replication"
@@ -156,7 +156,9 @@ tls_directives() {
   has_certificates || return 0
   transport_directives
   mark_authorities
-  printf 'tls-cert-file "%s"\ntls-key-file "%s"\ntls-ca-cert-file "%s"\n' "$SECRETS_DIR/tls.crt" "$SECRETS_DIR/tls.key" "${AUTHORITIES:-$SECRETS_DIR/ca.crt}"
+  path_directive tls-cert-file "$SECRETS_DIR/tls.crt"
+  path_directive tls-key-file "$SECRETS_DIR/tls.key"
+  path_directive tls-ca-cert-file "${AUTHORITIES:-$SECRETS_DIR/ca.crt}"
 }
 
 # allow_plain_bus: prints the directive that a newer Redis needs to start a cluster without TLS (redis/redis#15722). A
