@@ -49,7 +49,7 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error, Func<string?> 
         {
             OnGitHub = environment("GITHUB_ACTIONS") is "true",
             ReadSecret = question => Console.IsInputRedirected
-                ? InputText.Read(Console.OpenStandardInput()).TrimEnd('\r', '\n')
+                ? InputText.ReadPiped(Console.OpenStandardInput())
                 : AnsiConsole.Create(new() { Out = new AnsiConsoleOutput(Console.Error) }).Prompt(new TextPrompt<string>(question).Secret(mask: null)),
         };
     }

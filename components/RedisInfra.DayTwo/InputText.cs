@@ -1,24 +1,37 @@
 using System.Text;
+using RedisInfra.Verification;
 
 namespace RedisInfra.DayTwo;
 
 /// <summary>Reads secrets and certificates as editors and shells save them: in UTF-8 or UTF-16, with or without a byte order mark.</summary>
 internal static class InputText
 {
+    /// <exception cref="FileTooLargeException">The input is too large for a secret.</exception>
     public static string Read(Stream input)
     {
-        using var bytes = new MemoryStream();
-        input.CopyTo(bytes);
-        bytes.Position = 0;
-        var withoutMark = bytes.ToArray() switch
+        var bytes = SmallFile.ReadBytes(input, SmallFile.MaxSecretBytes);
+        var withoutMark = bytes switch
         {
             [not 0, 0, ..] => Encoding.Unicode,
             [0, not 0, ..] => Encoding.BigEndianUnicode,
             _ => Encoding.UTF8,
         };
-        using var reader = new StreamReader(bytes, withoutMark, detectEncodingFromByteOrderMarks: true);
+        using var reader = new StreamReader(new MemoryStream(bytes), withoutMark, detectEncodingFromByteOrderMarks: true);
         // A pipe can add a mark of its own before the file's.
         return reader.ReadToEnd().TrimStart('\uFEFF');
+    }
+
+    /// <exception cref="CommandException">The input is too large for a secret.</exception>
+    public static string ReadPiped(Stream standardInput)
+    {
+        try
+        {
+            return Read(standardInput).TrimEnd('\r', '\n');
+        }
+        catch (FileTooLargeException e)
+        {
+            throw CommandException.Usage("file-unreadable", $"standard input: {e.Message}");
+        }
     }
 
     /// <param name="option">The option that names the file, for the error.</param>
@@ -29,6 +42,10 @@ internal static class InputText
         {
             using var file = File.OpenRead(path);
             return Read(file).Trim();
+        }
+        catch (FileTooLargeException e)
+        {
+            throw CommandException.Usage("file-unreadable", $"{option}: {e.Message}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -66,6 +66,9 @@ internal sealed class StackLock : IDisposable
         }
     }
 
+    /// <summary>Returns whether opening a file failed because another process has locked it.</summary>
+    public static bool IsHeld(Exception e) => s_held.Contains(e.HResult);
+
     /// <summary>Returns the id of the process that took the lock last, or null if none is recorded.</summary>
     public static string? HolderOf(string directory, string stack)
     {
@@ -90,7 +93,7 @@ internal sealed class StackLock : IDisposable
         {
             File.Delete(LockFile(_directory, _stack));
         }
-        catch (IOException e) when (s_held.Contains(e.HResult))
+        catch (IOException e) when (IsHeld(e))
         {
             // The next run has taken the lock.
         }
@@ -136,7 +139,7 @@ internal sealed class StackLock : IDisposable
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             file?.Dispose();
-            if (file is null && s_held.Contains(e.HResult))
+            if (file is null && IsHeld(e))
                 throw HeldByOther(directory, stack);
             throw CommandException.Failed(
                 Unwritable,

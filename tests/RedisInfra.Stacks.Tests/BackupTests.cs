@@ -20,7 +20,7 @@ public sealed class BackupTests
     [Theory]
     [InlineData(""" "kind": "local" """, """{ "to": { "pvc": "backups" } }""", "to.pvc", "directory ... [unsupported-on-platform]")]
     [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a", "s3": "b" } }""", "to", "[backup-target-count]")]
-    [InlineData(""" "kind": "local" """, """{ "to": { "s3": "s3://b" } }""", "to.s3", "backups/redis")]
+    [InlineData(""" "kind": "local" """, """{ "to": { "s3": "https://b" } }""", "to.s3", "backups/redis")]
     [InlineData(""" "kind": "local" """, """{ "to": { "azureBlob": "container" } }""", "to.azureBlob", "https://ACCOUNT")]
     [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a", "region": "eu" } }""", "to.region", "[needs-other-setting]")]
     [InlineData(""" "kind": "local" """, """{ "to": { "directory": "a" }, "keep": 0 }""", "keep", "1 ... 1000 ... [out-of-range]")]

@@ -75,7 +75,7 @@ public sealed record SettingPath(string Topology, string Platform, ImmutableArra
     private static IEnumerable<(ImmutableArray<string> Keys, Type Type)> PathsInRecord(Type record, ImmutableArray<string> at) =>
         from setting in SettingsModel.Of(record).Settings
         from found in PathsAtAndBelow(setting.Property.PropertyType, at.Add(setting.Key))
-        select setting.Has<OneOrMoreAttribute>() && IsList(found.Type) ? (found.Keys, typeof(OneOrMoreAttribute)) : found;
+        select found;
 
     private static IEnumerable<(ImmutableArray<string> Keys, Type Type)> PathsAtAndBelow(Type declared, ImmutableArray<string> at)
     {

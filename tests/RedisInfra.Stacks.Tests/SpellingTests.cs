@@ -19,12 +19,22 @@ public sealed class SpellingTests
     [InlineData(
         """{ "memory": { "limit": "1.5 GB" }, "failover": { "downAfter": "3 Sec", "timeout": "1m30s" } }""",
         """{ "memory": { "limit": "1536Mi" }, "failover": { "downAfter": "3s", "timeout": "90s" } }""")]
+    [InlineData("""{ "topology": "Sentinel", "platform": "docker" }""", """{ "topology": { "kind": "sentinel" }, "platform": { "kind": "docker" } }""")]
+    [InlineData("""{ "topology": "cluster" }""", """{ "topology": { "kind": "cluster" } }""")]
+    [InlineData("""{ "auth": { "enabled": "off" }, "tls": { "enabled": "Yes" } }""", """{ "auth": { "enabled": false }, "tls": { "enabled": true } }""")]
+    [InlineData("""{ "auth": { "enabled": "on" }, "tls": { "enabled": "no" } }""", """{ "auth": { "enabled": true }, "tls": { "enabled": false } }""")]
+    [InlineData(
+        """{ "auth": { "users": { "a": { "keys": "shop:*", "channels": "news" } } } }""",
+        """{ "auth": { "users": { "a": { "keys": ["shop:*"], "channels": ["news"] } } } }""")]
+    [InlineData("""{ "platform": { "kind": "kubernetes", "ipFamilies": "IPV4" } }""", """{ "platform": { "kind": "kubernetes", "ipFamilies": ["ipv4"] } }""")]
+    [InlineData("""{ "backup": { "to": { "s3": "s3://bucket/path" } } }""", """{ "backup": { "to": { "s3": "bucket/path" } } }""")]
     public void Another_spelling_is_the_same_deployment(string typed, string documented)
     {
         var (actual, expected) = (Read(typed).Deployments[0], Read(documented).Deployments[0]);
 
         Assert.Equal(expected.Topology, actual.Topology);
         Assert.Equal(expected.Plan().Fingerprint, actual.Plan().Fingerprint);
+        Assert.Equal(expected.Settings.Backup, actual.Settings.Backup);
         Assert.Equal(expected.Written, actual.Written);
         Assert.Equal(
             AclUsers.ApplicationsRules(NodeKind.Data, expected.Settings.Auth.ToSettings()),

@@ -25,7 +25,7 @@ public sealed class UsersTests
 
     [Theory]
     [InlineData("""{ "shop": { "keys": ["a b"] } }""", "auth.users.shop.keys[0]: a b: ... [invalid-pattern]")]
-    [InlineData("""{ "shop": { "keys": "shop:*" } }""", "auth.users.shop.keys: shop:*: ... [wrong-type]")]
+    [InlineData("""{ "shop": { "keys": "a:*,b:*" } }""", "auth.users.shop.keys: a:*,b:*: ... [wrong-type]")]
     [InlineData("""{ "shop": { "key": ["shop:*"] } }""", "auth.users.shop.key: ... `keys` ... [unknown-key]")]
     [InlineData("""{ "shop": { "keys": ["*"], "commands": "readonly" } }""", "auth.users.shop.commands[0]: readonly: ... queue ... [invalid-acl-rule]")]
     [InlineData("""{ "shop": { "keys": ["*"], "commands": { "get": true } } }""", "auth.users.shop.commands: {")]

@@ -110,9 +110,7 @@ public sealed class WrongValueTypeTests
         if (value == "null")
             return false;
         if (SettingPath.IsList(type))
-            return value[0] != '[';
-        if (type == typeof(OneOrMoreAttribute))
-            return value[0] != '[' && !isText;
+            return value[0] != '[' && !(isText && SettingsModel.Of(type).TakesSingleItem);
         if (SettingPath.IsMap(type) || type == typeof(object))
             return value[0] != '{';
         if (type == typeof(string))
@@ -120,7 +118,7 @@ public sealed class WrongValueTypeTests
         if (type == typeof(DirectiveValue))
             return !isScalar;
         if (type == typeof(bool))
-            return value is not ("true" or "false" or "\"true\"");
+            return value is not ("true" or "false" or "\"true\"" or "\"yes\"" or "\"on\"" or "\"off\"");
         if (type == typeof(int))
         {
             var isFractionOrTooLarge = value.Length > 11 || value.Contains('.') || value.Contains('e');
@@ -140,7 +138,7 @@ public sealed class WrongValueTypeTests
     {
         { IsAbstract: true } => path.Keys[0] == "topology" ? path.Topology : path.Platform,
         var type when type == typeof(object) => new JsonObject { ["kind"] = path.Keys[0] == "topology" ? path.Topology : path.Platform },
-        var type when SettingPath.IsList(type) || type == typeof(OneOrMoreAttribute) => new JsonArray(),
+        var type when SettingPath.IsList(type) => new JsonArray(),
         var type when type == typeof(string) => "text",
         var type when type == typeof(bool) => true,
         var type when type == typeof(int) || type == typeof(DirectiveValue) => 3,

@@ -14,7 +14,7 @@ public sealed class BackupRulesTests
         { new() { AzureBlob = "https://shop.example.com/b?sig=secret" }, "backup.to.azureBlob: https://shop.example.com/b: " },
         { new() { AzureBlob = "https://shop.example.com/" }, "backup.to.azureBlob" },
         { new() { AzureBlob = "http://shop.example.com/b" }, "backup.to.azureBlob" },
-        { new() { S3 = "s3://backups" }, "backup.to.s3: s3://backups: " },
+        { new() { S3 = "gs://backups" }, "backup.to.s3: gs://backups: " },
         { new() { S3 = "/backups" }, "backup.to.s3" },
         { new() { Pvc = "a", Region = "north" }, "backup.to.region: north: ... s3 ... [needs-other-setting]" },
         { new() { Pvc = "a", Endpoint = "there" }, "backup.to.endpoint: there: ... s3 ... [needs-other-setting]" },

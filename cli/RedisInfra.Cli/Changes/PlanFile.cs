@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using RedisInfra.Engine.Core;
 using RedisInfra.Stacks;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Cli.Changes;
 
@@ -42,9 +43,9 @@ internal sealed record PlanFile
     {
         try
         {
-            return JsonSerializer.Deserialize<PlanFile>(File.ReadAllText(path), s_json) is { Schema: CurrentSchema } file
+            return JsonSerializer.Deserialize<PlanFile>(SmallFile.ReadText(path, SmallFile.MaxDocumentBytes), s_json) is { Schema: CurrentSchema } file
                 ? file
-                : throw CommandException.Usage("plan-version", $"--plan {path}: the plan was written by a different version of redisinfra: run `redisinfra preview --plan {path}` again");
+                : throw CommandException.Usage("plan-version", $"--plan {path}: the plan was written by a different version of redisinfra: run `redisinfra preview --plan {ShellWord.ForMessage(path)}` again");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {

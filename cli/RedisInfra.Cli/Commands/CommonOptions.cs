@@ -44,7 +44,7 @@ internal sealed class CommonOptions
     /// <summary>Adds only <c>--cwd</c>, for commands that work on the whole project.</summary>
     public void AddDirectoryTo(Command command) => command.Options.Add(_directory);
 
-    public string DirectoryOf(ParseResult parsed, Services services) => Path.GetFullPath(parsed.GetValue(_directory) ?? ".", services.WorkingDirectory);
+    public string DirectoryOf(ParseResult parsed, Services services) => services.PathOf(parsed.GetValue(_directory) ?? ".");
 
     public ProjectFile FindProject(ParseResult parsed, Services services) => ProjectFile.Find(DirectoryOf(parsed, services));
 

@@ -41,7 +41,7 @@ internal sealed class DayTwoOptions
     /// <exception cref="CommandException">The targets can't be read, belong to another stack than <c>--stack</c> names, or lack a stack name that the command needs.</exception>
     public async Task<(Session Session, StackFinder Finder)> OpenAsync(ParseResult parsed, Services services, CancellationToken stop)
     {
-        var targets = parsed.GetValue(_targets) is { } file ? await TargetsFile.ReadAsync(file, file == "-" ? Console.In : null, services, stop) : null;
+        var targets = parsed.GetValue(_targets) is { } file ? await TargetsFile.ReadAsync(file, file == "-" ? Console.OpenStandardInput() : null, services, stop) : null;
         var session = targets is null ? _common.Open(parsed, services) : OpenFor(targets, parsed, services);
         return (session, session.CreateFinder(targets, ReadCluster(parsed, services), NeedsNodes));
     }

@@ -84,7 +84,7 @@ internal static class EngineChoice
     private static IEnumerable<RedisPlatform> PlatformsOf(StackFile file)
     {
         JsonObject Section(string key) => JsonNode.Parse(file.Values.GetValueOrDefault($"redisinfra:{key}", "{}")) as JsonObject ?? [];
-        static string? KindOf(JsonNode? settings) => ((settings as JsonObject)?["platform"] as JsonObject)?["kind"]?.ToString();
+        static string? KindOf(JsonNode? settings) => KindShorthand.PlatformSetting(settings, KindShorthand.Kind);
 
         var defaultKind = KindOf(Section("defaults"));
         var kinds = Section("deployments").Select(d => KindOf(d.Value) ?? defaultKind).ToHashSet(StringComparer.OrdinalIgnoreCase);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Engine;
 
@@ -13,11 +14,12 @@ internal sealed record TargetsFile(string Name, ImmutableArray<RunningDeployment
 
     /// <param name="input">Is read instead of a file, unless it is null.</param>
     /// <exception cref="CommandException">The file can't be read, or does not hold a <c>targets</c> output.</exception>
-    public static async Task<TargetsFile> ReadAsync(string name, TextReader? input, StackServices services, CancellationToken stop)
+    public static async Task<TargetsFile> ReadAsync(string name, Stream? input, StackServices services, CancellationToken stop)
     {
         try
         {
-            var text = await (input?.ReadToEndAsync(stop) ?? File.ReadAllTextAsync(Path.GetFullPath(name, services.WorkingDirectory), stop));
+            await using var source = input ?? File.OpenRead(services.PathOf(name));
+            var text = await Task.Run(() => SmallFile.ReadText(source, SmallFile.MaxDocumentBytes), stop).WaitAsync(stop);
             if (text.Contains("\"[secret]\"", StringComparison.Ordinal))
                 throw Unreadable(name, "its values are masked");
             var targets = services.Definition.Targets(text);

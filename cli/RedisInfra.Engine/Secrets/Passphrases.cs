@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Engine.Secrets;
 
@@ -64,7 +65,7 @@ internal sealed class Passphrases(Func<string, string?> environment)
             throw CommandException.Usage("missing-passphrase", $"{file}: the stack is protected by a passphrase: set {Variable} or {FileVariable}");
         try
         {
-            return File.ReadAllText(path).Trim();
+            return SmallFile.ReadText(UserPath.ExpandHome(path), SmallFile.MaxSecretBytes).Trim();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -80,12 +80,12 @@ public sealed class StackClient(string directory, string stack)
     {
         try
         {
-            var services = ProgramSession.ServicesIn(Path.GetFullPath(directory));
+            var services = ProgramSession.ServicesIn(Path.GetFullPath(UserPath.ExpandHome(directory)));
             var root = services.WorkingDirectory;
             var targets = Targets is null ? null : await TargetsFile.ReadAsync(Targets, input: null, services, stop);
             var project = targets is null ? ProjectFile.Find(root) : ProjectFile.TryFind(root) ?? ProjectFile.New(root);
             var session = new ProgramSession(services, project, stack, TextWriter.Synchronized(Log));
-            var cluster = new ClusterSelector(Kubeconfig is null ? null : Path.GetFullPath(Kubeconfig, root), Context, services.Environment);
+            var cluster = new ClusterSelector(Kubeconfig is null ? null : services.PathOf(Kubeconfig), Context, services.Environment);
             return await operation(session, session.CreateFinder(targets, cluster, needsNodes: true));
         }
         catch (Exception e) when (e is CommandException or BackupException)

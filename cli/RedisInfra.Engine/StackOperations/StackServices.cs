@@ -25,4 +25,7 @@ internal abstract record StackServices
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     public RandomNumberGenerator Random { get; init; } = RandomNumberGenerator.Create();
+
+    /// <summary>Returns the full path of a file that an option names.</summary>
+    public string PathOf(string typed) => Path.GetFullPath(UserPath.ExpandHome(typed), WorkingDirectory);
 }

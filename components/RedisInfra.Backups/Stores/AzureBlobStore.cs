@@ -5,6 +5,7 @@ using Azure.Storage;
 using Azure.Storage.Blobs;
 using Azure.Storage.Blobs.Models;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Backups;
 
@@ -68,7 +69,7 @@ internal sealed class AzureBlobStore : IBackupStore
     {
         try
         {
-            return File.ReadAllText(file).Trim();
+            return SmallFile.ReadText(file, SmallFile.MaxSecretBytes).Trim();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

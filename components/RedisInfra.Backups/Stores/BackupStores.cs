@@ -6,12 +6,10 @@ namespace RedisInfra.Backups;
 /// <summary>Parses backup targets and opens their stores.</summary>
 public static class BackupStores
 {
-    private const string S3 = "s3://";
-
     /// <summary>Parses the value of <c>--to</c>: a directory, <c>s3://BUCKET/path</c>, or an Azure Blob container's <c>https://</c> URL.</summary>
     public static BackupTarget Parse(string text) => text switch
     {
-        _ when text.StartsWith(S3, StringComparison.Ordinal) => new() { S3 = text[S3.Length..] },
+        _ when text.StartsWith(BackupTarget.S3Scheme, StringComparison.OrdinalIgnoreCase) => new() { S3 = text },
         _ when text.Contains("://", StringComparison.Ordinal) && text.Contains('?', StringComparison.Ordinal) =>
             throw new BackupException("a token in the URL is visible to every user of this machine; remove it, and write the account's connection string to a file (`backup.to.credentials`)"),
         _ when text.StartsWith("https://", StringComparison.Ordinal) || text.StartsWith("http://", StringComparison.Ordinal) => new() { AzureBlob = text },

@@ -4,6 +4,7 @@ using Amazon.Runtime.CredentialManagement;
 using Amazon.S3;
 using Amazon.S3.Model;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Backups;
 
@@ -107,6 +108,16 @@ internal sealed class S3Store : IBackupStore, IDisposable
 
     private static AWSCredentials CredentialsOf(string file)
     {
+        try
+        {
+            // The SDK takes only a path, and would read a file of any size.
+            SmallFile.ReadBytes(file, SmallFile.MaxSecretBytes);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new BackupException($"{file}: the AWS profile can't be read: {e.Message} [file-unreadable]", e);
+        }
+
         var profiles = new SharedCredentialsFile(file);
         return profiles.TryGetProfile("default", out var profile)
             ? profile.GetAWSCredentials(profiles)

@@ -137,7 +137,7 @@ internal sealed class UpdateCoordinator
     {
         // A rename or a copy, which the guards report, would explain why another deployment has the ports.
         bool IsConflict(SettingError error) =>
-            error.Code == "port-of-other-node" || (guardsPassed && error.Code == "port-of-other-deployment");
+            error.Code is "port-of-other-node" or "unusable-directory" || (guardsPassed && error.Code == "port-of-other-deployment");
 
         foreach (var (platform, plan) in _request.InspectsHosts ? _source.Planned : [])
         {

@@ -73,8 +73,15 @@ internal static partial class ImportUrl
     }
 
     /// <summary>Parses the source of a command that reads no file, so that a host's name is enough.</summary>
-    public static ImportSource ParseServer(string text, string directory) => Parse(text, directory)
-        ?? (IsDomain(Unquote(text)) ? ParseConnectionString(Unquote(text)) : throw Invalid($"names no server. Write {Form}"));
+    public static ImportSource ParseServer(string text, string directory)
+    {
+        if (Parse(text, directory) is { } server)
+            return server;
+        var name = Unquote(text);
+        if (IsFileName(name) || File.Exists(Path.Combine(directory, UserPath.ExpandHome(name))))
+            throw Invalid($"is a file, but this command reads a running Redis, which also knows its size, replicas and users. Write {Form}");
+        return IsDomain(name) ? ParseConnectionString(name) : throw Invalid($"names no server. Write {Form}");
+    }
 
     /// <summary>Refuses a value that names no server, unless it is a file or is named like an RDB file.</summary>
     /// <param name="path">The value as a full path.</param>
@@ -95,14 +102,18 @@ internal static partial class ImportUrl
 
     public static NodeAddress SocketAt(string path, string directory)
     {
+        path = UserPath.ExpandHome(path);
         var address = new NodeAddress(path is ['/', ..] ? path : Path.Join(directory, path), 0);
         var isUsable = address.IsUnixSocket && Encoding.UTF8.GetByteCount(address.Host) <= MaxSocketPathBytes;
         return isUsable ? address : throw Invalid($"a socket's full path must start with `/`, and have at most {MaxSocketPathBytes} bytes");
     }
 
     // A single word could be a password.
-    private static bool IsDomain(string text) => text is "localhost"
-        || (text.Contains('.', StringComparison.Ordinal) && !text.EndsWith(".rdb", StringComparison.OrdinalIgnoreCase) && IsHost(text));
+    private static bool IsDomain(string text) => text is "localhost" || (text.Contains('.', StringComparison.Ordinal) && IsHost(text));
+
+    // None of these endings is a top-level domain.
+    private static bool IsFileName(string text) =>
+        Path.GetExtension(text).ToLowerInvariant() is ".conf" or ".rdb" or ".aof" or ".acl" or ".yaml" or ".yml" or ".json" or ".env";
 
     public static bool IsHost(string text) => Uri.CheckHostName(text) != UriHostNameType.Unknown;
 

@@ -69,7 +69,7 @@ internal sealed record Proof
     {
         try
         {
-            var file = JsonNode.Parse(File.ReadAllText(path));
+            var file = JsonNode.Parse(SmallFile.ReadText(path, SmallFile.MaxDocumentBytes));
             var signature = Convert.FromHexString((string?)file?["signature"] ?? "");
             if (file?["proof"] is not { } proof || !CryptographicOperations.FixedTimeEquals(signature, key.Sign(proof.ToJsonString())))
                 throw CommandException.Usage("proof-signature", $"--proof {path}: the proof was changed after it was signed, or was signed with a different {ProofKey.Variable}");

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using RedisInfra.Backups;
+using RedisInfra.Topology;
 
 namespace RedisInfra.DayTwo;
 
@@ -61,7 +62,7 @@ internal sealed partial class RedisCliLine(string directory)
     private void Apply(string option, Queue<string> rest)
     {
         string Value() => rest.TryDequeue(out var value) ? value : throw ImportUrl.Invalid($"`{option}` needs a value");
-        string Content() => InputText.ReadFile(option, Path.GetFullPath(Value(), directory));
+        string Content() => InputText.ReadFile(option, Path.GetFullPath(UserPath.ExpandHome(Value()), directory));
 
         switch (option)
         {

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -22,7 +23,7 @@ internal sealed partial class PemFile(string setting, string name, byte[] conten
     private List<string> Labels => [.. BeginLine().Matches(Text).Select(match => match.Groups["label"].Value)];
 
     /// <summary>Returns a file's <see cref="Text"/>.</summary>
-    public static string ReadText(string path) => Clean(File.ReadAllBytes(path));
+    public static string ReadText(string path) => Clean(SmallFile.ReadBytes(path, SmallFile.MaxSecretBytes));
 
     public SettingError Error(string message, string code) => new(setting, name, message) { Code = code };
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Verification;
 using YamlDotNet.Core;
 
 namespace RedisInfra.Operations;
@@ -14,7 +15,7 @@ internal static class YamlFile
     {
         try
         {
-            return File.ReadAllText(path);
+            return SmallFile.ReadText(path, SmallFile.MaxDocumentBytes);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

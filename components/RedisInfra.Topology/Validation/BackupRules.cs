@@ -51,7 +51,7 @@ internal static class BackupRules
                 "must be a container URL without a SAS token, such as https://ACCOUNT.blob.core.windows.net/CONTAINER");
         }
 
-        if (to.S3 is { } bucket && (bucket.Contains(':', StringComparison.Ordinal) || bucket.StartsWith('/')))
+        if (to.S3 is { } bucket && (bucket.Contains(':', StringComparison.Ordinal) || bucket is [] or ['/', ..]))
             yield return new("backup.to.s3", bucket, "must be a bucket name with an optional path, such as `backups/redis`");
         if (to.S3 is null && (to.Region ?? to.Endpoint) is { } found)
         {

@@ -34,7 +34,7 @@ public static class ExtensionLoader
     {
         void AddError(string message, string code) => errors.Add(new($"redisinfra:{Key}", path, message) { Code = code });
 
-        var file = Path.GetFullPath(path, rootDirectory);
+        var file = Path.GetFullPath(UserPath.ExpandHome(path), rootDirectory);
         if (!File.Exists(file))
         {
             AddError("file not found. Build the assembly first, and give its path relative to the project directory", "file-not-found");

@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>Marks a list setting that also accepts a single item without brackets.</summary>
+/// <summary>Has no effect, because every list of words accepts a single item without brackets.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class OneOrMoreAttribute : Attribute;

@@ -21,7 +21,7 @@ internal static class ScalarReader
                 long.TryParse(literal, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : (object?)null,
                 "must be a whole number"),
             _ when type == typeof(bool) => (
-                literal.ToUpperInvariant() switch { "TRUE" => true, "FALSE" => false, _ => null },
+                literal.ToUpperInvariant() switch { "TRUE" or "YES" or "ON" => true, "FALSE" or "NO" or "OFF" => false, _ => null },
                 "must be true or false"),
             _ when type == typeof(string) => (text, "must be a string"),
             _ when type == typeof(DirectiveValue) => ((object?)ReadDirectiveValue(json), "must be a string, a number, yes or no"),

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace RedisInfra.Stacks;
 
@@ -33,8 +34,8 @@ internal sealed record SettingNode(ImmutableArray<(string Path, JsonElement Valu
             where value.ValueKind is not (JsonValueKind.Undefined or JsonValueKind.Null)
             select (PathOf(layer.Path, key), value)]);
 
-    /// <summary>Returns this node with each string wrapped in a one-item list.</summary>
-    public SettingNode AsList() => new([.. Layers.Select(layer => layer with { Value = WrapString(layer.Value) })]);
+    /// <summary>Returns a deployment's node with the long form of each <see cref="KindShorthand"/>.</summary>
+    public SettingNode WithKindsExpanded() => new([.. Layers.Select(layer => layer with { Value = ExpandKinds(layer.Value) })]);
 
     /// <summary>Returns this node with all text in lower case.</summary>
     public SettingNode ToLowerCase() => new([.. Layers.Select(layer => layer with { Value = LowerCase(layer.Value) })]);
@@ -47,8 +48,8 @@ internal sealed record SettingNode(ImmutableArray<(string Path, JsonElement Valu
     public SettingNode Only(string key, string value) =>
         new([.. Layers.Where(layer => value.Equals(TextUnder(layer.Value, key), StringComparison.OrdinalIgnoreCase))]);
 
-    private static JsonElement WrapString(JsonElement value) =>
-        value.ValueKind == JsonValueKind.String ? JsonSerializer.SerializeToElement(new[] { value }) : value;
+    private static JsonElement ExpandKinds(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Object ? JsonSerializer.SerializeToElement(KindShorthand.ExpandIn(JsonObject.Create(value)!)) : value;
 
     private static JsonElement LowerCase(JsonElement value) =>
         JsonSerializer.SerializeToElement(JsonElement.Parse(value.GetRawText().ToLowerInvariant()));

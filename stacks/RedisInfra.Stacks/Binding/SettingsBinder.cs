@@ -14,6 +14,7 @@ internal sealed class SettingsBinder
     private readonly List<SettingError> _errors = [];
     private readonly HashSet<string> _secrets = new(StringComparer.Ordinal);
     private readonly HashSet<string> _texts = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _singleItems = new(StringComparer.Ordinal);
     private readonly Dictionary<string, JsonElement> _canonical = new(StringComparer.Ordinal);
 
     public IEnumerable<SettingError> Errors => _errors;
@@ -23,6 +24,9 @@ internal sealed class SettingsBinder
 
     /// <summary>The paths of the settings that are set and accept any string, or a collection of strings.</summary>
     public IReadOnlySet<string> Texts => _texts;
+
+    /// <summary>The paths of the lists that are written as one item without brackets.</summary>
+    public IReadOnlySet<string> SingleItems => _singleItems;
 
     /// <summary>The documented spelling of each value that can be written in several ways, by path.</summary>
     public IReadOnlyDictionary<string, JsonElement> Canonical => _canonical;
@@ -140,11 +144,6 @@ internal sealed class SettingsBinder
             _canonical[node.Path] = node.Value;
         }
 
-        if (setting.Has<OneOrMoreAttribute>())
-        {
-            node = node.AsList();
-        }
-
         if (setting.IsSecret)
         {
             _secrets.Add(node.Path);
@@ -166,6 +165,16 @@ internal sealed class SettingsBinder
         if (BindValue(setting.Model, node, setting.GetValue(record)) is { } value)
         {
             setting.SetValue(record, value);
+            RecordIfRespelled(node.Path, value, setting.GetValue(record));
+        }
+    }
+
+    // A property may store a text in another form, as `s3` does without its scheme.
+    private void RecordIfRespelled(string path, object given, object? stored)
+    {
+        if (given is string written && stored is string kept && kept != written)
+        {
+            _canonical[path] = JsonSerializer.SerializeToElement(kept);
         }
     }
 
@@ -190,7 +199,7 @@ internal sealed class SettingsBinder
 
         if (model.Shape == SettingShape.List)
         {
-            return BindList(model.Item, node);
+            return BindList(model.Item, model.TakesSingleItem ? WithBrackets(node) : node);
         }
 
         if (ScalarReader.TryRead(model.Type, node.Value, out var value, out var allowed))
@@ -232,11 +241,23 @@ internal sealed class SettingsBinder
         return map.ToImmutable();
     }
 
+    // With a comma, the text may be one item or several.
+    private SettingNode WithBrackets(SettingNode node)
+    {
+        if (node.Value.ValueKind != JsonValueKind.String || Text(node.Value).Contains(',', StringComparison.Ordinal))
+        {
+            return node;
+        }
+
+        _singleItems.Add(node.Path);
+        return new([(node.Path, JsonSerializer.SerializeToElement(new[] { node.Value }))]);
+    }
+
     private object? BindList(SettingsModel element, SettingNode node)
     {
         if (node.Value.ValueKind != JsonValueKind.Array)
         {
-            AddError(node.Path, FormatForError(node.Value), "must be a list", "wrong-type");
+            AddError(node.Path, FormatForError(node.Value), "must be a list, such as `[a, b]`", "wrong-type");
             return null;
         }
 

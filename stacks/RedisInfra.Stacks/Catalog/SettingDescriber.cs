@@ -43,7 +43,7 @@ internal static class SettingDescriber
         var setting = new Setting(name, TypeOf(model)) { Default = ToJsonValue(value), TakesAnyScalar = type == typeof(DirectiveValue) };
         return setting.Type switch
         {
-            SettingType.List => setting with { Below = [Of("", model.Item.Type)] },
+            SettingType.List => setting with { Below = [Of("", model.Item.Type)], OrOne = model.TakesSingleItem },
             SettingType.Map => setting with { Below = [Of(Setting.AnyName, model.Item.Type)] },
             SettingType.Choice => setting with { Choices = ChoicesOf(type) },
             SettingType.Group => setting with
@@ -71,7 +71,6 @@ internal static class SettingDescriber
             Details = [.. XmlDocumentationReader.Remarks(origin)],
             Limits = property.Limits,
             IsSecret = property.IsSecret,
-            OrOne = property.Has<OneOrMoreAttribute>(),
             Example = XmlDocumentationReader.Example(origin) is { } example ? ParseExample(example, setting.Type) : null,
         };
     }

@@ -15,14 +15,10 @@ internal static class SettingSchema
             SettingType.Group => Group(setting.Below),
             SettingType.Kinds => OneOf(setting),
             SettingType.Map => new() { ["type"] = "object", ["additionalProperties"] = Of(setting.Below[0]) },
-            SettingType.List => new()
-            {
-                ["type"] = setting.OrOne ? new JsonArray("array", "string") : "array",
-                ["items"] = Of(setting.Below[0]),
-            },
+            SettingType.List => List(setting),
             SettingType.Choice => Choice(setting),
             SettingType.Number => Number(setting),
-            SettingType.Flag => new() { ["type"] = new JsonArray("boolean", "string"), ["pattern"] = InAnyCase(["true", "false"]) },
+            SettingType.Flag => new() { ["type"] = new JsonArray("boolean", "string"), ["pattern"] = InAnyCase(["true", "false", "yes", "no", "on", "off"]) },
             SettingType.Size => new() { ["$ref"] = "#/definitions/size" },
             SettingType.Duration => new() { ["$ref"] = "#/definitions/duration" },
             _ when setting.TakesAnyScalar => new()
@@ -91,11 +87,22 @@ internal static class SettingSchema
         };
         return new()
         {
-            ["type"] = "object",
+            ["type"] = new JsonArray("object", "string"),
+            ["pattern"] = InAnyCase(kind.Choices.Select(c => c.Word)),
             ["properties"] = new JsonObject { [kind.Name] = Of(kind) },
-            ["if"] = new JsonObject { ["properties"] = new JsonObject { [kind.Name] = Spellings(kind) } },
+            ["if"] = new JsonObject { ["type"] = "object", ["properties"] = new JsonObject { [kind.Name] = Spellings(kind) } },
             ["then"] = new JsonObject { ["anyOf"] = new JsonArray([.. setting.Below.Select(Of)]) },
         };
+    }
+
+    // A pattern applies only to a string, which is the single item.
+    private static JsonObject List(Setting setting)
+    {
+        var item = setting.Below[0];
+        if (!setting.OrOne)
+            return new() { ["type"] = "array", ["items"] = Of(item) };
+        var pattern = item.Type == SettingType.Choice ? InAnyCase(item.Choices.Select(c => c.Word)) : "^[^,]*$";
+        return new() { ["type"] = new JsonArray("array", "string"), ["pattern"] = pattern, ["items"] = Of(item) };
     }
 
     private static JsonObject Number(Setting setting)

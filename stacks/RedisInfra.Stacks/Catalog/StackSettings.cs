@@ -65,7 +65,6 @@ public static class StackSettings
         SettingDescriber.Of(ExtensionLoader.Key, typeof(ImmutableArray<string>)) with
         {
             Description = "Assemblies that contain custom topologies and platforms, as paths relative to the project directory (docs/how-to/extending.md).",
-            OrOne = true,
             Example = new JsonArray("House/bin/Release/net11.0/House.dll"),
         },
         Verification(),

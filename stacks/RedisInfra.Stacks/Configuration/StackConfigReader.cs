@@ -28,7 +28,7 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
         // 1. The top-level keys, and the assemblies that define custom kinds.
         _binder.Add(ConfigKeyRules.Validate(config, () => ProjectFile.NameIn(rootDirectory)));
         var root = new SettingNode([(Prefix, ParseAll(config))]);
-        var assemblies = _binder.BindScalar(root[ExtensionLoader.Key].AsList(), ImmutableArray<string>.Empty);
+        var assemblies = _binder.BindScalar(root[ExtensionLoader.Key], ImmutableArray<string>.Empty);
         _binder.Add(ExtensionLoader.Load(assemblies, rootDirectory));
         StackConfig.ThrowIfAny(_binder.Errors);
 
@@ -135,7 +135,7 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
     {
         var path = $"{StackPreflight.Path}.{name}";
         var withoutDefaults = root["deployments"][name];
-        var node = withoutDefaults with { Layers = withoutDefaults.Layers.AddRange(root["defaults"].Layers) };
+        var node = new SettingNode(withoutDefaults.Layers.AddRange(root["defaults"].Layers)).WithKindsExpanded();
         var settings = _binder.Bind<DeploymentSettings>(node, "topology", "platform").In(rootDirectory);
         var topology = _binder.BindKind<RedisTopology>(node["topology"], $"{path}.topology");
         var platform = _binder.BindKind<RedisPlatform>(node["platform"], $"{path}.platform");
@@ -163,12 +163,13 @@ internal sealed class StackConfigReader(string rootDirectory, string stack, bool
             errors.AddRange(references.Checkable(deployment.Platform.Check(deployment.Plan(), settings.ToRedisSettings())).Where(Stops));
         }
 
+        errors.AddRange(TildeFolderRules.Validate(node, rootDirectory).Where(Stops));
         _binder.Add(errors.Select(error => WithStackFilePath(error, node, path)));
         return deployment;
     }
 
-    // A running deployment may have a guessable or no password. That must stop its next update, but not its backups.
-    private bool Stops(SettingError error) => !AcceptsBreaches || error.Code is not (SecretPlaceholder.Code or NetworkRules.ExposedCode);
+    // A running deployment may have a guessable or no password, or live in a folder named ~. That must stop its next update, but not its backups.
+    private bool Stops(SettingError error) => !AcceptsBreaches || error.Code is not (SecretPlaceholder.Code or NetworkRules.ExposedCode or TildeFolderRules.Code);
 
     private static List<SettingError> ValidateSettings(string name, RedisTopology? topology, RedisPlatform? platform, DeploymentSettings settings)
     {

@@ -19,7 +19,6 @@ public sealed record UserConfig
     public ImmutableArray<string> Channels { get => Included.Channels; init => Included = Included with { Channels = value }; }
 
     /// <inheritdoc cref="UserSettings.Commands"/>
-    [OneOrMore]
     [LowerCase]
     public ImmutableArray<string> Commands { get => Included.Commands; init => Included = Included with { Commands = value }; }
 

@@ -29,6 +29,7 @@ internal static class WrittenSettings
     private static JsonElement Canonical(string path, JsonElement value, SettingsBinder binder) => value.ValueKind switch
     {
         _ when binder.Canonical.TryGetValue(path, out var canonical) => canonical,
+        _ when binder.SingleItems.Contains(path) => JsonSerializer.SerializeToElement(new[] { Canonical($"{path}[0]", value, binder) }),
         JsonValueKind.Array => JsonSerializer.SerializeToElement(
             value.EnumerateArray().Select((item, i) => Canonical($"{path}[{i}]", item, binder))),
         JsonValueKind.Object => JsonSerializer.SerializeToElement(

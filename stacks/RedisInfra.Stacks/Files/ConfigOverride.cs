@@ -66,7 +66,7 @@ internal sealed record ConfigOverride(ConfigPath Path, string Value)
 
     private JsonObject With(JsonObject map, string name, int depth)
     {
-        map[name] = With(map[name]?.DeepClone(), depth + 1);
+        map[name] = With(KindShorthand.Expand(name, map[name]?.DeepClone()), depth + 1);
         return map;
     }
 

@@ -151,7 +151,7 @@ internal static class YamlEdit
     }
 
     private static string Snippet(ReadOnlySpan<string> path, string value) =>
-        $"{path[0]}: {(path.Length == 1 ? value : Nested(path[1..], value))}";
+        $"{YamlFlow.Text(path[0])}: {(path.Length == 1 ? value : Nested(path[1..], value))}";
 
     private static string Nested(ReadOnlySpan<string> path, string value) => $"{{ {Snippet(path, value)} }}";
 }

@@ -11,7 +11,7 @@ internal static class YamlFlow
 
     public static string Of(JsonNode? value) => value switch
     {
-        JsonObject map => $"{{ {string.Join(", ", map.Select(m => $"{m.Key}: {Of(m.Value)}"))} }}",
+        JsonObject map => $"{{ {string.Join(", ", map.Select(m => $"{Text(m.Key)}: {Of(m.Value)}"))} }}",
         JsonArray list => $"[{string.Join(", ", list.Select(Of))}]",
         JsonValue scalar when scalar.TryGetValue<string>(out var text) => Text(text),
         _ => value?.ToJsonString() ?? "null",

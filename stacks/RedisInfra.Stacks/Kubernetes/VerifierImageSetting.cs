@@ -19,14 +19,12 @@ internal static class VerifierImageSetting
         var deployments = Read("deployments");
         if (deployments.Count == 0)
             return [];
-        var defaultKind = PlatformValue(Read("defaults"), "kind");
-        var onKubernetes = deployments.Where(d => (PlatformValue(d.Value, "kind") ?? defaultKind) == DeploymentSpec.Kubernetes).ToList();
+        var defaultKind = KindShorthand.PlatformSetting(Read("defaults"), "kind");
+        var onKubernetes = deployments.Where(d => (KindShorthand.PlatformSetting(d.Value, "kind") ?? defaultKind) == DeploymentSpec.Kubernetes).ToList();
         if (onKubernetes.Count == 0)
             throw CommandException.Usage("unsupported-on-platform", $"stack '{stack}' has no deployment on Kubernetes, so it needs no image. Choose another stack with --stack");
         if (defaultKind != DeploymentSpec.Kubernetes || onKubernetes.Count < deployments.Count)
             return [.. onKubernetes.Select(d => Edit("deployments", d.Key))];
-        return [Edit("defaults"), .. onKubernetes.Where(d => PlatformValue(d.Value, Name) is not null).Select(d => Edit("deployments", d.Key))];
+        return [Edit("defaults"), .. onKubernetes.Where(d => KindShorthand.PlatformSetting(d.Value, Name) is not null).Select(d => Edit("deployments", d.Key))];
     }
-
-    private static string? PlatformValue(JsonNode? settings, string name) => ((settings as JsonObject)?["platform"] as JsonObject)?[name]?.ToString();
 }

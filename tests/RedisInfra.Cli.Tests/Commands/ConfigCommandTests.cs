@@ -103,7 +103,7 @@ public sealed class ConfigCommandTests : IDisposable
     [InlineData("defaults.memory.polcy x", "defaults.memory.polcy: ... `policy` ... [invalid-key]")]
     [InlineData("memory.limit 1Gi", "defaults.memory.limit ... deployments.NAME.memory.limit")]
     [InlineData("verification.drills[0] crash", "verification.drills[0]: ... [graceful, crash] ... [invalid-key]")]
-    [InlineData("deployments.cache.topology standalone", "topology ... [not-a-single-value]")]
+    [InlineData("defaults.memory 1Gi", "memory ... [not-a-single-value]")]
     [InlineData("deployments.cache.auth.password hunter2", "--secret ... [needs-secret-option]")]
     [InlineData("deployments.cache.auth.password hunter2 --secret", "[secret-in-arguments]")]
     [InlineData("defaults.memory.limit", "[missing-value]")]

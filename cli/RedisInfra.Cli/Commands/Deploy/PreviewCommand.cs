@@ -31,7 +31,7 @@ internal static class PreviewCommand
             void AddIfRequested(Option<string?> option, Func<Preview, string> render)
             {
                 if (parsed.GetValue(option) is { } path)
-                    files.Add(new(option.Name, Path.GetFullPath(path, services.WorkingDirectory), render));
+                    files.Add(new(option.Name, services.PathOf(path), render));
             }
 
             AddIfRequested(markdown, result => MarkdownPlan.Write(session.Stack, result));

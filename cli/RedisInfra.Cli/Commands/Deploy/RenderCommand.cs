@@ -18,7 +18,7 @@ internal static class RenderCommand
         command.SetAction(async (parsed, stop) =>
         {
             var session = common.Open(parsed, services);
-            var render = new RenderUpdate(session, session.CreateView(json: false), Path.GetFullPath(parsed.GetValue(output)!, services.WorkingDirectory));
+            var render = new RenderUpdate(session, session.CreateView(json: false), services.PathOf(parsed.GetValue(output)!));
             foreach (var line in await render.RunAsync(parsed.GetValue(secrets), cluster.Read(parsed, services), stop))
                 services.Terminal.Out.WriteLine(line);
             return ExitCodes.Done;

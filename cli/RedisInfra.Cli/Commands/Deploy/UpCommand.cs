@@ -46,7 +46,7 @@ internal static class UpCommand
                 DrillsWholeStack = proof.IsGiven(parsed.CommandResult),
                 ShowResources = parsed.GetValue(showResources),
                 Canary = parsed.GetValue(canary),
-                SavedPlan = parsed.GetValue(savedPlan) is { } path ? PlanFile.Read(Path.GetFullPath(path, services.WorkingDirectory)) : null,
+                SavedPlan = parsed.GetValue(savedPlan) is { } path ? PlanFile.Read(services.PathOf(path)) : null,
                 Reports = reports.Open(parsed, services, await proof.OpenAsync(parsed, session)),
             };
             return await new TerminalUpdate(session, options, stop).RunAsync();

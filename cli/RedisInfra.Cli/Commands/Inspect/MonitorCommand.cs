@@ -37,7 +37,7 @@ internal static class MonitorCommand
 
         var alerts = PrometheusFiles.AlertsOf(watched.Select(w => w.Deployment));
         var scrapeJobs = new JsonArray([.. watched.Select(w => w.Platform.ScrapeJobOf(w.Deployment))]);
-        var directory = Path.GetFullPath(output, session.Services.WorkingDirectory);
+        var directory = session.Services.PathOf(output);
         new RenderDirectory(directory).Write(
         [
             new("alerts.yml", YamlText.Of(alerts)),

@@ -22,7 +22,7 @@ internal sealed class ClusterOptions
 
     public ClusterSelector Read(ParseResult parsed, Services services)
     {
-        var kubeconfig = parsed.GetValue(_kubeconfig) is { } file ? Path.GetFullPath(file, services.WorkingDirectory) : null;
+        var kubeconfig = parsed.GetValue(_kubeconfig) is { } file ? services.PathOf(file) : null;
         return new(kubeconfig, parsed.GetValue(_context), services.Environment);
     }
 }

@@ -43,7 +43,7 @@ internal static class PromoteCommand
         command.SetAction(async (parsed, stop) =>
         {
             var session = new Session(services, common.FindProject(parsed, services), parsed.GetValue(to)!, []);
-            var file = Path.GetFullPath(parsed.GetValue(proof)!, services.WorkingDirectory);
+            var file = services.PathOf(parsed.GetValue(proof)!);
             var promotion = await new StackProofs(session).EvaluateAsync(file, parsed.GetValue(from)!, TimeSpan.FromHours(parsed.GetValue(age)), stop);
             if (parsed.GetValue(json))
                 services.Terminal.Out.WriteLine(RunJson.Text(Json(session.Stack, promotion)));

@@ -28,6 +28,6 @@ internal sealed class ProofOption
         var sign = await (found?.Source == StackSource.Pulumi
             ? proofs.CreateSignerAsync(() => found.Outputs, $"`{found.UpCommand}` first")
             : proofs.CreateSignerAsync(() => session.ReadStateOfKnownStack().State.Outputs.Plain, $"`redisinfra up --stack {session.Stack} --proof FILE`"));
-        return [new(_file.Name, Path.GetFullPath(file, session.Services.WorkingDirectory), sign)];
+        return [new(_file.Name, session.Services.PathOf(file), sign)];
     }
 }

@@ -13,7 +13,7 @@ internal sealed record ReportFile<T>(string Option, string Path, Func<T, string>
         var file = parsed.GetValue(option);
         if (file is "-")
             throw CommandException.Usage("needs-file", $"{option.Name} -: pass a file name. Only JSON can be written to standard output");
-        return file is null ? null : new(option.Name, System.IO.Path.GetFullPath(file, services.WorkingDirectory), render);
+        return file is null ? null : new(option.Name, services.PathOf(file), render);
     }
 
     /// <summary>Checks that the file is writable. Call it before the work starts, so that no drill runs in vain.</summary>

@@ -46,6 +46,6 @@ internal sealed class UnitContext(StackSession session)
         from name in names
         let value = session.Services.Environment(name)
         where !string.IsNullOrEmpty(value)
-        let resolved = name == PassphraseFile ? Path.GetFullPath(value, session.Services.WorkingDirectory) : value
+        let resolved = name == PassphraseFile ? session.Services.PathOf(value) : value
         select $"Environment={UnitText.Quoted($"{name}={resolved}")}";
 }

@@ -50,6 +50,12 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
             yield break;
         }
 
+        if (!IsUsableDirectory(layout.Root))
+        {
+            const string Message = "the nodes cannot run under a path with [brackets], a backslash or a line break; rename that folder, or set another directory";
+            yield return new("platform.directory", layout.Root, Message) { Code = "unusable-directory" };
+        }
+
         if (server is not null)
         {
             if (!File.Exists(server))
@@ -75,6 +81,14 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
         {
             yield return error;
         }
+    }
+
+    // Redis takes the path of redis.conf as a glob, and starts with its defaults if that matches no file. The node scripts read paths line by line, and
+    // `echo` expands backslashes.
+    private static bool IsUsableDirectory(string path)
+    {
+        var hasBrackets = path.Split('/').Any(folder => folder.Split('[', 2) is [_, var rest] && rest.Contains(']', StringComparison.Ordinal));
+        return !hasBrackets && !path.AsSpan().ContainsAny('\\', '\n');
     }
 
     /// <summary>Returns the modules that are installed with a server: <c>PREFIX/bin/redis-server</c> has them under <c>PREFIX/lib</c>.</summary>

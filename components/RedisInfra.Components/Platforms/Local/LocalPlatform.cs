@@ -17,7 +17,7 @@ public sealed record LocalPlatform : NodePlatform
 
     private const string LoopbackHost = "127.0.0.1";
 
-    /// <summary>The directory under which deployments keep their nodes. Default <c>.redisinfra/nodes</c>.</summary>
+    /// <summary>The directory under which deployments keep their nodes. <c>~</c> is the home folder. Default <c>.redisinfra/nodes</c>.</summary>
     public string Directory { get; init; } = LocalAccess.DefaultDirectory;
 
     /// <summary>
@@ -67,8 +67,8 @@ public sealed record LocalPlatform : NodePlatform
     public override RedisPlatform In(string rootDirectory, string stack) =>
         (LocalPlatform)base.In(rootDirectory, stack) with
         {
-            Directory = Path.GetFullPath(Directory, rootDirectory),
-            Server = Server is null ? null : Path.GetFullPath(Server, rootDirectory),
+            Directory = Path.GetFullPath(UserPath.ExpandHomeOfData(Directory, rootDirectory), rootDirectory),
+            Server = Server is null ? null : Path.GetFullPath(UserPath.ExpandHome(Server), rootDirectory),
         };
 
     protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
@@ -189,5 +189,5 @@ public sealed record LocalPlatform : NodePlatform
 
     private LocalLayout LayoutOf(RedisPlan plan) => new(OfStack, plan.Deployment);
 
-    private string OfStack => Path.Combine(Path.GetFullPath(Directory), Stack ?? "");
+    private string OfStack => Path.Combine(Path.GetFullPath(UserPath.ExpandHomeOfData(Directory, root: ".")), Stack ?? "");
 }

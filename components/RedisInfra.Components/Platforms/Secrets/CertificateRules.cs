@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Components;
 
@@ -23,7 +24,7 @@ public static class CertificateRules
         var errors = new List<SettingError>();
         var (authority, certificate, key) = (Read("authority", files.Authority), Read("certificate", files.Certificate), Read("key", files.Key));
         if (key is not null && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(files.Key) & GroupAndOtherAccess) != UnixFileMode.None)
-            errors.Add(key.Error($"is accessible to users other than its owner; run `chmod 600 {files.Key}`", "key-file-permissions"));
+            errors.Add(key.Error($"is accessible to users other than its owner; run `chmod 600 {ShellWord.ForMessage(files.Key)}`", "key-file-permissions"));
         if (authority is null || certificate is null || key is null)
             return [.. errors, .. new[] { authority?.ValidateCertificates(), certificate?.ValidateCertificates(), key?.ValidateKey() }.OfType<SettingError>()];
 
@@ -38,7 +39,7 @@ public static class CertificateRules
         {
             try
             {
-                return new($"tls.files.{setting}", file, File.ReadAllBytes(file));
+                return new($"tls.files.{setting}", file, SmallFile.ReadBytes(file, SmallFile.MaxSecretBytes));
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
             {

@@ -29,7 +29,8 @@ internal sealed record FolderChange(string Stored, string Here)
                 : null;
         }
 
-        var directory = Path.GetFullPath(settings.GetValueOrDefault(DirectorySetting, LocalAccess.DefaultDirectory), folder);
+        var written = settings.GetValueOrDefault(DirectorySetting, LocalAccess.DefaultDirectory);
+        var directory = Path.GetFullPath(UserPath.ExpandHomeOfData(written, folder), folder);
         return Between(stored, Path.Combine(directory, access.Stack, running.Name));
     }
 

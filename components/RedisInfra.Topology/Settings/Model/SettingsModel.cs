@@ -43,6 +43,9 @@ internal sealed class SettingsModel
     /// <summary>Whether the type accepts any string, or a collection of strings.</summary>
     public bool IsText => Type == typeof(string) || (Shape is SettingShape.List or SettingShape.Map && Item.IsText);
 
+    /// <summary>Whether this is a list of words, which a stack file may also write as one item without brackets.</summary>
+    public bool TakesSingleItem => Shape == SettingShape.List && (Item.Type == typeof(string) || Item.Type.IsEnum);
+
     public static SettingsModel Of(Type type) => s_models.GetOrAdd(Nullable.GetUnderlyingType(type) ?? type, static each => new(each));
 
     /// <summary>Returns an instance that has the defaults.</summary>

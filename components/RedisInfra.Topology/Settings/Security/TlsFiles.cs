@@ -18,7 +18,7 @@ public sealed record TlsFiles
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TlsFiles In(string directory)
     {
-        string PathOf(string file) => file.Length == 0 ? file : Path.Combine(directory, file);
+        string PathOf(string file) => file.Length == 0 ? file : Path.Combine(directory, UserPath.ExpandHome(file));
         return new() { Certificate = PathOf(Certificate), Key = PathOf(Key), Authority = PathOf(Authority) };
     }
 }

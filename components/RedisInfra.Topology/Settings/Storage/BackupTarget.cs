@@ -5,7 +5,9 @@ namespace RedisInfra.Topology;
 /// <summary>Where backups are stored. Set exactly one of <c>directory</c>, <c>pvc</c>, <c>s3</c> and <c>azureBlob</c>.</summary>
 public sealed record BackupTarget
 {
-    /// <summary>A directory on the machine that takes the backup. A relative path starts at the project.</summary>
+    internal const string S3Scheme = "s3://";
+
+    /// <summary>A directory on the machine that takes the backup. A relative path starts at the project, and <c>~</c> is the home folder.</summary>
     /// <example>backups</example>
     public string? Directory { get; init; }
 
@@ -16,7 +18,7 @@ public sealed record BackupTarget
 
     internal object? PvcInput { get; set; }
 
-    /// <summary>An S3 or S3-compatible bucket with an optional path: <c>bucket/path</c>.</summary>
+    /// <summary>An S3 or S3-compatible bucket with an optional path: <c>bucket/path</c> or <c>s3://bucket/path</c>.</summary>
     /// <remarks>
     /// <para>
     /// An interrupted upload can leave invisible parts that you pay for, so give the bucket an <c>AbortIncompleteMultipartUpload</c> lifecycle rule.
@@ -24,7 +26,7 @@ public sealed record BackupTarget
     /// </remarks>
     /// <example>backups/redis</example>
     [Reference]
-    public string? S3 { get; init; }
+    public string? S3 { get; init => field = value?.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) == true ? value[S3Scheme.Length..] : value; }
 
     internal object? S3Input { get; set; }
 
@@ -63,7 +65,7 @@ public sealed record BackupTarget
     [EditorBrowsable(EditorBrowsableState.Never)]
     public BackupTarget In(string root) => this with
     {
-        Directory = Directory is null ? null : Path.Combine(root, Directory),
-        Credentials = Credentials is null ? null : Path.Combine(root, Credentials),
+        Directory = Directory is null ? null : Path.Combine(root, UserPath.ExpandHomeOfData(Directory, root)),
+        Credentials = Credentials is null ? null : Path.Combine(root, UserPath.ExpandHome(Credentials)),
     };
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using k8s.KubeConfigModels;
+using RedisInfra.Topology;
 using RedisInfra.Verification;
 using YamlDotNet.Core;
 using YamlDotNet.Serialization;
@@ -39,9 +40,8 @@ internal static class KubeconfigReader
     /// <exception cref="CommandException">No file exists, or one cannot be read.</exception>
     public static List<K8SConfiguration> ReadFiles(string paths)
     {
-        var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
         var files = paths.Split(Path.PathSeparator)
-            .Select(path => path.StartsWith("~/", StringComparison.Ordinal) ? Path.Combine(home, path[2..]) : path)
+            .Select(UserPath.ExpandHome)
             .Where(File.Exists)
             .ToList();
         if (files.Count == 0)
@@ -91,7 +91,7 @@ internal static class KubeconfigReader
         K8SConfiguration config;
         try
         {
-            config = Parse(File.ReadAllText(path), path);
+            config = Parse(SmallFile.ReadText(path, SmallFile.MaxDocumentBytes), path);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
