@@ -34,14 +34,14 @@ internal sealed class FollowOptions
             return parsed.GetValue(_cutOver) ? () => true : null;
         }
 
-        var path = Path.GetFullPath(file, services.WorkingDirectory);
+        var path = services.PathOf(file);
         return () => Path.Exists(path);
     }
 
     /// <summary>Keeps a file from an earlier import from starting a new import's cut-over.</summary>
     public void RefuseExistingCutOverFile(ParseResult parsed, Services services)
     {
-        if (parsed.GetValue(_cutOverWhen) is { } file && Path.GetFullPath(file, services.WorkingDirectory) is var path && Path.Exists(path))
+        if (parsed.GetValue(_cutOverWhen) is { } file && services.PathOf(file) is var path && Path.Exists(path))
             throw CommandException.Usage("cut-over-refused", $"--cut-over-when {path}: exists already. Delete it, or pass --cut-over instead");
     }
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Engine;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;
 
@@ -24,10 +25,10 @@ internal static class ImportCommand
         command.SetAction(async (parsed, stop) =>
         {
             var urlOrFile = ImportUrl.Unquote(parsed.GetRequiredValue(from));
-            var isFile = File.Exists(Path.Combine(services.WorkingDirectory, urlOrFile)) && !ImportUrl.IsSocketPath(urlOrFile);
+            var isFile = File.Exists(Path.Combine(services.WorkingDirectory, UserPath.ExpandHome(urlOrFile))) && !ImportUrl.IsSocketPath(urlOrFile);
             var server = isFile ? null : ImportUrl.Parse(urlOrFile, services.WorkingDirectory);
             if (server is null)
-                ImportUrl.RequireFileForm(Path.GetFullPath(urlOrFile, services.WorkingDirectory));
+                ImportUrl.RequireFileForm(services.PathOf(urlOrFile));
             if (server is null)
                 SourceOptions.Refuse(parsed, [.. source.All, .. follow.All, inCluster], "can't be used with a file. Remove it, or pass a server's URL to --from");
             else
@@ -71,7 +72,7 @@ internal static class ImportCommand
                 IsCutOverRequested = cutOver,
             };
             if (server is null)
-                await import.FromFileAsync(Path.GetFullPath(urlOrFile, services.WorkingDirectory), held.Stop);
+                await import.FromFileAsync(services.PathOf(urlOrFile), held.Stop);
             else
                 await import.FromServerAsync(held.Stop);
             await new LossRecovery(session, target, view.Print).AfterImportAsync(request, held.Stop);

@@ -35,7 +35,7 @@ internal sealed class SourceOptions
     public ImportSource Apply(ImportSource server, ParseResult parsed, Services services)
     {
         string? ContentOf(Option<string?> file) =>
-            parsed.GetValue(file) is { } path ? InputText.ReadFile(file.Name, Path.GetFullPath(path, services.WorkingDirectory)) : null;
+            parsed.GetValue(file) is { } path ? InputText.ReadFile(file.Name, services.PathOf(path)) : null;
 
         if (server.Address.IsUnixSocket)
         {

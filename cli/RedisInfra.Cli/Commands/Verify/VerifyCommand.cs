@@ -57,7 +57,7 @@ internal static class VerifyCommand
 
             var ownFiles = new List<ReportFile<VerificationReport>>();
             if (!printsJson && parsed.GetValue(json) is { } file)
-                ownFiles.Add(new(json.Name, Path.GetFullPath(file, services.WorkingDirectory), Json));
+                ownFiles.Add(new(json.Name, services.PathOf(file), Json));
             ownFiles.AddRange(await proof.OpenAsync(parsed, session, stack));
             var files = reports.Open(parsed, services, ownFiles.ToArray());
 
