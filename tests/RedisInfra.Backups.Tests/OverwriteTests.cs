@@ -53,6 +53,15 @@ public sealed class OverwriteTests(TestDeployments deployments) : IDisposable
         await AssertRefusedAsync(await deployments.StandaloneAsync(), file.ToBytes(checksum: false), "\"bad\" ... [value-unreadable]");
     }
 
+    [Fact, Runs(Needs.Redis)]
+    public async Task A_damaged_listpack_is_refused_although_the_server_would_store_it()
+    {
+        var listpack = Packed.Listpack("name", "Alice");
+        listpack[listpack.AsSpan().IndexOf("Alice"u8) - 1] += 32;
+        var file = new RdbFile().Key("user", RdbType.HashListpack, hash => hash.Text(listpack));
+        await AssertRefusedAsync(await deployments.StandaloneAsync(), file.ToBytes(), "\"user\" ... [value-unreadable]");
+    }
+
     [Theory, Runs(Tier.Ci, Needs.Redis)]
     [InlineData("noeviction", "rejected")]
     [InlineData("allkeys-lru", "evicted")]

@@ -3,13 +3,20 @@ using System.Text;
 namespace RedisInfra.Backups.Tests;
 
 /// <summary>Builds RDB files with content that the installed server cannot write itself.</summary>
-internal sealed class RdbFile
+internal sealed class RdbFile(string header = "REDIS0010")
 {
-    private readonly RdbOutput _output = new RdbOutput().Bytes("REDIS0010"u8);
+    private readonly RdbOutput _output = new RdbOutput().Bytes(Encoding.ASCII.GetBytes(header));
 
     public RdbFile Database(int index)
     {
         _output.Byte(254).Length(index);
+        return this;
+    }
+
+    public RdbFile Opcode(byte code, Action<RdbOutput>? writeContent = null)
+    {
+        _output.Byte(code);
+        writeContent?.Invoke(_output);
         return this;
     }
 

@@ -64,6 +64,29 @@ public sealed class ServerFormatTests(TestDeployments deployments) : IDisposable
         }
     }
 
+    [Theory, Runs(Needs.Redis)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_element_of_16378_bytes_is_readable_whichever_form_its_length_has(bool isWide)
+    {
+        var target = await deployments.StandaloneAsync();
+        await using var data = await Data.OfAsync(target);
+        var text = new string('v', 16_378);
+        var file = new RdbFile()
+            .Key("list", RdbType.ListOfListpacks, list => list.Length(1).Length(2).Text(Packed.Listpack(isWide, [text, "last"])))
+            .Key("hash", RdbType.HashListpack, hash => hash.Text(Packed.Listpack(isWide, ["long", text, "short", 1])))
+            .Key("sorted", RdbType.SortedSetListpack, set => set.Text(Packed.Listpack(isWide, [text, 1, "last", 2])))
+            .Key("stream", RdbType.Stream1, stream => Packed.Stream(stream, Packed.Listpack(isWide, Packed.StreamNode(text, "last"))));
+
+        await ImportAsync(target, Convert.ToBase64String(file.ToBytes()), converts: false);
+
+        Assert.Equal([text, "last"], (await data.Database.ListRangeAsync("list")).Select(value => value.ToString()));
+        Assert.Equal([text, "1"], (await data.Database.HashGetAsync("hash", ["long", "short"])).Select(value => value.ToString()));
+        Assert.Equal([text, "last"], (await data.Database.SortedSetRangeByRankAsync("sorted")).Select(value => value.ToString()));
+        Assert.Equal([text, "last"], (await data.Database.StreamRangeAsync("stream")).Select(entry => entry["field"].ToString()));
+        Assert.Equal("consumer", Assert.Single((await data.Database.StreamPendingAsync("stream", "group")).Consumers).Name);
+    }
+
     public void Dispose() => _folder.Dispose();
 
     private static async Task<int> FormatOfAsync(Data data) => DumpPayload.VersionOf((byte[])(await data.Database.ExecuteAsync("FUNCTION", "DUMP"))!);

@@ -25,6 +25,7 @@ internal sealed class EntrySpool : IDisposable
         _writer.Write(entry.ExpiresAt ?? None);
         Write(entry.Value);
         Write(entry.Piece);
+        _writer.Write(entry.IsBlessed);
         return _count + 1;
     });
 
@@ -38,7 +39,7 @@ internal sealed class EntrySpool : IDisposable
             var key = ReadBytes(reader);
             var expiresAt = reader.ReadInt64();
             var value = ReadBytes(reader)!;
-            yield return new(database, key, expiresAt == None ? null : expiresAt, value) { Piece = ReadPiece(reader) };
+            yield return new(database, key, expiresAt == None ? null : expiresAt, value) { Piece = ReadPiece(reader), IsBlessed = reader.ReadBoolean() };
         }
     }
 

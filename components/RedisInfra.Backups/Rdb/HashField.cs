@@ -2,18 +2,20 @@ using System.Globalization;
 
 namespace RedisInfra.Backups;
 
-/// <summary>A field of a hash with field TTLs, which Redis and Valkey serialize differently.</summary>
+/// <summary>A field of a hash with field TTLs, which Redis and Valkey serialize differently. A set's member is a field with an empty value.</summary>
 /// <param name="ExpiresAt">Unix time in milliseconds; null if the field has no TTL.</param>
 internal sealed record HashField(byte[] Name, byte[] Value, long? ExpiresAt)
 {
     /// <summary>Redis keeps a field's expiry time in 48 bits. That is the year 10889.</summary>
-    private const long LatestInRedis = (1L << 48) - 1;
+    public const long LatestInRedis = (1L << 48) - 1;
 
     public static List<HashField> Read(byte[] payload)
     {
         var input = new RdbInput(payload);
         var type = input.Byte();
         var earliest = type == RdbType.ValkeyHashWithTtls ? 0 : input.Int64();
+        if (type == RdbType.RedisSetListpackWithTtls)
+            return [.. Listpack.Read(input.Text()).Chunk(2).Select(member => FromListpackElements([member[0], [], member[1]]))];
         if (type == RdbType.RedisHashListpackWithTtls)
             return [.. Listpack.Read(input.Text()).Chunk(3).Select(FromListpackElements)];
 
@@ -27,7 +29,7 @@ internal sealed record HashField(byte[] Name, byte[] Value, long? ExpiresAt)
             else
             {
                 var offset = (long)input.Length();
-                fields.Add(new(input.Text(), input.Text(), offset > 0 ? earliest + offset - 1 : null));
+                fields.Add(new(input.Text(), type == RdbType.RedisSetWithTtls ? [] : input.Text(), offset > 0 ? earliest + offset - 1 : null));
             }
         }
 
@@ -42,14 +44,16 @@ internal sealed record HashField(byte[] Name, byte[] Value, long? ExpiresAt)
         return output;
     }
 
-    public static RdbOutput WriteForRedis(List<HashField> fields)
+    public static RdbOutput WriteForRedis(List<HashField> fields, byte type = RdbType.RedisHashWithTtls)
     {
         var earliest = Math.Min(fields.Min(f => f.ExpiresAt) ?? LatestInRedis, LatestInRedis);
-        var output = new RdbOutput().Byte(RdbType.RedisHashWithTtls).Int64(earliest).Length(fields.Count);
+        var output = new RdbOutput().Byte(type).Int64(earliest).Length(fields.Count);
         foreach (var field in fields)
         {
             var offset = field.ExpiresAt is { } at ? Math.Min(at, LatestInRedis) - earliest + 1 : 0;
-            output.Length(offset).Text(field.Name).Text(field.Value);
+            output.Length(offset).Text(field.Name);
+            if (type == RdbType.RedisHashWithTtls)
+                output.Text(field.Value);
         }
 
         return output;

@@ -3,6 +3,9 @@ namespace RedisInfra.Backups;
 /// <summary>Decompresses strings that a server compressed with LibLZF.</summary>
 internal static class Lzf
 {
+    /// <summary>The longest match takes three bytes.</summary>
+    public const int HighestRatio = LongestMatch / 3;
+
     private const int MinimumMatchLength = 2;
     private const int LongMatchMarker = 7;
 
@@ -13,13 +16,10 @@ internal static class Lzf
 
     /// <summary>Reads and decompresses a whole string.</summary>
     /// <exception cref="InvalidDataException">The data is damaged.</exception>
-    public static byte[] Unpack(RdbInput input, ulong packed, ulong length)
+    public static void Unpack(RdbInput input, ulong packed, Span<byte> text)
     {
-        if (length > (ulong)Array.MaxLength)
-            throw new InvalidDataException($"invalid string length of {length} bytes");
-        var text = new byte[length];
-        var (_, consumed) = UnpackInto(text, start: 0, text.Length, input);
-        return consumed == packed ? text : throw Damaged();
+        if (UnpackInto(text, start: 0, text.Length, input).Consumed != packed)
+            throw Damaged();
     }
 
     /// <summary>Reads and decompresses a string in parts of about the given length. Each is valid until the next is read.</summary>
@@ -39,7 +39,7 @@ internal static class Lzf
         }
     }
 
-    private static (int End, ulong Consumed) UnpackInto(byte[] text, int start, int leastEnd, RdbInput input)
+    private static (int End, ulong Consumed) UnpackInto(Span<byte> text, int start, int leastEnd, RdbInput input)
     {
         var (to, consumed) = (start, 0UL);
         while (to < leastEnd)
@@ -49,7 +49,7 @@ internal static class Lzf
             {
                 if (control >= text.Length - to)
                     throw Damaged();
-                input.Read(text.AsSpan(to, control + 1));
+                input.Read(text.Slice(to, control + 1));
                 consumed += (ulong)control + 2;
                 to += control + 1;
                 continue;

@@ -9,13 +9,40 @@ internal static class RdbConverter
     {
         _ when entry.HasFieldTtls => ConvertHash(HashField.Read(entry.Value), version).ToPayload(version),
         _ when entry.IsStream => ConvertStream(entry, version).ToPayload(version),
-        RdbType.SetListpack when version < RdbFormat.LastShared => Write(RdbType.Set, ValueElements.Of(entry)).ToPayload(version),
-        RdbType.HashListpack when version < RdbFormat.Oldest => Write(RdbType.Hash, ValueElements.Of(entry), perItem: 2).ToPayload(version),
-        RdbType.SortedSetListpack when version < RdbFormat.Oldest => ExpandSortedSet(ValueElements.Of(entry)).ToPayload(version),
-        RdbType.ListOfListpacks when version < RdbFormat.Oldest => Write(RdbType.List, ValueElements.Of(entry)).ToPayload(version),
-        <= RdbType.LastShared => DumpPayload.Of(DumpPayload.ValueOf(entry.Value), version),
+        _ when entry.HasMemberTtls => Expand(entry, version),
+        RdbType.SetListpack when version < RdbFormat.LastShared => Expand(entry, version),
+        RdbType.HashListpack or RdbType.SortedSetListpack or RdbType.ListOfListpacks when version < RdbFormat.Oldest => Expand(entry, version),
+        <= RdbType.LastShared => Relabel(entry, version),
+        RdbType.ValkeyPathHash when RdbFormat.IsValkey(entry.Format) => throw new NotSupportedException("a path hash"),
+        var type when RdbFormat.IsValkey(entry.Format) => throw new NotSupportedException($"a value of RDB type {type}"),
+        RdbType.RedisTemplatedListpack or RdbType.RedisTemplatedArray =>
+            RdbFormat.CanRead(version, RdbFormat.Redis810) ? Relabel(entry, version) : Expand(entry, version),
+        RdbType.RedisArray => RdbFormat.CanRead(version, RdbFormat.Redis88) ? Relabel(entry, version) : throw new NotSupportedException("an array"),
+        RdbType.RedisBitmap => throw new NotSupportedException("a Roaring bitmap"),
         var type => throw new NotSupportedException($"a value of RDB type {type}"),
     };
+
+    /// <summary>Returns the payload of a list, set, sorted set or hash that lists its elements one by one, without a compact encoding.</summary>
+    public static byte[] Expand(RdbEntry entry, int version) => (entry.Kind switch
+    {
+        _ when entry.HasFieldTtls => ConvertHash(HashField.Read(entry.Value), version),
+        _ when entry.HasMemberTtls => ConvertSet(HashField.Read(entry.Value), version),
+        ValueKind.List => Write(RdbType.List, ValueElements.Of(entry)),
+        ValueKind.Set => Write(RdbType.Set, ValueElements.Of(entry)),
+        ValueKind.Hash => Write(RdbType.Hash, ValueElements.Of(entry), perItem: 2),
+        _ => ExpandSortedSet(ValueElements.Of(entry)),
+    }).ToPayload(version);
+
+    private static byte[] Relabel(RdbEntry entry, int version) => DumpPayload.Of(DumpPayload.ValueOf(entry.Value), version);
+
+    private static RdbOutput ConvertSet(List<HashField> members, int version)
+    {
+        if (members.TrueForAll(member => member.ExpiresAt is null))
+            return Write(RdbType.Set, members.ConvertAll(member => member.Name));
+        return RdbFormat.CanRead(version, RdbFormat.Redis812)
+            ? HashField.WriteForRedis(members, RdbType.RedisSetWithTtls)
+            : throw new NotSupportedException("a set with member TTLs");
+    }
 
     private static RdbOutput ConvertHash(List<HashField> fields, int version)
     {
@@ -52,6 +79,8 @@ internal static class RdbConverter
         {
             < RdbFormat.Oldest => RdbType.Stream1,
             < RdbFormat.LastShared => RdbType.Stream2,
+            _ when RdbFormat.CanRead(version, RdbFormat.Redis88) => RdbType.RedisStream5,
+            _ when RdbFormat.CanRead(version, RdbFormat.Redis86) => RdbType.RedisStream4,
             _ => RdbType.Stream3,
         };
         var type = Math.Min(entry.Type, newest);

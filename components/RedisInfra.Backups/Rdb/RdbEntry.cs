@@ -14,6 +14,9 @@ internal sealed record RdbEntry(int Database, byte[]? Key, long? ExpiresAt, byte
     /// <summary>Whether the key is not to be loaded. Its payload may then have only the type and the version.</summary>
     public bool IsSkipped { get; init; }
 
+    /// <summary>Whether <c>BLESS</c> protects the key from eviction.</summary>
+    public bool IsBlessed { get; init; }
+
     /// <summary>The size that the reader measured, which saves parsing the value again.</summary>
     public ValueSize? MeasuredSize { get; init; }
 
@@ -39,10 +42,12 @@ internal sealed record RdbEntry(int Database, byte[]? Key, long? ExpiresAt, byte
         ? Type is RdbType.ValkeyHashWithTtls
         : Type is RdbType.RedisHashWithTtls or RdbType.RedisHashListpackWithTtls;
 
-    /// <summary>When the first field of a hash expires, as Unix time in milliseconds. From then on the key may be gone. Null without field TTLs.</summary>
+    public bool HasMemberTtls => Type is RdbType.RedisSetListpackWithTtls or RdbType.RedisSetWithTtls && !RdbFormat.IsValkey(Format);
+
+    /// <summary>When the first field of a hash or member of a set expires, as Unix time in milliseconds. From then on the key may be gone. Null without field TTLs.</summary>
     public long? FirstFieldExpiresAt => Type switch
     {
-        _ when !HasFieldTtls => null,
+        _ when !HasFieldTtls && !HasMemberTtls => null,
         RdbType.ValkeyHashWithTtls => HashField.Read(Value).Min(f => f.ExpiresAt),
         _ => BinaryPrimitives.ReadInt64LittleEndian(Value.AsSpan(1)),
     };

@@ -11,6 +11,18 @@ internal static class RdbFormat
 
     public const int LastShared = 11;
 
+    /// <summary>It added idempotent producers to streams.</summary>
+    public const int Redis86 = 13;
+
+    /// <summary>It added arrays and <c>XNACK</c>.</summary>
+    public const int Redis88 = 14;
+
+    /// <summary>It added hash templates.</summary>
+    public const int Redis810 = 15;
+
+    /// <summary>It added Roaring bitmaps, TTLs of set members, and <c>BLESS</c>.</summary>
+    public const int Redis812 = 17;
+
     private const int FirstOfValkey = 80;
 
     public static bool IsValkey(int version) => version >= FirstOfValkey;

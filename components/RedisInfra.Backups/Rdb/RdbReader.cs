@@ -1,16 +1,30 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Backups;
 
-/// <summary>Reads a snapshot of Redis up to 8.8 or of Valkey, key by key.</summary>
+/// <summary>Reads a snapshot of Redis up to 8.12 or of Valkey up to 9.2, key by key.</summary>
 internal sealed class RdbReader(Stream stream)
 {
     private const int FirstVersionWithChecksum = 5;
+    private const int LongestAuxiliaryText = 1024;
+    private const int SlotCount = 16384;
+    private const byte EndOfFile = 255;
+
+    // A page blob is filled up with zeros, and `redis-cli --rdb -` leaves the hexadecimal mark that ends a transfer.
+    private static readonly SearchValues<byte> s_padding = SearchValues.Create("\0\r\n 0123456789abcdef"u8);
 
     private readonly RdbInput _input = new(stream) { CaptureLimit = ValueReader.LargestPiece };
     private readonly Dictionary<string, string> _fields = new(StringComparer.Ordinal);
     private int? _version;
+
+    /// <summary>The slots that a Valkey node was importing. Its keys in them are incomplete copies of another shard's, and are left out.</summary>
+    private bool[]? _isImportedSlot;
+
+    /// <summary>Whether an earlier pass has checked the values.</summary>
+    public bool IsChecked { get; init; }
 
     /// <summary>Whether a large value is returned in pieces.</summary>
     public bool Splits { get; init; } = true;
@@ -39,27 +53,33 @@ internal sealed class RdbReader(Stream stream)
     /// <summary>Whether one of the keys read so far is a Redis hash with field TTLs.</summary>
     public bool HasFieldTtls { get; private set; }
 
-    /// <param name="values">Whether to return the values. If false, they are skipped.</param>
+    /// <summary>Whether a cluster's node wrote the snapshot. Only Redis 7.4, Valkey 8 and later say so.</summary>
+    public bool IsFromCluster { get; private set; }
+
+    /// <param name="values">Whether to check and return the values. If false, they are skipped.</param>
     /// <exception cref="InvalidDataException">The stream is not an RDB file, or is damaged.</exception>
     /// <exception cref="NotSupportedException">The file has an opcode or a value type that this release does not know.</exception>
-    public IEnumerable<RdbEntry> Read(bool values)
+    public IEnumerable<RdbEntry> Read(bool values) => Read(values, values && !IsChecked ? ValueCheck.ForLoad() : null);
+
+    /// <summary>Checks the values, and returns the keys without them.</summary>
+    public IEnumerable<RdbEntry> Check(ValueCheck check) => Read(values: false, check);
+
+    /// <summary>Refuses data after the snapshot, which a server would ignore.</summary>
+    public void RequireEnd()
     {
-        var version = Version;
-        var valueReader = new ValueReader(_input, version, Splits);
+        if (!_input.EndsWithOnly(s_padding))
+            throw new InvalidDataException("has more data after its snapshot. If it was joined from several files, pass those files instead [rdb-trailing-data]");
+    }
+
+    private IEnumerable<RdbEntry> Read(bool values, ValueCheck? check)
+    {
+        var valueReader = new ValueReader(_input, Version, Splits) { Check = check };
         var database = 0;
-        long? expiry = null;
-        while (true)
+        (long? expiry, bool isBlessed) = (null, false);
+        while (_input.Byte() is not EndOfFile and var code)
         {
-            var code = _input.Byte();
             switch (code)
             {
-                case 255: // end of file
-                    var sum = _input.Checksum();
-                    var written = version >= FirstVersionWithChecksum ? (ulong)_input.Int64() : 0;
-                    HasChecksum = written != 0; // 0 with `rdbchecksum no`
-                    if (HasChecksum && written != sum)
-                        throw new InvalidDataException("the RDB data is damaged: its checksum does not match [rdb-damaged]");
-                    yield break;
                 case 254: // SELECTDB
                     database = _input.Length() is < int.MaxValue and var index ? (int)index : throw new InvalidDataException("invalid database number");
                     break;
@@ -70,25 +90,90 @@ internal sealed class RdbReader(Stream stream)
                     expiry = _input.Int64();
                     break;
                 case 251 or 250 or 249 or 248 or 247 or 244:
+                    IsFromCluster |= code == 244;
                     ReadMetadata(code);
                     break;
                 case RdbType.Library:
                     yield return new(database, Key: null, ExpiresAt: null, _input.Text());
                     break;
+                case 241 when !RdbFormat.IsValkey(Version): // KEY_NOEVICT
+                    isBlessed = true;
+                    break;
                 case >= 200:
-                    throw new NotSupportedException($"unsupported RDB opcode {code}");
+                    ReadOwnOpcode(code, valueReader.Templates);
+                    break;
                 default:
                     HasFieldTtls |= code is RdbType.RedisHashWithTtls or RdbType.RedisHashListpackWithTtls;
-                    var key = new RdbEntry(database, _input.Text(), expiry, []);
+                    var key = new RdbEntry(database, _input.Text(), expiry, []) { IsBlessed = isBlessed };
+                    (expiry, isBlessed) = (null, false);
+                    if (_isImportedSlot?[HashSlot.Of(key.Key)] == true)
+                    {
+                        valueReader.Skip(key, code);
+                        break;
+                    }
+
                     var isSelected = values && Selects?.Invoke(key.Key!) != false;
-                    yield return isSelected ? valueReader.ReadFirst(key, code) : valueReader.Skip(key, code);
+                    yield return isSelected ? valueReader.ReadFirst(key, code) : valueReader.Skip(key, code, checks: !values && check is not null);
                     while (valueReader.ReadNext() is { } piece)
                         yield return piece;
-                    expiry = null;
                     break;
             }
         }
+
+        ReadChecksum();
     }
+
+    private void ReadChecksum()
+    {
+        var sum = _input.Checksum();
+        var written = Version >= FirstVersionWithChecksum ? (ulong)_input.Int64() : 0;
+        HasChecksum = written != 0; // 0 with `rdbchecksum no`
+        if (HasChecksum && written != sum)
+            throw new InvalidDataException("the RDB data is damaged: its checksum does not match [rdb-damaged]");
+    }
+
+    /// <summary>Reads an opcode that Redis and Valkey number independently.</summary>
+    private void ReadOwnOpcode(byte code, HashTemplates templates)
+    {
+        switch (code, RdbFormat.IsValkey(Version))
+        {
+            case (242, false): // HASH_TEMPLATE
+                templates.Add(_input);
+                break;
+            case (243, false): // KEY_META: what modules have attached to the next key, each after the four bytes of its class
+                HasModuleData = true;
+                for (var classes = _input.Length(); classes > 0; classes--)
+                {
+                    _input.Skip(sizeof(uint));
+                    RdbValue.SkipModule(_input);
+                }
+
+                break;
+            case (242, true): // UPDATE, which only a replica that asks for it gets
+                throw new NotSupportedException("the snapshot has commands from a forkless replication, which only a server can run. Load it into Valkey, and import from there [rdb-unsupported]");
+            case (243, true): // SLOT_IMPORT
+                ReadImportedSlots();
+                break;
+            default:
+                throw RdbValue.Unsupported($"opcode {code}");
+        }
+    }
+
+    private void ReadImportedSlots()
+    {
+        _isImportedSlot ??= new bool[SlotCount];
+        _input.SkipText(); // the migration's name
+        for (var ranges = _input.Length(); ranges > 0; ranges--)
+        {
+            var (first, last) = (_input.Length(), _input.Length());
+            if (first > last || last >= SlotCount)
+                throw new InvalidDataException("invalid range of hash slots [rdb-damaged]");
+            _isImportedSlot.AsSpan((int)first..((int)last + 1)).Fill(value: true);
+        }
+    }
+
+    /// <summary>Returns an empty text in place of a long one, such as a cached script.</summary>
+    private string ReadAuxiliaryText() => _input.TryText(LongestAuxiliaryText, out var text) ? Encoding.ASCII.GetString(text) : "";
 
     private int ReadHeader()
     {
@@ -113,6 +198,9 @@ internal sealed class RdbReader(Stream stream)
             case "used-mem" when long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes):
                 UsedMemory = bytes;
                 break;
+            case "slot-info":
+                IsFromCluster = true;
+                break;
             case "repl-id" or "repl-offset" or "repl-stream-db" or "ctime":
                 _fields[name] = value;
                 break;
@@ -131,7 +219,7 @@ internal sealed class RdbReader(Stream stream)
                 _input.Length();
                 break;
             case 250: // AUX: a name and a value
-                ReadAuxiliaryField(Encoding.ASCII.GetString(_input.Text()), Encoding.ASCII.GetString(_input.Text()));
+                ReadAuxiliaryField(ReadAuxiliaryText(), ReadAuxiliaryText());
                 break;
             case 249: // the next key's LFU counter
                 _input.Byte();

@@ -10,6 +10,7 @@ internal static class RdbType
     public const byte Hash = 4;
     public const byte SortedSet = 5;
     public const byte Module = 7;
+    public const byte ListZiplist = 10;
     public const byte SetOfIntegers = 11;
     public const byte SortedSetZiplist = 12;
     public const byte HashZiplist = 13;
@@ -23,9 +24,20 @@ internal static class RdbType
     public const byte Stream3 = 21;
     public const byte LastShared = Stream3;
     public const byte ValkeyHashWithTtls = 22;
+    public const byte ValkeyPathHash = 23;
     public const byte RedisHashWithTtls = 24;
     public const byte RedisHashListpackWithTtls = 25;
+    public const byte RedisStream4 = 26;
+    public const byte RedisStream5 = 27;
     public const byte RedisArray = 28;
+    public const byte RedisTemplatedListpack = 29;
+    public const byte RedisTemplateListpackReference = 30;
+    public const byte RedisTemplatedArray = 31;
+    public const byte RedisTemplateArrayReference = 32;
+    public const byte RedisBitmap = 33;
+    public const byte RedisSetListpackWithTtls = 34;
+    public const byte RedisSetWithTtls = 35;
+    public const byte RedisRateLimit = 36;
 
     /// <summary>The opcode before a function library's code.</summary>
     public const byte Library = 245;
@@ -40,6 +52,8 @@ internal static class RdbType
         ValkeyHashWithTtls when ofValkey => ValueKind.Hash,
         > LastShared when ofValkey => ValueKind.Opaque,
         RedisHashWithTtls or RedisHashListpackWithTtls => ValueKind.Hash,
+        >= RedisTemplatedListpack and <= RedisTemplateArrayReference => ValueKind.Hash,
+        RedisSetListpackWithTtls or RedisSetWithTtls => ValueKind.Set,
         _ when RdbValue.StreamVersionOf(type) > 0 => ValueKind.Stream,
         _ => ValueKind.Opaque,
     };

@@ -1,3 +1,5 @@
+using System.IO.Hashing;
+
 namespace RedisInfra.Backups;
 
 /// <summary>Finds the end of a serialized value without decoding it. The servers decode it in <c>RESTORE</c>.</summary>
@@ -5,11 +7,11 @@ internal static class RdbValue
 {
     private const int PackedStreamId = 16;
 
-    /// <exception cref="NotSupportedException">The type is unknown, such as one added after Redis 8.8 or Valkey 9.</exception>
+    /// <exception cref="NotSupportedException">The type is unknown, such as one added after Redis 8.12 or Valkey 9.2.</exception>
     public static void Skip(RdbInput input, byte type, bool ofValkey)
     {
-        if (ofValkey && type > RdbType.ValkeyHashWithTtls)
-            throw new NotSupportedException($"unsupported RDB value type {type}");
+        if (ofValkey && type > RdbType.ValkeyPathHash)
+            throw Unsupported($"value type {type}");
         switch (type)
         {
             case 0 or 9 or 10 or 11 or 12 or 13 or 16 or 17 or 20: // strings, and collections that are encoded as one string
@@ -19,7 +21,20 @@ internal static class RdbValue
                 input.Length();
                 SkipModule(input);
                 break;
-            case RdbType.RedisHashListpackWithTtls:
+            case RdbType.ValkeyPathHash when ofValkey:
+                SkipPathHash(input);
+                break;
+            case RdbType.RedisTemplatedListpack or RdbType.RedisTemplatedArray:
+                HashTemplates.Skip(input, type);
+                break;
+            case RdbType.RedisBitmap:
+                input.Length(); // its length as a string
+                input.SkipText();
+                break;
+            case RdbType.RedisRateLimit:
+                input.Length();
+                break;
+            case RdbType.RedisHashListpackWithTtls or RdbType.RedisSetListpackWithTtls:
                 input.Skip(sizeof(long));
                 input.SkipText();
                 break;
@@ -30,13 +45,16 @@ internal static class RdbValue
                 SkipStream(input, version, static (_, skip) => skip());
                 break;
             default:
-                var skipItem = ItemSkipperOf(type, ofValkey) ?? throw new NotSupportedException($"unsupported RDB value type {type}");
+                var skipItem = ItemSkipperOf(type, ofValkey) ?? throw Unsupported($"value type {type}");
                 input.Skip(BytesBeforeCount(type));
                 for (var count = input.Length(); count > 0; count--)
                     skipItem(input);
                 break;
         }
     }
+
+    public static NotSupportedException Unsupported(string what) =>
+        new($"unsupported RDB {what}. The data is damaged, or from a server after Redis 8.12 and Valkey 9.2, which needs a newer RedisInfra [rdb-unsupported]");
 
     /// <summary>Returns how to skip one item of a value that has a count and that many items. Null for other types.</summary>
     public static Action<RdbInput>? ItemSkipperOf(byte type, bool ofValkey) => type switch
@@ -48,12 +66,13 @@ internal static class RdbValue
         RdbType.ListOfListpacks => SkipListNode,
         RdbType.ValkeyHashWithTtls when ofValkey => SkipValkeyField,
         RdbType.RedisHashWithTtls => SkipRedisField,
+        RdbType.RedisSetWithTtls => SkipRedisMember,
         _ when StreamVersionOf(type) > 0 => SkipPair, // a node's first ID and its listpack
         _ => null,
     };
 
-    /// <summary>Redis' hashes with field TTLs start with the earliest expiry time.</summary>
-    public static ulong BytesBeforeCount(byte type) => type == RdbType.RedisHashWithTtls ? sizeof(long) : 0UL;
+    /// <summary>Redis' hashes and sets with TTLs start with the earliest expiry time.</summary>
+    public static ulong BytesBeforeCount(byte type) => type is RdbType.RedisHashWithTtls or RdbType.RedisSetWithTtls ? sizeof(long) : 0UL;
 
     /// <summary>Returns the stream encoding version of a value type, or 0 if the type is not a stream.</summary>
     public static int StreamVersionOf(byte type) => type switch { 15 => 1, 19 => 2, 21 => 3, 26 => 4, 27 => 5, _ => 0 };
@@ -101,9 +120,10 @@ internal static class RdbValue
     }
 
     /// <summary>Skips what follows a stream's entries and their number, such as its consumer groups.</summary>
-    public static void SkipStreamState(RdbInput input, int version, Action<int, Func<ulong>> laterPart)
+    public static StreamState SkipStreamState(RdbInput input, int version, Action<int, Func<ulong>> laterPart)
     {
-        SkipLengths(input, 2); // the last ID
+        var lastId = new UInt128(input.Length(), input.Length());
+        var hasOwners = true;
         if (version >= 2)
             laterPart(2, () => SkipStatistics(input, 5)); // the first ID, the highest deleted ID and the entries added
         Repeat(input.Length(), () =>
@@ -112,9 +132,20 @@ internal static class RdbValue
             SkipLengths(input, 2);
             if (version >= 2)
                 laterPart(2, () => SkipStatistics(input, 1)); // the entries that the group has read
+
+            // The hashes of a group's pending IDs and those of its consumers cancel each other out.
+            var balance = 0UL;
+            ulong SkipOwnedIds()
+            {
+                var count = input.Length();
+                Repeat(count, () => balance -= HashOfStreamId(input));
+                return count;
+            }
+
             Repeat(input.Length(), () =>
             {
-                input.Skip(PackedStreamId + sizeof(long));
+                balance += HashOfStreamId(input);
+                input.Skip(sizeof(long));
                 input.Length();
             });
             Repeat(input.Length(), () =>
@@ -122,13 +153,15 @@ internal static class RdbValue
                 SkipTextAnd(input, sizeof(long));
                 if (version >= 3)
                     laterPart(3, () => SkipActiveTime(input));
-                SkipStreamIds(input);
+                SkipOwnedIds();
             });
             if (version >= 5)
-                laterPart(5, () => SkipStreamIds(input)); // the IDs of the entries that XNACK released
+                laterPart(5, SkipOwnedIds); // the IDs of the entries that XNACK released
+            hasOwners &= balance == 0;
         });
         if (version >= 4)
             laterPart(4, () => SkipProducers(input));
+        return new(lastId, hasOwners);
     }
 
     private static void SkipPair(RdbInput input)
@@ -162,6 +195,19 @@ internal static class RdbValue
         SkipPair(input);
     }
 
+    private static void SkipRedisMember(RdbInput input)
+    {
+        input.Length(); // the offset from the earliest expiry time
+        input.SkipText();
+    }
+
+    /// <summary>Skips each path with its fields and values.</summary>
+    private static void SkipPathHash(RdbInput input) => Repeat(input.Length(), () =>
+    {
+        input.SkipText();
+        Repeat(input.Length(), () => SkipPair(input));
+    });
+
     /// <summary>Skips an optional insert position, and then each element with its index.</summary>
     private static void SkipArray(RdbInput input)
     {
@@ -189,11 +235,11 @@ internal static class RdbValue
         return 0;
     }
 
-    private static ulong SkipStreamIds(RdbInput input)
+    private static ulong HashOfStreamId(RdbInput input)
     {
-        var count = input.Length();
-        input.Skip(PackedStreamId * count);
-        return count;
+        Span<byte> id = stackalloc byte[PackedStreamId];
+        input.Read(id);
+        return XxHash3.HashToUInt64(id);
     }
 
     /// <summary>Skips the settings, the idempotent producers with their message IDs, and the statistics.</summary>

@@ -7,8 +7,8 @@ namespace RedisInfra.Backups;
 /// <summary>Decodes a stream's entries and its state.</summary>
 internal static class StreamValue
 {
-    private const long IsDeleted = 1;
-    private const long HasNodeFields = 2;
+    public const long IsDeleted = 1;
+    public const long HasNodeFields = 2;
 
     /// <summary>A state starts with the type, and a zero each for the nodes and the entries.</summary>
     private const int StateHeader = 3;
@@ -16,6 +16,23 @@ internal static class StreamValue
     /// <summary>Returns each entry of a stream or a piece as the arguments of <c>XADD</c>: the ID, then fields and values.</summary>
     public static IEnumerable<byte[][]> EntriesOf(RdbEntry entry) =>
         ValueElements.Of(entry).Chunk(2).SelectMany(node => ReadNode(node[0], new(Listpack.Read(node[1]))));
+
+    /// <summary>Divides a whole stream into two pieces, so that it is written entry by entry.</summary>
+    public static (RdbEntry Nodes, RdbEntry State) Divide(RdbEntry stream)
+    {
+        var input = new RdbInput(stream.Value);
+        input.Byte();
+        var texts = 2 * (long)input.Length();
+        var start = input.Position;
+        for (var text = 0; text < texts; text++)
+            input.SkipText();
+        var nodes = new RdbOutput().Byte(RdbType.List).Length(texts).Bytes(stream.Value.AsSpan(start..input.Position));
+        input.Length(); // the number of entries
+        var state = DumpPayload.Of([stream.Type, 0, 0], DumpPayload.ValueOf(stream.Value)[input.Position..], stream.Format);
+        return (
+            stream with { Value = nodes.ToPayload(stream.Format), MeasuredSize = null, Piece = new(ValueKind.Stream, IsFirst: true, IsLast: false) },
+            stream with { Value = state, MeasuredSize = null, Piece = new(ValueKind.Stream, IsFirst: false, IsLast: true) });
+    }
 
     /// <summary>Returns a state's payload with the last ID 0-0, so that the restored stream accepts all of its entries.</summary>
     public static byte[] Rewind(RdbEntry state)

@@ -13,12 +13,15 @@ internal static class ValueElements
     {
         if (entry.HasFieldTtls)
             return [.. HashField.Read(entry.Value).SelectMany(field => new[] { field.Name, field.Value })];
+        if (entry.HasMemberTtls)
+            return HashField.Read(entry.Value).ConvertAll(member => member.Name);
         var input = Open(entry);
         return entry.Type switch
         {
             RdbType.SetListpack or RdbType.HashListpack or RdbType.SortedSetListpack => Listpack.Read(input.Text()),
             RdbType.HashZiplist or RdbType.SortedSetZiplist => Ziplist.Read(input.Text()),
             RdbType.SetOfIntegers => ReadIntegers(input.Text()),
+            RdbType.RedisTemplatedListpack or RdbType.RedisTemplatedArray => HashTemplates.ElementsOf(input, entry.Type),
             _ => ReadItems(input, entry.Type),
         };
     }

@@ -1,8 +1,12 @@
 namespace RedisInfra.Backups;
 
 /// <summary>Reads a key's value, and splits a large one, so that it neither fills this process nor blocks a server.</summary>
+/// <remarks>If it splits, it also rewrites a value with <see cref="BoundaryElements"/>, so that every server can load what it returns.</remarks>
 internal sealed class ValueReader(RdbInput input, int version, bool splits)
 {
+    /// <summary>The most bytes that cannot be split, whatever the machine.</summary>
+    private const long LargestPieceEver = 2_000_000_000;
+
     private const int PieceBytes = 512 * 1024;
 
     /// <summary>A server only copies a string, so a string may stay whole up to a greater length than a collection.</summary>
@@ -15,6 +19,7 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
     private readonly byte[]?[] _emptyPayloads = new byte[byte.MaxValue][];
 
     private RdbEntry? _previousPiece;
+    private RdbEntry? _waitingPiece;
     private IEnumerator<ReadOnlyMemory<byte>>? _textParts;
     private byte[] _beforeCount = [];
     private byte _type;
@@ -23,11 +28,19 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
     private ulong _remaining;
 
     /// <summary>The most bytes that cannot be split and still fit into this process, which holds several copies of them.</summary>
-    public static long LargestPiece { get; } = Math.Min(2_000_000_000, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8);
+    public static long LargestPiece { get; } = Math.Min(LargestPieceEver, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8);
+
+    /// <summary>If set, it checks each value that is not passed over.</summary>
+    public ValueCheck? Check { get; init; }
+
+    /// <summary>The templates of the snapshot that is read.</summary>
+    public HashTemplates Templates => field ??= new();
+
+    private bool RefersToTemplate => !_isValkey && _type is RdbType.RedisTemplateListpackReference or RdbType.RedisTemplateArrayReference;
 
     private bool IsPieceFull => input.Skipped.Bytes + (input.Skipped.Strings * WeightOfString) >= PieceBytes;
 
-    /// <summary>Splits a value that came from <c>DUMP</c>, if it is large.</summary>
+    /// <summary>Checks a value that came from <c>DUMP</c>, and splits it if it is large.</summary>
     public static IEnumerable<RdbEntry> Split(RdbEntry whole)
     {
         if (whole.Kind == ValueKind.Opaque)
@@ -37,15 +50,31 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
         }
 
         var payload = new RdbInput(whole.Value);
-        var reader = new ValueReader(payload, whole.Format, splits: true);
+        var reader = new ValueReader(payload, whole.Format, splits: true) { Check = ValueCheck.ForLoad() };
         for (var entry = reader.ReadFirst(whole, payload.Byte()); entry is not null; entry = reader.ReadNext())
             yield return entry;
     }
 
-    public RdbEntry Skip(RdbEntry key, byte type)
+    /// <param name="checks">Whether the value must be one that a later pass can load.</param>
+    public RdbEntry Skip(RdbEntry key, byte type, bool checks = false)
     {
+        _type = type;
         input.Skipped = default;
-        RdbValue.Skip(input, type, _isValkey);
+        var start = input.Consumed;
+        try
+        {
+            if (RefersToTemplate)
+                Templates.SkipReference(input, type, captures: false);
+            else
+                SkipWhole(checks ? Check : null);
+        }
+        catch (InvalidDataException e)
+        {
+            throw Damaged(key, e);
+        }
+
+        if (checks && input.Consumed - start > LargestPieceEver && RdbType.KindOf(type, _isValkey) == ValueKind.Opaque)
+            throw new BackupException($"the key {key.QuotedKey} has more than 2 GB that cannot be split, so it could never be loaded. Divide or delete it [value-too-large]");
         var payload = _emptyPayloads[type] ??= DumpPayload.Of([type], version);
         return key with { Value = payload, IsSkipped = true, MeasuredSize = input.Skipped };
     }
@@ -58,7 +87,17 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
     }
 
     /// <summary>Returns the next piece, or null if the value is complete.</summary>
-    public RdbEntry? ReadNext() => _previousPiece is null ? null : Read(_previousPiece);
+    public RdbEntry? ReadNext()
+    {
+        (var waiting, _waitingPiece) = (_waitingPiece, null);
+        return _previousPiece is null ? waiting : Read(_previousPiece);
+    }
+
+    private static InvalidDataException Damaged(RdbEntry key, InvalidDataException cause)
+    {
+        var hasCode = cause.Message.EndsWith(']');
+        return new($"the key {key.QuotedKey} is damaged: {cause.Message}{(hasCode ? "" : " [value-unreadable]")}", cause);
+    }
 
     private RdbEntry Read(RdbEntry key)
     {
@@ -74,7 +113,12 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
             if (entry.Size.Bytes > input.CaptureLimit && entry.Kind != ValueKind.Opaque)
                 throw new ValueTooLargeException();
             _previousPiece = entry.EndsKey ? null : entry;
-            return entry;
+            var mayBeMisread = splits && input.LongestSkipped >= BoundaryElements.Shortest && BoundaryElements.AreIn(entry);
+            return mayBeMisread ? WithoutListpacks(entry) : entry;
+        }
+        catch (InvalidDataException e)
+        {
+            throw Damaged(key, e);
         }
         catch (ValueTooLargeException e)
         {
@@ -85,18 +129,37 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
         }
     }
 
+    private RdbEntry WithoutListpacks(RdbEntry entry)
+    {
+        if (!entry.IsStream)
+            return entry with { Value = RdbConverter.Expand(entry, version), MeasuredSize = null };
+        (var nodes, _waitingPiece) = StreamValue.Divide(entry);
+        return nodes;
+    }
+
+    private void SkipWhole(ValueCheck? check)
+    {
+        if (check is null || _type == RdbType.Text)
+            RdbValue.Skip(input, _type, _isValkey);
+        else
+            check.Skip(input, _type, _isValkey);
+    }
+
     private RdbEntry Begin(RdbEntry key)
     {
+        if (RefersToTemplate)
+            return EndCapture(key, Templates.SkipReference(input, _type, captures: true), piece: null) with { MeasuredSize = null };
         var kind = splits ? RdbType.KindOf(_type, _isValkey) : ValueKind.Opaque;
         if (kind == ValueKind.Text)
             return BeginText(key);
         if (kind == ValueKind.Opaque || RdbValue.ItemSkipperOf(_type, _isValkey) is null)
         {
             input.BeginCapture();
-            RdbValue.Skip(input, _type, _isValkey);
+            SkipWhole(Check);
             return EndCapture(key, [_type], piece: null);
         }
 
+        Check?.Begin(_type, _isValkey);
         _beforeCount = input.Bytes(RdbValue.BytesBeforeCount(_type));
         _remaining = input.Length();
         return ReadItems(key);
@@ -132,11 +195,13 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
 
     private RdbEntry ReadItems(RdbEntry key)
     {
-        var skipItem = RdbValue.ItemSkipperOf(_type, _isValkey)!;
+        var skipItem = Check is { } check ? check.SkipItem : RdbValue.ItemSkipperOf(_type, _isValkey)!;
         var count = 0L;
         input.BeginCapture();
         for (; _remaining > 0 && !IsPieceFull; _remaining--, count++)
             skipItem(input);
+        if (_remaining == 0)
+            Check?.EndItems();
 
         var kind = RdbType.KindOf(_type, _isValkey);
         var piece = new ValuePiece(kind, IsFirst: key.Piece is null, IsLast: _remaining == 0);
@@ -145,8 +210,7 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
         {
             if (!isWhole)
                 return EndCapture(key, StartOf(RdbType.List, 2 * count), piece with { IsLast = false });
-            input.Length(); // the number of entries
-            SkipStreamState();
+            SkipStreamState(entries: input.Length());
         }
 
         return EndCapture(key, StartOf(_type, count), isWhole ? null : piece);
@@ -155,13 +219,17 @@ internal sealed class ValueReader(RdbInput input, int version, bool splits)
     private RdbEntry ReadStreamState(RdbEntry key)
     {
         const byte NoNodes = 0, NoEntries = 0;
-        input.Length(); // the number of entries
+        var entries = input.Length();
         input.BeginCapture();
-        SkipStreamState();
+        SkipStreamState(entries);
         return EndCapture(key, [_type, NoNodes, NoEntries], new(ValueKind.Stream, IsFirst: false, IsLast: true));
     }
 
-    private void SkipStreamState() => RdbValue.SkipStreamState(input, RdbValue.StreamVersionOf(_type), static (_, skip) => skip());
+    private void SkipStreamState(ulong entries)
+    {
+        var state = RdbValue.SkipStreamState(input, RdbValue.StreamVersionOf(_type), static (_, skip) => skip());
+        Check?.EndStream(entries, state);
+    }
 
     private byte[] StartOf(byte type, long count) => new RdbOutput().Byte(type).Bytes(_beforeCount).Length(count).ToArray();
 

@@ -33,7 +33,7 @@ internal sealed class LargeKeyWrite(RdbEntry first, byte[] staging, KeyWriter wr
             await RetryAsync(keys => RepeatAsync(keys, commands), stop);
         var offset = _length;
         _length += length;
-        if (piece.HasFieldTtls)
+        if (piece.HasFieldTtls || piece.HasMemberTtls)
             await ExpireFieldsAsync(HashField.Read(piece.Value), stop);
 
         await RetryAsync(keys => RequireAllPiecesAsync(keys, staging), stop);
@@ -103,7 +103,7 @@ internal sealed class LargeKeyWrite(RdbEntry first, byte[] staging, KeyWriter wr
     private async Task ExpireFieldsAsync(List<HashField> fields, CancellationToken stop)
     {
         fields.ForEach(field => _fieldExpiries.Add(field.ExpiresAt));
-        foreach (var together in PieceCommands.Expire(fields, first.Database, staging).Chunk(CommandsAtOnce))
+        foreach (var together in PieceCommands.Expire(fields, first.Kind, first.Database, staging).Chunk(CommandsAtOnce))
             await RetryAsync(keys => Task.WhenAll(together.Select(command => command.ExecuteAsync(keys))), stop);
     }
 

@@ -39,11 +39,13 @@ internal sealed record PieceCommands(List<KeyCommand> Commands, int Length)
         return new([.. elements.Chunk(MaxArguments).Select(arguments => Command(addition, arguments))], length);
     }
 
-    /// <summary>Returns the commands that give a hash's fields their TTLs.</summary>
-    public static IEnumerable<KeyCommand> Expire(List<HashField> fields, int database, byte[] key) =>
+    /// <summary>Returns the commands that give a hash's fields or a set's members their TTLs.</summary>
+    public static IEnumerable<KeyCommand> Expire(List<HashField> fields, ValueKind kind, int database, byte[] key) =>
         from field in fields
         where field.ExpiresAt is not null
         group field.Name by field.ExpiresAt!.Value into together
         from names in together.Chunk(MaxArguments)
-        select new KeyCommand(database, "HPEXPIREAT", key, [Digits.Of(together.Key), [.. "FIELDS"u8], Digits.Of(names.Length), .. names]);
+        select kind == ValueKind.Set
+            ? new KeyCommand(database, "SPEXPIREAT", key, [Digits.Of(together.Key), [.. "MEMBERS"u8], Digits.Of(names.Length), .. names])
+            : new KeyCommand(database, "HPEXPIREAT", key, [Digits.Of(together.Key), [.. "FIELDS"u8], Digits.Of(names.Length), .. names]);
 }

@@ -95,6 +95,9 @@ internal sealed class MemoryEstimate(TargetFacts target)
             RdbType.SortedSet or RdbType.SortedSetWithTextScores => bytes + CollectionHeader + (strings * (_cost.Entry + _cost.SkipListNode)),
             RdbType.ListOfListpacks or RdbType.ListOfZiplists => bytes + ((strings + 1) * ListNode),
             RdbType.HashListpack or RdbType.SortedSetListpack or RdbType.SetListpack => bytes + GrowthOfListpack(entry, bytes),
+            RdbType.RedisSetWithTtls when entry.HasMemberTtls => bytes + CollectionHeader + (strings * (_cost.Entry + FieldTtl)),
+            RdbType.RedisTemplatedListpack or RdbType.RedisTemplatedArray when entry is { Kind: ValueKind.Hash, IsSkipped: false } =>
+                HashTemplates.SizeOfValues(entry).Allocated,
             _ when entry.HasFieldTtls => bytes + CollectionHeader + (strings / 2 * (_cost.Entry + FieldTtl)),
             _ when entry.Kind == ValueKind.Stream => Math.Max(bytes, entry.Value.Length) + StreamHeader + (strings * ListNode),
             _ => bytes,

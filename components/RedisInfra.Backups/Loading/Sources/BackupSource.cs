@@ -7,6 +7,7 @@ internal sealed class BackupSource(IBackupStore store, BackupManifest backup) : 
 {
     private RdbReader? _reader;
     private bool _hasModuleData;
+    private bool _isChecked;
 
     /// <summary>Counts the bytes whose checksum is computed.</summary>
     public ProgressCounter? Verified { get; init; }
@@ -28,7 +29,7 @@ internal sealed class BackupSource(IBackupStore store, BackupManifest backup) : 
         foreach (var shard in backup.Shards)
         {
             await using var file = await store.ReadAsync($"{backup.Path}/{shard.Name}", stop);
-            _reader = new(file) { Selects = Pattern is null ? null : key => Pattern.Matches(key) };
+            _reader = new(file) { Selects = Pattern is null ? null : key => Pattern.Matches(key), IsChecked = _isChecked };
             foreach (var entry in _reader.Read(values: true))
             {
                 stop.ThrowIfCancellationRequested();
@@ -37,6 +38,8 @@ internal sealed class BackupSource(IBackupStore store, BackupManifest backup) : 
 
             _hasModuleData |= _reader.HasModuleData;
         }
+
+        _isChecked = true;
     }
 
     /// <summary>Verifies the checksums before any value is parsed, because a damaged length could exhaust the memory.</summary>

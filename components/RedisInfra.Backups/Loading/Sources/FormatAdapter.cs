@@ -18,7 +18,8 @@ internal sealed class FormatAdapter(TargetFacts target, IKeySource source, bool 
             _convertedFormat = entry.Format;
         try
         {
-            return entry with { Value = RdbConverter.Convert(entry, target.Format), MeasuredSize = null };
+            var isBlessed = entry.IsBlessed && RdbFormat.CanRead(target.Format, RdbFormat.Redis812);
+            return entry with { Value = RdbConverter.Convert(entry, target.Format), MeasuredSize = null, IsBlessed = isBlessed };
         }
         catch (NotSupportedException e)
         {

@@ -143,6 +143,7 @@ internal sealed class KeyWriter : IAsyncDisposable
                 await Task.WhenAll(whole.Select(entry => RestoreAsync(entry, replaces, stop)));
             foreach (var piece in pieces)
                 await WritePieceAsync(piece, streams, replaces, stop);
+            await EvictionMarks.WriteAsync(this, whole.Concat(pieces), stop);
             report(total);
         }
     }
