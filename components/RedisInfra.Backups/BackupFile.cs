@@ -22,7 +22,7 @@ public sealed record BackupFile
     /// <summary>The RDB format version. A server can read versions up to its own.</summary>
     public required int Format { get; init; }
 
-    /// <summary>The key count of each database; null if the RDB format is too new for this release to parse.</summary>
+    /// <summary>The key count of each database; null if an earlier release took the backup, and could not parse its RDB format.</summary>
     public ImmutableSortedDictionary<int, long>? Databases { get; init; }
 
     /// <summary>The number of keys with a TTL.</summary>

@@ -90,20 +90,12 @@ internal sealed class ShardCopy(RunningDeployment deployment, RedisNodes nodes, 
             using var copy = new CopyingStream(snapshot, writer.AsStream(leaveOpen: true)) { Counter = copied };
             var reader = new RdbReader(copy);
             var (databases, expiring) = (new SortedDictionary<int, long>(), 0L);
-            var counted = true;
-            try
+            foreach (var entry in reader.Check(ValueCheck.ForBackup()).Where(e => e.Key is not null))
             {
-                foreach (var entry in reader.Read(values: false).Where(e => e.Key is not null))
-                {
-                    if (RestoreMarker.Is(entry.Key))
-                        throw new BackupException($"{source}: a restore or an import is running or was interrupted; let it finish, or run it again. To back up the partly loaded data, delete the key {RestoreMarker.Key} first [restore-unfinished]");
-                    databases[entry.Database] = databases.GetValueOrDefault(entry.Database) + 1;
-                    expiring += entry.ExpiresAt is null ? 0 : 1;
-                }
-            }
-            catch (NotSupportedException)
-            {
-                counted = false; // the RDB format is too new to parse, but the file is still copied completely
+                if (RestoreMarker.Is(entry.Key))
+                    throw new BackupException($"{source}: a restore or an import is running or was interrupted; let it finish, or run it again. To back up the partly loaded data, delete the key {RestoreMarker.Key} first [restore-unfinished]");
+                databases[entry.Database] = databases.GetValueOrDefault(entry.Database) + 1;
+                expiring += entry.ExpiresAt is null ? 0 : 1;
             }
 
             copy.CopyTo(Stream.Null);
@@ -115,7 +107,7 @@ internal sealed class ShardCopy(RunningDeployment deployment, RedisNodes nodes, 
                 Bytes = copy.Count,
                 Sha256 = copy.Sha256,
                 Format = reader.Version,
-                Databases = counted ? databases.ToImmutableSortedDictionary() : null,
+                Databases = databases.ToImmutableSortedDictionary(),
                 Expiring = expiring,
                 Position = reader.Position,
             };
@@ -124,6 +116,13 @@ internal sealed class ShardCopy(RunningDeployment deployment, RedisNodes nodes, 
         {
             // A store would report an IOException as its own failure.
             var failure = new BackupException($"{source}: its snapshot could not be read: {e.Message.TrimEnd('.')}. Check the node's log, and run the backup again", new BrokenTransferException(e));
+            writer.Complete(failure);
+            throw failure;
+        }
+        catch (Exception e) when (e is InvalidDataException or NotSupportedException)
+        {
+            // Such a backup would look complete, and would make retention delete one that can be restored.
+            var failure = new BackupException($"{source}: no backup was taken, because its snapshot could not be restored: {e.Message} [backup-unrestorable]", e);
             writer.Complete(failure);
             throw failure;
         }
