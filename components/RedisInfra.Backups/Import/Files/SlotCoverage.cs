@@ -1,0 +1,47 @@
+using RedisInfra.Verification;
+
+namespace RedisInfra.Backups;
+
+/// <summary>
+/// Notices that a shard's file is missing. An RDB file does not say which hash slots its node owned, but keys spread evenly over all
+/// slots, so a long range without a key belongs to another shard.
+/// </summary>
+internal sealed class SlotCoverage
+{
+    private const int Slots = 16384;
+
+    // How many slots of the empty range would have keys, at least. Keys that count up, such as `key:00FF`, leave gaps of up to about 50.
+    private const int LeastMissedInShards = 100;
+    private const int LeastMissedInAnyFile = 1000;
+
+    private readonly bool[] _isUsed = new bool[Slots];
+    private int _used;
+
+    public void Add(ReadOnlySpan<byte> key)
+    {
+        if (_used == Slots)
+            return;
+        ref var isUsed = ref _isUsed[HashSlot.Of(key)];
+        _used += isUsed ? 0 : 1;
+        isUsed = true;
+    }
+
+    /// <summary>Describes the longest range of slots without keys, if chance cannot explain it. The range may wrap around.</summary>
+    /// <param name="areShards">Whether the files are known to come from a sharded server.</param>
+    public string? DescribeGap(bool areShards)
+    {
+        var (last, longest, length) = (0, 0, 0);
+        for (var slot = 0; slot < 2 * Slots; slot++)
+        {
+            length = _isUsed[slot % Slots] ? 0 : length + 1;
+            if (length > longest)
+                (last, longest) = (slot, length);
+        }
+
+        var missed = longest * _used / Slots;
+        if (missed < (areShards ? LeastMissedInShards : LeastMissedInAnyFile))
+            return null;
+        var first = last - longest + 1;
+        return last < Slots ? $"no key is in the hash slots {first} to {last}" : $"all keys are in the hash slots {last - Slots + 1} to {first - 1}";
+    }
+}
