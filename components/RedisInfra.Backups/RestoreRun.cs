@@ -27,8 +27,6 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
     /// </exception>
     public async Task<KeyTally> RestoreAsync(BackupManifest backup, RunningDeployment deployment, bool empties, Action<long> report, CancellationToken stop)
     {
-        if (backup.Keys is null)
-            throw new BackupException($"{backup.Path} is from Redis {backup.Server}, whose RDB format this release can't parse; upgrade RedisInfra, or load the files into a server directly");
         var verified = new ProgressCounter(Progress, bytes => $"verified {bytes / 1e6:#,0.0} of {backup.Bytes / 1e6:#,0.0} MB", time);
         var source = new BackupSource(store, backup) { Verified = verified, Pattern = Match is null ? null : new(Match) };
         var part = Match is null ? null : new MatchingSource(source, empties);

@@ -38,19 +38,24 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
     /// <param name="empties">Whether the deployment's existing keys and function libraries may be deleted first.</param>
     /// <param name="report">Called periodically with the number of keys written.</param>
     /// <exception cref="BackupException">The file is not a valid RDB file, or the deployment cannot accept it. This is checked before anything changes.</exception>
-    public async Task<KeyTally> FromFileAsync(string path, bool empties, Action<long> report, CancellationToken stop)
+    public Task<KeyTally> FromFileAsync(string path, bool empties, Action<long> report, CancellationToken stop) =>
+        FromFilesAsync([path], empties, report, stop);
+
+    /// <summary>Imports one RDB file for each shard, as one load. A key in two files is refused.</summary>
+    internal async Task<KeyTally> FromFilesAsync(IReadOnlyList<string> paths, bool empties, Action<long> report, CancellationToken stop)
     {
+        using var source = new RdbFileSource(paths);
         try
         {
-            await using var file = File.OpenRead(path);
-            var source = new RdbFileSource(path, file);
             Progress?.Invoke("verifying the file");
-            await source.VerifyAsync(stop);
+            await Task.Run(() => source.Verify(stop), stop);
+            if (source.MissingShard is { } finding)
+                new Omission(DataParts.Shards, finding, "Pass the files of all shards", "[shard-missing]").RequireConsent(source.Label, LeavesOut, Warn);
             return await new KeyLoader(deployment, source, empties, Converts, time) { LeavesOut = LeavesOut, Warn = Warn, Progress = Progress }.RunAsync(report, stop);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or NotSupportedException)
         {
-            throw new BackupException($"{path}: {e.Message}", e);
+            throw new BackupException($"{source.Label}: {e.Message}", e);
         }
     }
 

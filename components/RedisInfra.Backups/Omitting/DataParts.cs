@@ -50,4 +50,7 @@ public enum DataParts
 
     /// <summary>The source's clients that use a database which the deployment lacks.</summary>
     SelectClients = 1 << 14,
+
+    /// <summary>The shards of an export whose RDB files are not among the imported ones.</summary>
+    Shards = 1 << 15,
 }

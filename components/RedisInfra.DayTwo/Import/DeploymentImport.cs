@@ -15,8 +15,8 @@ internal sealed class DeploymentImport(RunningDeployment target, ImportRequest r
     /// <summary>Returns whether the user has asked for the cut-over. It applies only if the request has one.</summary>
     public Func<bool>? IsCutOverRequested { get; init; }
 
-    public Task FromFileAsync(string path, CancellationToken stop) =>
-        ImportAsync(() => CreateRun().FromFileAsync(path, request.Overwrite, report: _ => { }, stop));
+    public Task FromFilesAsync(IReadOnlyList<string> paths, CancellationToken stop) =>
+        ImportAsync(() => CreateRun().FromFilesAsync(paths, request.Overwrite, report: _ => { }, stop));
 
     public Task FromServerAsync(CancellationToken stop)
     {

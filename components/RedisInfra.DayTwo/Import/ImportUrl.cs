@@ -88,7 +88,7 @@ internal static partial class ImportUrl
     public static void RequireFileForm(string path)
     {
         if (Directory.Exists(path))
-            throw Invalid($"is a directory. Write the path of an RDB file, or {Form}. For a directory of backups, use `redisinfra restore --from`");
+            throw Invalid($"is a directory without RDB files. Write the path of an RDB file, or {Form}. For a directory of backups, use `redisinfra restore --from`");
         if (File.Exists(path) || path.EndsWith(".rdb", StringComparison.OrdinalIgnoreCase))
             return;
         // A missing file has the same exit code, whatever its name.

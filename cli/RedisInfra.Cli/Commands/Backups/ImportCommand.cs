@@ -11,7 +11,7 @@ internal static class ImportCommand
     {
         var common = new DayTwoOptions();
         var keyLoad = new KeyLoadOptions();
-        var from = new Option<string>("--from") { Description = "An RDB file, or a server as rediss://[USER@]HOST[:PORT][/DATABASE] (redis:// without TLS), HOST:PORT, unix:///PATH, a connection string or a redis-cli line. For a cluster, give any one node", HelpName = "URL|FILE", Required = true };
+        var from = ImportFromOption.Create();
         var source = new SourceOptions();
         var follow = new FollowOptions();
         var inCluster = InClusterImport.CreateOption(". The import goes on if this command ends, and the same command attaches to it again");
@@ -24,11 +24,7 @@ internal static class ImportCommand
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            var urlOrFile = ImportUrl.Unquote(parsed.GetRequiredValue(from));
-            var isFile = File.Exists(Path.Combine(services.WorkingDirectory, UserPath.ExpandHome(urlOrFile))) && !ImportUrl.IsSocketPath(urlOrFile);
-            var server = isFile ? null : ImportUrl.Parse(urlOrFile, services.WorkingDirectory);
-            if (server is null)
-                ImportUrl.RequireFileForm(services.PathOf(urlOrFile));
+            var (files, server) = ImportFiles.Resolve(parsed.GetRequiredValue(from), services.WorkingDirectory, services.PathOf);
             if (server is null)
                 SourceOptions.Refuse(parsed, [.. source.All, .. follow.All, inCluster], "can't be used with a file. Remove it, or pass a server's URL to --from");
             else
@@ -72,7 +68,7 @@ internal static class ImportCommand
                 IsCutOverRequested = cutOver,
             };
             if (server is null)
-                await import.FromFileAsync(services.PathOf(urlOrFile), held.Stop);
+                await import.FromFilesAsync(files, held.Stop);
             else
                 await import.FromServerAsync(held.Stop);
             await new LossRecovery(session, target, view.Print).AfterImportAsync(request, held.Stop);

@@ -23,6 +23,8 @@ internal sealed class CommandAnalyzer(SourceDeployment source, KeyPositions keyP
                 return null;
             case "RESTORE-ASKING":
                 throw ServerSource.SlotsMoved(source.Settings);
+            case "RESTORE" when BoundaryElements.AreIn(new(database, words[1], ExpiresAt: null, words[3])):
+                return CopyOf(command, (database, words[1]));
             case "EVAL" or "EVALSHA":
                 throw ScriptReplication.Met(source);
             case "MOVE":
