@@ -34,6 +34,13 @@ internal sealed class RespConnection(Stream stream, ReadOnlyMemory<byte> receive
     /// <inheritdoc cref="RespReader.Type"/>
     public char ReplyType => _reader.Type;
 
+    /// <inheritdoc cref="RespReader.Divert"/>
+    public Func<long, IBulkSink?>? Divert
+    {
+        get => _reader.Divert;
+        set => _reader.Divert = value;
+    }
+
     /// <param name="credentials">The arguments to <c>AUTH</c>. Empty if auth is off.</param>
     /// <exception cref="RefusedException">The server refused the login.</exception>
     public async Task LogInAsync(string[] credentials, CancellationToken stop)

@@ -17,10 +17,14 @@ internal sealed class RespReader
     private readonly RespParser _parser = new();
     private readonly Unfinished<object?>[] _arrays = new Unfinished<object?>[MaxDepth];
     private Unfinished<byte> _bulk;
+    private IBulkSink? _sink;
     private int _depth;
 
     /// <summary>The first byte of the last value, such as <c>+</c> or <c>:</c>.</summary>
     public char Type { get; private set; }
+
+    /// <summary>Gets the length of each bulk string. Returns where its bytes go, or null to keep them in memory.</summary>
+    public Func<long, IBulkSink?>? Divert { get; set; }
 
     public static string TextOf(object? value) => value is byte[] bytes ? Encoding.UTF8.GetString(bytes) : value as string ?? "";
 
@@ -46,8 +50,14 @@ internal sealed class RespReader
         switch (token.Kind)
         {
             case RespTokenKind.BulkHeader:
-                _bulk = new(token.Length, TrustedBytes);
+                _sink = Divert?.Invoke(token.Length);
+                if (_sink is null)
+                    _bulk = new(token.Length, TrustedBytes);
                 return false;
+            case RespTokenKind.BulkPart or RespTokenKind.BulkEnd when _sink is not null:
+                _sink.Write(token.Bytes);
+                element = _sink;
+                return token.Kind == RespTokenKind.BulkEnd;
             case RespTokenKind.BulkPart:
                 _bulk.Add(token.Bytes);
                 return false;
