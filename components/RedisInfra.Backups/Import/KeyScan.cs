@@ -116,7 +116,7 @@ internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IS
     public Task<RdbEntry[]> ReadAsync(SizedKey[] keys, Func<DateTimeOffset>? now) => InWindowsAsync(keys, async window =>
     {
         var entries = await Task.WhenAll(window.Select(key => KeyDump.ReadAsync(DatabaseOf(key.Database), key, now)));
-        _assumedBytes = Math.Max(_assumedBytes * 9 / 10, entries.Max(entry => entry.Value.Length));
+        NoteLargestValue(entries.Max(entry => entry.Value.Length));
         return entries;
     });
 
@@ -142,15 +142,13 @@ internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IS
         });
     }
 
-    public Task<bool[]> ExistAsync(IEnumerable<DatabaseKey> keys) =>
-        AskAboutEachAsync(keys, key => DatabaseOf(key.Database).KeyExistsAsync(key.Name, CommandFlags.DemandMaster));
-
-    /// <summary>Returns the memory that each key uses, if the source says.</summary>
-    public Task<SizedKey[]> MeasureAsync(IEnumerable<DatabaseKey> keys) => AskAboutEachAsync(keys, MeasureOneAsync);
-
     /// <summary>Saves the round trip if the sizes do not matter.</summary>
-    public async Task<SizedKey[]> MeasureIfLimitedAsync(DatabaseKey[] keys) =>
-        memory.IsLimited ? await MeasureAsync(keys) : Array.ConvertAll(keys, key => new SizedKey(key, Bytes: null));
+    public async Task<SizedKey[]> MeasureIfLimitedAsync(DatabaseKey[] keys) => memory.IsLimited
+        ? await AskAboutEachAsync(keys, window => Task.WhenAll(window.Select(MeasureOneAsync)))
+        : Array.ConvertAll(keys, key => new SizedKey(key, Bytes: null));
+
+    /// <summary>Adapts the size that is assumed for unmeasured keys to the largest value of the last window.</summary>
+    public void NoteLargestValue(long bytes) => _assumedBytes = Math.Max(_assumedBytes * 9 / 10, bytes);
 
     /// <summary>Returns the function libraries, or null if the source may have some and refuses to show them.</summary>
     public Task<FunctionLibraries?> ReadLibrariesAsync() => AskSourceAsync(async () =>
@@ -217,12 +215,12 @@ internal sealed class KeyScan(ConnectionMultiplexer connection, IReadOnlyList<IS
         }
     }
 
-    /// <param name="ask">A request whose reply is small.</param>
-    private Task<T[]> AskAboutEachAsync<T>(IEnumerable<DatabaseKey> keys, Func<DatabaseKey, Task<T>> ask) =>
-        InWindowsAsync([.. keys.Select(key => new SizedKey(key, Bytes: 0))], window => Task.WhenAll(window.Select(ask)));
+    /// <param name="ask">Sends requests whose replies are small.</param>
+    public Task<T[]> AskAboutEachAsync<T>(DatabaseKey[] keys, Func<List<DatabaseKey>, Task<T[]>> ask) =>
+        InWindowsAsync(Array.ConvertAll(keys, key => new SizedKey(key, Bytes: 0)), ask);
 
     /// <summary>Asks for as many keys at a time as fit the source's window, and at least for one.</summary>
-    private async Task<T[]> InWindowsAsync<T>(SizedKey[] keys, Func<List<DatabaseKey>, Task<T[]>> ask)
+    public async Task<T[]> InWindowsAsync<T>(SizedKey[] keys, Func<List<DatabaseKey>, Task<T[]>> ask)
     {
         var replies = new List<T>(keys.Length);
         var waiting = new Queue<SizedKey>(keys);

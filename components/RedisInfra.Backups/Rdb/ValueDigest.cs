@@ -1,4 +1,5 @@
 using System.IO.Hashing;
+using System.Runtime.InteropServices;
 
 namespace RedisInfra.Backups;
 
@@ -12,19 +13,27 @@ internal static class ValueDigest
 
     /// <summary>Returns null if the values are serialized differently, and it is unknown whether that matters.</summary>
     /// <param name="now">Hash fields that have expired by this Unix time in milliseconds are left out.</param>
-    public static bool? AreEqual(RdbEntry left, RdbEntry right, long now)
+    public static bool? AreEqual(RdbEntry left, RdbEntry right, long now) =>
+        DumpPayload.ValueOf(left.Value).SequenceEqual(DumpPayload.ValueOf(right.Value))
+            ? true
+            : HaveSameContents((left, ValueReader.Split(left)), (right, ValueReader.Split(right)), now);
+
+    /// <summary>Like <see cref="AreEqual"/> for values that are serialized differently. It holds only one piece at a time.</summary>
+    /// <param name="left">An entry that gives the type, and the value's pieces.</param>
+    public static bool? HaveSameContents(
+        (RdbEntry Head, IEnumerable<RdbEntry> Pieces) left, (RdbEntry Head, IEnumerable<RdbEntry> Pieces) right, long now)
     {
-        if (DumpPayload.ValueOf(left.Value).SequenceEqual(DumpPayload.ValueOf(right.Value)))
-            return true;
-        if (!HaveSameType(left, right))
+        if (!HaveSameType(left.Head, right.Head))
             return false;
-        if (left.Kind != ValueKind.Opaque)
-            return Of(left.Kind, AllItemsOf(left, now)) == Of(right.Kind, AllItemsOf(right, now));
-        if (!OpaqueValue.CanDecode(left) || !OpaqueValue.CanDecode(right) || left.ModuleType != right.ModuleType)
+        var kind = left.Head.Kind;
+        var isOpaque = kind == ValueKind.Opaque;
+        var canDecodeBoth = !isOpaque
+            || (OpaqueValue.CanDecode(left.Head) && OpaqueValue.CanDecode(right.Head) && left.Head.ModuleType == right.Head.ModuleType);
+        if (!canDecodeBoth)
             return null;
-        if (Of(left.Kind, OpaqueValue.ItemsOf(left)) == Of(right.Kind, OpaqueValue.ItemsOf(right)))
+        if (Of(kind, AllItemsOf(kind, left.Pieces, now)) == Of(kind, AllItemsOf(kind, right.Pieces, now)))
             return true;
-        return OpaqueValue.HasOneForm(left) ? false : null;
+        return !isOpaque || OpaqueValue.HasOneForm(left.Head) ? false : null;
     }
 
     public static bool HaveSameType(RdbEntry left, RdbEntry right) =>
@@ -44,36 +53,50 @@ internal static class ValueDigest
     /// <summary>Returns the sum of the items' hashes, which depends on their order only in a list.</summary>
     public static UInt128 Of(ValueKind kind, IEnumerable<byte[][]> items)
     {
-        var hash = new XxHash128();
         UInt128 sum = 0;
-        foreach (var (index, item) in items.Index())
+        UInt128 index = 0;
+        foreach (var item in items)
         {
-            foreach (var part in Normalize(kind, item, index))
+            var hash = kind == ValueKind.List ? index++ : 0;
+            foreach (var part in Normalize(kind, item))
             {
-                hash.Append(BitConverter.GetBytes(part.Length));
-                hash.Append(part);
+                ReadOnlySpan<UInt128> chain = [hash, XxHash128.HashToUInt128(part)];
+                hash = XxHash128.HashToUInt128(MemoryMarshal.AsBytes(chain));
             }
 
-            sum += hash.GetCurrentHashAsUInt128();
-            hash.Reset();
+            sum += hash;
         }
 
         return sum;
     }
 
-    private static byte[][] Normalize(ValueKind kind, byte[][] item, int index) => kind switch
+    private static byte[][] Normalize(ValueKind kind, byte[][] item) => kind switch
     {
         ValueKind.Text when HyperLogLog.RegistersOf(item[0]) is { } registers => [[], registers],
-        ValueKind.List => [Digits.Of(index), item[0]],
         // Adding zero turns -0 into 0, which only some encodings tell apart.
         ValueKind.SortedSet => [item[0], BitConverter.GetBytes(Digits.ToScore(item[1]) + 0.0)],
         _ => item,
     };
 
-    private static IEnumerable<byte[][]> AllItemsOf(RdbEntry value, long now)
+    private static IEnumerable<byte[][]> AllItemsOf(ValueKind kind, IEnumerable<RdbEntry> pieces, long now) => kind switch
     {
-        var pieces = value.Kind == ValueKind.Text ? [value] : ValueReader.Split(value);
-        return pieces.SelectMany(piece => ItemsOf(piece, now).Concat(piece.IsStream ? StateOf(piece) : []));
+        ValueKind.Opaque => pieces.SelectMany(OpaqueValue.ItemsOf),
+        ValueKind.Text => [[TextOrHashOf(pieces)]],
+        _ => pieces.SelectMany(piece => ItemsOf(piece, now).Concat(piece.IsStream ? StateOf(piece) : [])),
+    };
+
+    /// <summary>Returns a string that is whole, or else its hash. Where a string is split depends on its compression.</summary>
+    private static byte[] TextOrHashOf(IEnumerable<RdbEntry> pieces)
+    {
+        var hash = new XxHash128();
+        foreach (var piece in pieces)
+        {
+            if (piece.Piece is null)
+                return ValueElements.TextOf(piece);
+            hash.Append(ValueElements.TextOf(piece));
+        }
+
+        return hash.GetCurrentHash();
     }
 
     /// <summary>Returns the last ID, each group's position and each pending entry's owner. Servers do not replicate the rest exactly.</summary>
