@@ -60,6 +60,15 @@ internal abstract class SamplingComparer(ComparedSides sides, TimeSpan interval,
 
     protected virtual Task PrepareSampleAsync(DatabaseKey[] keys, CancellationToken stop) => Task.CompletedTask;
 
+    /// <summary>Keeps a key for later readings, unless they would only block the source again without deciding.</summary>
+    protected void AddSuspect(DatabaseKey key, long bytes, string difference)
+    {
+        if (difference is KeyDifference.TooLargeToDecode)
+            Record(key, difference);
+        else
+            Suspects[key] = new(bytes);
+    }
+
     /// <summary>Reads both sides at once, and visits each key with its difference while the readings are valid.</summary>
     protected async Task ReadBothAsync(SizedKey[] keys, Action<KeyReading, KeyReading, string?> visit, CancellationToken stop)
     {

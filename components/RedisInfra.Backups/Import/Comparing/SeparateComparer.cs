@@ -29,7 +29,7 @@ internal sealed class SeparateComparer(ComparedSides sides, Action<DatabaseKey, 
             if (difference is null)
                 matches.Add(new(ours.Entry.Database, ours.Entry.Key!, ours.VersionOn(Target), bytes, ours.Length > 0 && ours.Entry.IsStream));
             else
-                Suspects[theirs.Key] = new(bytes);
+                AddSuspect(theirs.Key, bytes, difference);
         }, stop);
         _unconfirmed.Enqueue(new(matches, mark, Sides.Time.GetTimestamp()));
         await ConfirmMatchesAsync(stop);

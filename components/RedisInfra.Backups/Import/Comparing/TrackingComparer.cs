@@ -12,7 +12,7 @@ internal sealed class TrackingComparer(ComparedSides sides, TrackingFollower tra
         await ReadBothAsync(keys, (theirs, ours, difference) =>
         {
             if (difference is not null)
-                Suspects[theirs.Key] = new(theirs.Length + ours.Length);
+                AddSuspect(theirs.Key, theirs.Length + ours.Length, difference);
         }, stop);
     }
 
