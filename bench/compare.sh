@@ -41,8 +41,8 @@ totals() {
 measure() {
   local TIMEFORMAT='%U %S' before
   before=$(totals)
-  { time "$@" >log 2>&1; } 2>times || { cat log >&2; return 1; }
-  echo "$(cat times) $before $(totals)" | awk -v keys="$keys" '{ printf "%.2f %.2f %.1f\n", $1 + $2, $5 - $3, ($6 - $4) / keys }'
+  { time "$@" >log 2>&1; } 2>cpu.txt || { cat log >&2; return 1; }
+  echo "$(cat cpu.txt) $before $(totals)" | awk -v keys="$keys" '{ printf "%.2f %.2f %.1f\n", $1 + $2, $5 - $3, ($6 - $4) / keys }'
 }
 
 for _ in $(seq "$runs"); do
