@@ -4,7 +4,7 @@ namespace RedisInfra.Backups.Tests;
 
 /// <summary>A comparison calls equal values equal, and different values different, however each server has built them.</summary>
 [Collection("deployments")]
-public sealed class ComparisonTests(TestDeployments deployments)
+public sealed partial class ComparisonTests(TestDeployments deployments)
 {
     private static readonly string s_long = new('x', 200);
 
@@ -90,7 +90,7 @@ public sealed class ComparisonTests(TestDeployments deployments)
     [InlineData("TopK-TYPE", 0, "TopK-TYPE", 0, KeyDifference.Undecodable)]
     [InlineData("ReJSON-RL", 3, "TopK-TYPE", 0, "has another type")]
     public void A_modules_values_differ_only_if_the_type_has_one_form(string left, int leftVersion, string right, int rightVersion, string expected) =>
-        Assert.Equal(expected, KeyDifference.Between(ModuleValue(left, leftVersion, "1"u8), ModuleValue(right, rightVersion, "2"u8), now: 0, tolerance: 0));
+        Assert.Equal(expected, KeyDifference.Between(new(ModuleValue(left, leftVersion, "1"u8)), new(ModuleValue(right, rightVersion, "2"u8)), now: 0, tolerance: 0));
 
     private static RdbEntry ModuleValue(string type, int version, ReadOnlySpan<byte> text)
     {

@@ -64,6 +64,9 @@ internal sealed class LiveImport(
         try
         {
             await _following.CatchUpAsync(stop);
+            await using var requests = await ComparisonService.StartAsync(
+                new(source, load.Writer, load.Target, run.ComparesLargeKeys, time) { Import = (follower, _following.Changes) });
+            _following.BetweenRounds = requests.AnswerAsync;
             onCopied();
             if (run.CutsOverWhen is { } isRequested)
                 await _following.FollowUntilAsync(isRequested, stop);

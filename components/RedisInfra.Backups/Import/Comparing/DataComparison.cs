@@ -1,4 +1,3 @@
-using System.Globalization;
 using StackExchange.Redis;
 
 namespace RedisInfra.Backups;
@@ -15,9 +14,7 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
     private const long LeastWindowToListAhead = 4 * 1024 * 1024;
 
     private readonly ComparisonFindings _different = new(maxListed: 20);
-
-    // A few differences prove the point, but the user must check each undecided key in another way.
-    private readonly ComparisonFindings _undecided = new(maxListed: 1000);
+    private readonly ComparisonVerdict _verdict = new(target.Name, run);
     private readonly NameBalance _names = new();
     private long _keys;
 
@@ -30,7 +27,7 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
         : "";
 
     /// <returns>The number of the source's keys.</returns>
-    /// <exception cref="BackupException">Keys differ, or a strict comparison could not prove all keys equal.</exception>
+    /// <exception cref="BackupException">Keys differ, or could not be compared.</exception>
     public async Task<long> RunAsync(CancellationToken stop)
     {
         using (var comparer = KeyComparer.For(new(source, writer, target, run.ComparesLargeKeys, time) { Import = Import }, Record))
@@ -38,8 +35,6 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
         await source.RequireSamePrimariesAsync();
         await source.Memory.RefreshAsync(source.Primaries);
 
-        if (_undecided.Count > 0)
-            run.Warn?.Invoke($"{target.Name}: {_undecided.Count} keys are not proved equal, and may differ: {_undecided} [keys-not-compared]");
         if (_different.Count > 0)
         {
             throw new BackupException(
@@ -47,18 +42,7 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
                 + $"{_different}. {EvictionNote}Stop other writers to {target.Name}, and import again with --overwrite [data-differs]");
         }
 
-        if (_undecided.Count > 0 && run.IsStrict)
-        {
-            throw new BackupException(
-                $"{target.Name}: the proof is incomplete, because the {_undecided.Count} keys in the warning may differ. The other keys "
-                + "match. Add --large-keys for keys that are too large. Compare keys that kept changing "
-                + "when the writes have stopped, and a module's values with its own commands [proof-incomplete]");
-        }
-
-        var verdict = _undecided.Count == 0
-            ? "no difference"
-            : $"the proof is incomplete, because the {_undecided.Count} keys in the warning may differ. The other keys match";
-        run.Report?.Invoke(string.Create(CultureInfo.InvariantCulture, $"compared {_keys:#,0} keys with the source: {verdict}"));
+        _verdict.Conclude(_keys);
         return _keys;
     }
 
@@ -168,5 +152,18 @@ internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, 
         await comparer.CompareIfNotInSourceAsync([.. doubtful], stop);
     }
 
-    private void Record(DatabaseKey key, string finding) => (KeyDifference.IsUndecided(finding) ? _undecided : _different).Add(key, finding);
+    private void Record(DatabaseKey key, string finding)
+    {
+        if (KeyDifference.IsUndecided(finding))
+            _verdict.AddUndecided(key, PartOf(finding), finding);
+        else
+            _different.Add(key, finding);
+    }
+
+    private static DataParts PartOf(string undecided) => undecided switch
+    {
+        KeyDifference.Changing => DataParts.ChangingKeys,
+        KeyDifference.Undecodable => DataParts.ModuleValues,
+        _ => DataParts.LargeKeys,
+    };
 }

@@ -23,6 +23,9 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
 
     public ChangeWriter Changes => changes;
 
+    /// <summary>Other work that needs the follower, and so must not overlap its rounds.</summary>
+    public Func<CancellationToken, Task> BetweenRounds { get; set; } = _ => Task.CompletedTask;
+
     private TimeSpan Lag => time.GetElapsedTime(follower.CurrentAsOf);
 
     /// <summary>Learns of a value that the initial copy or a later one writes.</summary>
@@ -154,6 +157,7 @@ internal sealed class FollowLoop(SourceDeployment source, IChangeFollower follow
     {
         var hasChanged = false;
         await RetryAsync(async () => hasChanged = await follower.KeepUpAsync(changes, stop), stop);
+        await BetweenRounds(stop);
         return hasChanged;
     }
 

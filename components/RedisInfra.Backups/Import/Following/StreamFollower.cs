@@ -77,27 +77,9 @@ internal sealed class StreamFollower(SourceDeployment source, TimeProvider time)
 
     public IReadOnlyCollection<DatabaseKey> ListUncertainKeys() => _target is null ? [] : [.. _target.Stale.Union(_target.PartlyStale.Keys)];
 
-    /// <summary>Passes each key's value to the visitor, at a moment when the deployment has exactly the writes that the value has.</summary>
-    public async Task VisitAsync(SizedKey[] keys, Func<RdbEntry[], Task> visit, ChangeWriter target, CancellationToken stop)
-    {
-        // The visitor cannot judge a partly stale key, so the whole key is replaced later.
-        Task VisitWholeAsync(RdbEntry[] values)
-        {
-            target.Stale.UnionWith(values.Select(DatabaseKey.Of).Where(target.PartlyStale.ContainsKey));
-            return visit(values);
-        }
-
-        var clock = KeyDump.ClockFor(source.Version, target.Writer);
-        target.Unchanged.Clear();
-        target.Unchanged.UnionWith(keys.Select(sized => sized.Key));
-        var values = await source.Scan.ReadAsync(keys, clock);
-        await AdvanceAsync(target, stop);
-        await VisitWholeAsync(Array.FindAll(values, value => target.Unchanged.Contains(DatabaseKey.Of(value))));
-
-        // The other keys were written while they were read.
-        var written = keys.ExceptBy(target.Unchanged, sized => sized.Key);
-        await VisitValuesAtPositionsAsync([.. written], VisitWholeAsync, target, stop);
-    }
+    /// <summary>Halts the replay of a key's shard at a position that it has not passed yet.</summary>
+    public Task AdvanceAsync(DatabaseKey key, ReplicationPosition position, ChangeWriter target, CancellationToken stop) =>
+        _shards[source.ShardOf(key.Name)].AdvanceAsync(position, target, stop);
 
     public async ValueTask DisposeAsync()
     {
@@ -171,12 +153,13 @@ internal sealed class StreamFollower(SourceDeployment source, TimeProvider time)
         foreach (var together in reads.GroupBy(read => read.Position).OrderBy(group => group.Key.Offset))
         {
             var values = together.SelectMany(read => read.Values).ToArray();
-            await _shards[source.ShardOf(keyOf(values[0]).Name)].AdvanceAsync(together.Key, target, stop);
+            await AdvanceAsync(keyOf(values[0]), together.Key, target, stop);
             await visit(values);
         }
     }
 
-    private async Task AdvanceAsync(ChangeWriter target, CancellationToken stop)
+    /// <summary>Replays all writes up to now, and copies no key.</summary>
+    public async Task AdvanceAsync(ChangeWriter target, CancellationToken stop)
     {
         var askedAt = time.GetTimestamp();
         var asking = KeyScan.AskSourceAsync(() => Task.WhenAll(source.Primaries.Select(p => KeyScan.InfoAsync(p, "replication"))), stop);

@@ -10,8 +10,8 @@ internal sealed class SourceLifetime
         var keyEndsAt = entry.ExpiresAt ?? long.MaxValue;
         if (keyEndsAt <= _endsAt)
             return;
-        // A hash ends with its last field.
-        var fieldsEndAt = entry.HasFieldTtls
+        // A hash ends with its last field, and a set with its last member.
+        var fieldsEndAt = entry.HasFieldTtls || entry.HasMemberTtls
             ? HashField.Read(entry.Value).Select(field => field.ExpiresAt ?? long.MaxValue).DefaultIfEmpty(long.MinValue).Max()
             : long.MaxValue;
         _endsAt = Math.Max(_endsAt, Math.Min(keyEndsAt, fieldsEndAt));

@@ -87,6 +87,8 @@ internal sealed class KeyWriter : IAsyncDisposable
     /// <summary>The databases that were written to.</summary>
     public HashSet<int> Databases { get; } = [];
 
+    public RunningDeployment Deployment => _deployment;
+
     public IEnumerable<IServer> Primaries => Servers.Where(server => !server.IsReplica);
 
     // Sentinels also tell the client of followers, even of one that has since become a primary. A load must not change those.
