@@ -33,10 +33,6 @@ internal sealed class RdbFileSource(IReadOnlyList<string> paths) : IKeySource, I
     {
         foreach (var path in paths.Order(StringComparer.Ordinal))
             _files.Add((path, InFile(path, () => File.OpenRead(path))));
-        var checksums = _files.ConvertAll(file => InFile(file.Path, () => SHA256.HashData(file.Content)));
-        var checksum = checksums is [var only] ? only : SHA256.HashData([.. checksums.SelectMany(bytes => bytes)]);
-        Name = $"{Label} ({Convert.ToHexStringLower(checksum)})";
-
         var keys = 0L;
         foreach (var entry in _files.SelectMany(file => Read(file, Check, stop)).Where(entry => entry.Key is not null))
         {
@@ -46,6 +42,12 @@ internal sealed class RdbFileSource(IReadOnlyList<string> paths) : IKeySource, I
 
         if (paths.Count > 1 || !Facts.IsVerified)
             RequireDistinctKeys(keys, stop);
+
+        // This comes last, so that a large file of another kind is refused without being read.
+        _files.ForEach(file => file.Content.Position = 0);
+        var checksums = _files.ConvertAll(file => InFile(file.Path, () => SHA256.HashData(file.Content)));
+        var checksum = checksums is [var only] ? only : SHA256.HashData([.. checksums.SelectMany(bytes => bytes)]);
+        Name = $"{Label} ({Convert.ToHexStringLower(checksum)})";
     }
 
     public void Dispose() => _files.ForEach(file => file.Content.Dispose());
