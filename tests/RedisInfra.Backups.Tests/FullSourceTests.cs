@@ -32,18 +32,20 @@ public sealed class FullSourceTests(TestDeployments deployments)
     }
 
     [Fact]
-    public async Task A_key_that_the_source_has_no_room_to_send_is_named_and_not_read()
+    public async Task A_key_that_the_source_can_send_neither_whole_nor_in_parts_is_named_and_not_read()
     {
         await using var from = await FillAsync();
         await from.Database.StringSetAsync("catalog", RandomNumberGenerator.GetBytes(8 * FreeBytes));
-        var source = TestDeployments.AsSource(await deployments.StandaloneAsync(), "operator");
+        await from.AllowAsync("reader", "~* +@all -getrange");
+        var source = TestDeployments.AsSource(await deployments.StandaloneAsync(), "reader");
         var run = await CreateRunAsync();
         await run.FromServerAsync(source, empties: true, _ => { }, CancellationToken.None);
         await using var limit = await LimitAsync(from);
 
-        await run.CompareAsync(source, CancellationToken.None);
+        var refused = await Assert.ThrowsAsync<BackupException>(() => run.CompareAsync(source, CancellationToken.None));
 
-        MessageAssert.Contains("catalog ... free memory ... [keys-not-compared]", string.Join('\n', _warnings));
+        MessageAssert.Contains("--leave-out large-keys [proof-incomplete]", refused.Message);
+        MessageAssert.Contains("catalog ... in parts ... [keys-not-compared]", string.Join('\n', _warnings));
         Assert.Equal(Keys + 1, await from.CountAsync());
     }
 

@@ -22,7 +22,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
     /// <summary>Whether an import from a server follows its writes, and compares all keys meanwhile. A difference fails the import.</summary>
     public bool Compares { get; init; }
 
-    /// <summary>Whether a comparison also reads keys above 128 MiB, or above the source's free memory. Default: such a key fails it.</summary>
+    /// <summary>Whether a comparison reads a large key whole if it cannot compare it in parts. Default: such a key fails it.</summary>
     public bool ComparesLargeKeys { get; init; }
 
     /// <summary>What the run may leave out. Default: a run that cannot copy or compare everything fails.</summary>

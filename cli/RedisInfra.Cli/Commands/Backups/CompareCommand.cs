@@ -6,7 +6,7 @@ namespace RedisInfra.Cli.Commands;
 internal static class CompareCommand
 {
     public static Option<bool> CreateLargeKeysOption() =>
-        new("--large-keys") { Description = "Also compare keys above 128 MiB, each of which can block the source for seconds" };
+        new("--large-keys") { Description = "Read a large key whole if it cannot be compared in parts, which can block the source for seconds" };
 
     public static Command Create(Services services)
     {

@@ -69,7 +69,7 @@ internal static class KeyDifference
         IEnumerable<(ulong Name, long At)> ExpiriesOf(KeyReading hash) =>
             FieldsOf(hash).Where(field => field.ExpiresAt > now).Select(field => (XxHash3.HashToUInt64(field.Name), field.ExpiresAt!.Value));
 
-        if (!source.Entry.HasFieldTtls && !target.Entry.HasFieldTtls)
+        if (!HasElementTtls(source) && !HasElementTtls(target))
             return true;
         var passes = 1 + (ulong)(ExpiriesOf(source).LongCount() / FieldsPerPass);
         for (var pass = 0UL; pass < passes; pass++)
@@ -85,10 +85,12 @@ internal static class KeyDifference
         return true;
     }
 
+    private static bool HasElementTtls(KeyReading key) => key.Entry.HasFieldTtls || key.Entry.HasMemberTtls;
+
     private static IEnumerable<HashField> FieldsOf(KeyReading hash) =>
-        hash.Entry.HasFieldTtls ? hash.Pieces.SelectMany(piece => HashField.Read(piece.Value)) : [];
+        HasElementTtls(hash) ? hash.Pieces.SelectMany(piece => HashField.Read(piece.Value)) : [];
 
     private static bool IsGone(KeyReading key, long at) => key.Length == 0
         || key.Entry.ExpiresAt <= at
-        || (key.Entry.HasFieldTtls && FieldsOf(key).All(field => field.ExpiresAt <= at));
+        || (HasElementTtls(key) && FieldsOf(key).All(field => field.ExpiresAt <= at));
 }
