@@ -43,9 +43,8 @@ internal static class UnplannedDirectives
         {
             var unplanned = s_compared.Except(node.Configuration.Keys, StringComparer.Ordinal);
             var reply = await nodes.ListAsync(node, Login.Operator, ["CONFIG", "GET", .. unplanned]);
-            return from pair in reply.Chunk(2)
+            return from pair in reply.Chunk(2).OrderBy(pair => pair[0], StringComparer.Ordinal)
                    where !IsDefault(pair[0], pair[1])
-                   orderby pair[0]
                    select $"{node.Name}: {pair[0]} is \"{pair[1]}\", and its default is \"{ServerDefaults.Of(pair[0])}\" [unplanned-directive]";
         }));
         return [.. found.SelectMany(lines => lines)];

@@ -5,9 +5,20 @@ internal static class MemberLookup
 {
     private static readonly Version s_firstWithManyMembers = new(6, 2);
 
-    public static ValuePart InSet(byte[][] members) => new(
-        side => Queries(side, "SMISMEMBER", "SISMEMBER", members),
-        (theirs, ours) => ValuePart.DifferenceBetween(Flatten(theirs), Flatten(ours)));
+    public static ValuePart InSet(byte[][] members, KeyComparer comparer)
+    {
+        KeyQuery[] QueriesFor(SideReader side) => HasMemberTtls(side.Server)
+            ? [new("SPEXPIRETIME", ["MEMBERS", members.Length, .. members]), new("SMISMEMBER", [.. members])]
+            : Queries(side, "SMISMEMBER", "SISMEMBER", members);
+
+        // A member is like a field whose value is 1.
+        static object?[] AsFields(object?[] flags) => Array.ConvertAll(flags, flag => Replies.NumberOf(flag) == 0 ? null : flag);
+
+        static object?[] AsHash(object?[] replies) =>
+            replies is [object?[] expiries, var flags] ? [expiries, AsFields(Replies.ElementsOf(flags))] : [AsFields(Flatten(replies))];
+
+        return new(QueriesFor, (theirs, ours) => DifferenceOfFields(AsHash(theirs), AsHash(ours), comparer));
+    }
 
     // Versions write the same score with different digits.
     public static ValuePart InSortedSet(byte[][] members) => new(
@@ -21,20 +32,24 @@ internal static class MemberLookup
             ? [new("HPEXPIRETIME", ["FIELDS", fields.Length, .. fields]), new("HMGET", [.. fields])]
             : [new("HMGET", [.. fields])];
 
-        return new(QueriesFor, (theirs, ours) =>
-        {
-            var soon = comparer.Now + KeyDifference.ClockToleranceMilliseconds;
-            foreach (var (their, our) in FieldsIn(theirs, soon).Zip(FieldsIn(ours, soon)))
-            {
-                if (their.Value != our.Value)
-                    return KeyDifference.OtherValue;
-                if (!KeyDifference.AreClose(their.ExpiresAt, our.ExpiresAt, comparer.Tolerance))
-                    return KeyDifference.OtherFieldExpiry;
-            }
-
-            return null;
-        });
+        return new(QueriesFor, (theirs, ours) => DifferenceOfFields(theirs, ours, comparer));
     }
+
+    private static string? DifferenceOfFields(object?[] theirs, object?[] ours, KeyComparer comparer)
+    {
+        var soon = comparer.Now + KeyDifference.ClockToleranceMilliseconds;
+        foreach (var (their, our) in FieldsIn(theirs, soon).Zip(FieldsIn(ours, soon)))
+        {
+            if (their.Value != our.Value)
+                return KeyDifference.OtherValue;
+            if (!KeyDifference.AreClose(their.ExpiresAt, our.ExpiresAt, comparer.Tolerance))
+                return KeyDifference.OtherFieldExpiry;
+        }
+
+        return null;
+    }
+
+    private static bool HasMemberTtls(ServerVersion server) => !server.IsValkey && server.Number >= new Version(8, 12);
 
     private static bool HasFieldTtls(ServerVersion server) => server.Number >= (server.IsValkey ? new(9, 0) : new Version(7, 4));
 

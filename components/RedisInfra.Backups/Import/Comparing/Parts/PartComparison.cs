@@ -73,7 +73,7 @@ internal sealed class PartComparison(KeyComparer comparer, DatabaseKey key, Canc
         NoType => Task.FromResult<string?>(null),
         "string" => CompareStringsAsync(),
         "list" => CompareListsAsync(),
-        "set" => CompareMembersAsync("SSCAN", "SCARD", stride: 1, MemberLookup.InSet),
+        "set" => CompareMembersAsync("SSCAN", "SCARD", stride: 1, members => MemberLookup.InSet(members, comparer)),
         "zset" => CompareMembersAsync("ZSCAN", "ZCARD", stride: 2, MemberLookup.InSortedSet),
         "hash" => CompareMembersAsync("HSCAN", "HLEN", stride: 2, fields => MemberLookup.InHash(fields, comparer)),
         "stream" => CompareStreamsAsync(),
