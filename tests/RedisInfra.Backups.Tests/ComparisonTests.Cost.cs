@@ -40,9 +40,11 @@ public sealed partial class ComparisonTests
 
         var used = await from.InfoAsync("used_memory") - await from.InfoAsync("mem_not_counted_for_evict");
         await using var limit = await from.ConfigureAsync(("maxmemory-policy", "allkeys-lru"), ("maxmemory", $"{used + FreeBytes}"));
-        await from.ResetStatisticsAsync();
         Assert.Equal(values.Length, await CompareStrictlyAsync());
 
+        // The server may since have freed an earlier test's buffers, and then has room for a whole key. Far above its limit, it never has.
+        await using var lowerLimit = await from.ConfigureAsync(("maxmemory-policy", "noeviction"), ("maxmemory", $"{values.Length * FreeBytes}"));
+        await from.ResetStatisticsAsync();
         await Task.WhenAll(values.Select(value => RunAsync(to, value.Key, [value.Change])));
         var refused = await Assert.ThrowsAsync<BackupException>(CompareStrictlyAsync);
 

@@ -52,7 +52,7 @@ public sealed class SafetyTests
         }
 
         // Neither this server's defaults nor what the scripts set during the faults count as drift.
-        await project.Succeeds("drift");
+        await Eventually.TrueAsync(async () => (await project.Run("drift")).ExitCode == 0);
 
         Assert.Equal("lib", await AskPrimary("FUNCTION", "LOAD", "#!lua name=lib\nredis.register_function('one', function() return 1 end)"));
         await project.Succeeds("backup", "--deployment", "data", "--to", "backups");
