@@ -52,14 +52,14 @@ check("a snapshot", false, list("SYNC"), "$EOF:x\r\n" + MOVED, "$EOF:x\r\n" + MO
 for (const [name, start] of Object.entries({ "a snapshot": list("SYNC"), "skipped replies": list("CLIENT", "REPLY", "OFF"), "unread replies": "" })) {
   test(`endless questions after ${name}`, () => {
     const conversation = new Conversation(translator, false);
-    conversation.passRequests(Buffer.from(start + ASK.repeat(1024)));
-    assert.throws(() => conversation.passRequests(Buffer.from(ASK)), /over 1024 requests/);
+    conversation.passRequests(Buffer.from(start + ASK.repeat(4096)));
+    assert.throws(() => conversation.passRequests(Buffer.from(ASK)), /over 4096 requests/);
   });
 }
 
 test("endless questions that are answered", () => {
   const conversation = new Conversation(translator, false);
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < 5; round++) {
     conversation.passRequests(Buffer.from(ASK.repeat(1000)));
     assert.equal(conversation.passReplies(Buffer.from(INSIDE.repeat(1000))).toString(), OUTSIDE.repeat(1000));
   }

@@ -5,7 +5,7 @@ const { Framer } = require("./resp.cjs");
 
 const HEAD_BYTES = 48; // enough for a command and its subcommand
 const MAX_HELD_BYTES = 4 * 1024 * 1024; // more than the topology of the largest cluster
-const MAX_QUESTIONS = 1024; // a client asks for the topology once at a time
+const MAX_QUESTIONS = 4096; // far above real use, and about as much memory as a socket's queue
 const [ERROR, PUSH] = Buffer.from("->");
 const COMMAND = /^\*\d+\r\n\$\d+\r\n(\S*)(?:\r\n\$\d+\r\n(\w+))?/;
 const INLINE_COMMAND = /^\s*([^\s*]\S*) *(\w*)/;
