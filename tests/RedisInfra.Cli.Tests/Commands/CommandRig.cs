@@ -75,6 +75,8 @@ internal sealed class CommandRig : IDisposable
     /// <summary>The planned persistence. The running deployment has an AOF.</summary>
     public PersistenceMode Persistence { get; set; } = PersistenceMode.Aof;
 
+    public AuthSettings Auth { get; set; } = new() { Enabled = false };
+
     public string? Passphrase { get; set; }
 
     public string? Debug { get; set; }
@@ -183,7 +185,7 @@ internal sealed class CommandRig : IDisposable
     /// <summary>Has no access to a platform, so the key counts are kept only in the state.</summary>
     private PlannedDeployment Describe()
     {
-        var (topology, settings) = (new StandaloneTopology(), new RedisSettings { Auth = new() { Enabled = false }, Persistence = new() { Mode = Persistence } });
+        var (topology, settings) = (new StandaloneTopology(), new RedisSettings { Auth = Auth, Persistence = new() { Mode = Persistence } });
         return new("local", topology, settings, topology.Plan("cache", settings, new SharedHostAddressing("127.0.0.1", topology, settings)));
     }
 
