@@ -134,6 +134,7 @@ public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = nul
         if (verdict.Loss is { } loss && ownership.Usable.First(backup => backup.Keys != 0) != good)
             throw new BackupException($"{good.Deployment}: nothing was changed, because {loss}");
         ownership.RequireCertainty(good);
+        ownership.RequireKnownPredecessor(good, $"--backup {good.Id}");
         foreach (var warning in new[] { verdict.Loss, ownership.Sharing }.OfType<string>())
             warn?.Invoke($"{good.Deployment}: {warning}");
         ownership.WarnOfOrigin(good, warn);

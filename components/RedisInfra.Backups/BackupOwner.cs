@@ -11,6 +11,14 @@ internal sealed record BackupOwner(string Id, string Project, string Place)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? Since { get; init; }
 
+    /// <summary>Whether the stack knows that this deployment has lost keys, so that it is no new project's first.</summary>
+    [JsonIgnore]
+    public bool HasLostKeys { get; init; }
+
+    /// <summary>Whether the project has the name of every clone of this repository, and of every project from <c>init</c> before 0.14.0.</summary>
+    [JsonIgnore]
+    public bool HasCommonName => Project == "redisinfra";
+
     /// <summary>Returns whether the same stack file can have created both deployments.</summary>
     public bool Resembles(BackupOwner other) => Project == other.Project && Place == other.Place;
 

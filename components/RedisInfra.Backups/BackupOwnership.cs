@@ -70,6 +70,17 @@ internal sealed class BackupOwnership
         warn?.Invoke($"{chosen.Deployment}: the backup {chosen.Id} {origin} {ForeignCode}");
     }
 
+    /// <summary>Refuses a predecessor's backup if only the project's name speaks for it, and many projects have that name.</summary>
+    /// <param name="option">The option that chooses this backup, or its archive.</param>
+    public void RequireKnownPredecessor(BackupManifest chosen, string option)
+    {
+        if (_owner is not { HasCommonName: true, HasLostKeys: false } || IsOwn(chosen) || OwnerOf(chosen) is not { } other)
+            return;
+        throw new BackupException(
+            $"{chosen.Deployment}: nothing was changed, because the backup {chosen.Id} is from an earlier deployment, {other}. Many projects "
+            + $"have that name, so it may be another team's. If it is yours, pass {option} {ForeignCode}");
+    }
+
     /// <summary>Refuses to restore nothing while a foreign backup has keys, because the user may want that one.</summary>
     /// <param name="chosen">Null if nothing is usable.</param>
     /// <param name="optionFor">Returns the option that chooses a foreign backup, or its archive.</param>

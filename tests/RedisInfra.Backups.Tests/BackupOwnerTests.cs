@@ -51,6 +51,23 @@ public sealed class BackupOwnerTests : IDisposable
         Assert.Equal(id, (await catalog.FindAsync("test", "cache", id, CancellationToken.None)).Id);
     }
 
+    [Fact]
+    public async Task The_common_project_name_makes_a_predecessor_only_after_a_loss_of_keys()
+    {
+        var earlier = new BackupOwner("earlier", "redisinfra", "port 6379");
+        var id = (await _folder.StoreAsync(TestBackups.Of(Day(0), keys: 100) with { Owner = earlier })).Id;
+        Task<BackupManifest> FindAsync(BackupOwner owner, string? name = null) =>
+            new BackupCatalog(_folder.Store) { Owner = owner }.FindAsync("test", "cache", name, CancellationToken.None);
+
+        var later = earlier with { Id = "later", Since = Day(1) };
+        var refusal = await Assert.ThrowsAsync<BackupException>(() => FindAsync(later));
+
+        MessageAssert.Contains($"--backup {id} ... {Foreign}", refusal.Message);
+        Assert.Equal(id, (await FindAsync(later, id)).Id);
+        Assert.Equal(id, (await FindAsync(later with { HasLostKeys = true })).Id);
+        Assert.Equal(id, (await FindAsync(earlier)).Id);
+    }
+
     [Theory]
     [InlineData("billing we twin we we", "0 2 4", false)]
     [InlineData("lost ? we we", "0 1 3", true)]

@@ -27,7 +27,10 @@ public sealed class SharedBackupFolderTests
         await shop.Succeeds("destroy", "--yes", "--delete-data");
         await using var recovered = new TestProject(StackOf(port: 12100, folder));
         await recovered.Up();
-        await recovered.Succeeds(restore);
+        // With this project name and no state, a new team's first deployment would look the same.
+        var refusal = (await recovered.Run(restore)).Error;
+        MessageAssert.Contains("another team's ... --backup ... [backup-of-other-deployment]", refusal);
+        await recovered.Succeeds([.. restore, "--backup", refusal.Split("--backup ")[^1].Split(' ')[0]]);
         Assert.Equal("shop", await recovered.RedisCli(Node, "cache", "GET", "company"));
         Assert.Equal(2, Directory.GetFiles(folder, "manifest.json", SearchOption.AllDirectories).Length);
     }

@@ -12,24 +12,24 @@ internal sealed class LossRecovery(EngineSession session, RunningDeployment targ
     /// <exception cref="CommandException">The deployment's record cannot be read.</exception>
     public async Task<bool> HasLostEverythingAsync(CancellationToken stop) => await FindAsync(stop) is { IsTotal: true };
 
-    /// <summary>Returns a check that refuses data which would not bring the lost keys back. Null if any data may be restored.</summary>
-    public async Task<Action<RestoredData>?> PrepareCheckAsync(RestoreRequest request, CancellationToken stop)
+    /// <summary>Returns null also if the record is unreadable. That must not prevent a restore, and is reported afterwards.</summary>
+    public async Task<PendingLoss?> TryFindAsync(CancellationToken stop)
     {
         try
         {
-            if (MayLeaveLoss(request) || await FindAsync(stop) is not { } loss)
-                return null;
-            return data =>
-            {
-                if (loss.FindShortfall(request, data) is { } shortfall)
-                    throw Refusal($"nothing was changed. The lost keys would not come back, because {shortfall}");
-            };
+            return await FindAsync(stop);
         }
         catch (CommandException)
         {
-            // An unreadable record must not prevent a restore. It is reported afterwards.
             return null;
         }
+    }
+
+    /// <exception cref="CommandException">The data would not bring the lost keys back, and the user has not accepted that.</exception>
+    public void RequireLostKeys(PendingLoss? loss, RestoreRequest request, RestoredData data)
+    {
+        if (!MayLeaveLoss(request) && loss?.FindShortfall(request, data) is { } shortfall)
+            throw Refusal($"nothing was changed. The lost keys would not come back, because {shortfall}");
     }
 
     /// <param name="data">Null if it is not known what was restored.</param>

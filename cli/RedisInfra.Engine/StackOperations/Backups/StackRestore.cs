@@ -18,11 +18,13 @@ internal sealed class StackRestore(EngineSession session, DeployedStack stack, A
         if (from is null)
             request = await ChooseDefaultAsync(target, request, recovery, stop);
         await using var held = await stack.LockDeploymentAsync(target, stop);
+        var owner = await new StackBackups(session).FindOwnerAsync(target, held.Stop);
+        var loss = await recovery.TryFindAsync(held.Stop);
         var restore = new DeploymentRestore(store, session.Stack, target, session.Time)
         {
-            Owner = await new StackBackups(session).FindOwnerAsync(target, held.Stop),
+            Owner = owner with { HasLostKeys = loss is not null },
             View = session.CreateView(json: false),
-            CheckData = await recovery.PrepareCheckAsync(request, held.Stop),
+            CheckData = data => recovery.RequireLostKeys(loss, request, data),
             Print = print,
             Warn = session.Warn,
             TemporaryServer = NodeMaintenance.Of(target, session.Time).TemporaryServer,

@@ -34,8 +34,14 @@ internal sealed class ArchiveReplay(SegmentStore segments, TemporaryServer serve
         point = range.Limit(point);
         var check = point.Moment is { } moment ? new MomentCheck(segments.Deployment, moment, Warn) : null;
         check?.CheckFlushes(await ArchivedFlush.ReadAsync(segments, check.Around(range), Warn, stop));
-        var replayed = new ReplayedBackup { Base = range.Bases.First(backup => !(ArchiveRange.FirstMomentOf(backup) > point.Moment)) };
-        ownership.WarnOfOrigin(replayed.Base, range.Segments[^1].Owner == segments.Owner?.Id ? null : Warn);
+        var start = range.Bases.First(backup => !(ArchiveRange.FirstMomentOf(backup) > point.Moment));
+        if (range.Segments[^1].Owner != segments.Owner?.Id)
+        {
+            ownership.RequireKnownPredecessor(start, ArchiveOwner.OptionFor(start, ownership.OwnerOf(start)));
+            ownership.WarnOfOrigin(start, Warn);
+        }
+
+        var replayed = new ReplayedBackup { Base = start };
         var inputs = new List<ReplayInput>();
         var gates = new List<RollbackGate>();
         try
