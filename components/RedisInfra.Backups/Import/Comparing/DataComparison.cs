@@ -6,7 +6,7 @@ namespace RedisInfra.Backups;
 internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, TargetFacts target, ImportRun run, TimeProvider time)
 {
     /// <summary>Each batch costs a few round trips, whatever its size.</summary>
-    private const int BatchKeys = 20_000;
+    private const int BatchKeys = 40_000;
     private const int BatchNameBytes = 2 * 1024 * 1024;
     private const int MaxDifferences = 1000;
 
