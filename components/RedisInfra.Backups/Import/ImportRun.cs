@@ -61,7 +61,7 @@ public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
 
     /// <summary>Imports a snapshot of each source primary, as a new replica would. If the source refuses, as managed services do, copies key by key.</summary>
     /// <param name="follows">
-    /// If set, the source's later writes are copied too, until it has had no writes for ten seconds and its writers have disconnected.
+    /// If set, the source's later writes are copied too, until it has had no writes for ten seconds and its applications have disconnected.
     /// Called when the initial copy is complete.
     /// </param>
     public async Task<KeyTally> FromServerAsync(ImportSource source, bool empties, Action<long> report, CancellationToken stop, Action? follows = null)

@@ -5,7 +5,7 @@ namespace RedisInfra.Cli.Commands;
 /// <summary>The options that make <c>import</c> go on after the first copy.</summary>
 internal sealed class FollowOptions
 {
-    private readonly Option<bool> _follow = new("--follow") { Description = "Keep copying new writes until the source has had none for ten seconds, and its writers have disconnected" };
+    private readonly Option<bool> _follow = new("--follow") { Description = "Keep copying new writes until the source has had none for ten seconds, and its applications have disconnected" };
 
     private readonly Option<bool> _cutOver = new("--cut-over")
     {

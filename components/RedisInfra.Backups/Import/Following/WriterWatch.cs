@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 using StackExchange.Redis;
@@ -6,7 +5,7 @@ using StackExchange.Redis;
 namespace RedisInfra.Backups;
 
 /// <summary>Samples a source's connections in the background, so that an import does not end while a writer is connected.</summary>
-internal sealed class WriterWatch(SourceDeployment source, ImmutableHashSet<string> writeCommands, TimeProvider time) : IAsyncDisposable
+internal sealed class WriterWatch(SourceDeployment source, TimeProvider time) : IAsyncDisposable
 {
     private const int MaxListed = 10;
 
@@ -24,7 +23,7 @@ internal sealed class WriterWatch(SourceDeployment source, ImmutableHashSet<stri
     /// <exception cref="IOException">The source did not answer.</exception>
     public static Task<WriterWatch> StartAsync(SourceDeployment source, TimeProvider time) => KeyScan.AskSourceAsync(async () =>
     {
-        var watch = new WriterWatch(source, await WriteCounters.ListWriteCommandsAsync(source.Primaries[0]), time);
+        var watch = new WriterWatch(source, time);
         try
         {
             await watch.SampleAsync();
@@ -99,7 +98,7 @@ internal sealed class WriterWatch(SourceDeployment source, ImmutableHashSet<stri
     private PrimaryWriters WritersOf(IServer primary)
     {
         var address = $"{primary.EndPoint}";
-        return _primaries.TryGetValue(address, out var writers) ? writers : _primaries[address] = new(writeCommands, source.Settings.Database);
+        return _primaries.TryGetValue(address, out var writers) ? writers : _primaries[address] = new(source.Settings.Database);
     }
 
     /// <param name="Obstacle">Completes the words "waiting for". Null if no writer is connected.</param>
