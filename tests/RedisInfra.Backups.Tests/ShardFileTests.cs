@@ -59,7 +59,9 @@ public sealed class ShardFileTests : IDisposable
     [InlineData(3000, "0 1 2", false)]
     [InlineData(3000, "0 2", true)]
     [InlineData(9000, "1", true)]
-    [InlineData(10, "0 1", false)] // too few keys to tell
+    [InlineData(200, "0 1 2", false)]
+    [InlineData(20, "0 1", true)] // as with few hash tags
+    [InlineData(20, "1", false)] // the file does not say that it is a shard's
     public void A_missing_shard_is_noticed(int keys, string shards, bool isMissing)
     {
         var names = Enumerable.Range(0, keys).Select(key => $"user:{key}").ToLookup(key => $"{HashSlot.Of(Encoding.ASCII.GetBytes(key)) / 5462}", StringComparer.Ordinal);

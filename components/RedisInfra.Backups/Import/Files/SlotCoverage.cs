@@ -26,9 +26,11 @@ internal sealed class SlotCoverage
         isUsed = true;
     }
 
-    /// <summary>Describes the longest range of slots without keys, if chance cannot explain it. The range may wrap around.</summary>
-    /// <param name="areShards">Whether the files are known to come from a sharded server.</param>
-    public string? DescribeGap(bool areShards)
+    /// <summary>
+    /// Describes the longest range of slots without keys, if chance cannot explain it, or if one more shard would fit into it. The range may wrap around.
+    /// </summary>
+    /// <param name="shards">The number of files, if they are known to come from a sharded server. Otherwise null.</param>
+    public string? DescribeGap(int? shards)
     {
         var (last, longest, length) = (0, 0, 0);
         for (var slot = 0; slot < 2 * Slots; slot++)
@@ -39,7 +41,9 @@ internal sealed class SlotCoverage
         }
 
         var missed = longest * _used / Slots;
-        if (missed < (areShards ? LeastMissedInShards : LeastMissedInAnyFile))
+        // Keys with few hash tags leave such a range by chance, but nothing then shows that the files are complete.
+        var hasRoomForShard = _used > 0 && longest >= Slots / (shards + 1);
+        if (!hasRoomForShard && missed < (shards is null ? LeastMissedInAnyFile : LeastMissedInShards))
             return null;
         var first = last - longest + 1;
         return last < Slots ? $"no key is in the hash slots {first} to {last}" : $"all keys are in the hash slots {last - Slots + 1} to {first - 1}";
