@@ -43,6 +43,13 @@ internal static class BackupRules
                 "backup.to", foundKeys, "must have exactly one of `directory`, `pvc`, `s3` and `azureBlob`", code: "backup-target-count");
         }
 
+        if (to.Directory is { } directory && IsUrlOrVariable(directory))
+        {
+            yield return new(
+                "backup.to.directory", directory.Split('?')[0],
+                "must be a path, and is not expanded. Use `s3` or `azureBlob` for a URL, and `~` for the home folder. To keep a folder of that name, put `./` first");
+        }
+
         if (to.AzureBlob is { } address && !IsContainerUrl(address, hasCredentials: to.Credentials is not null))
         {
             var withoutToken = address.Split('?')[0];
@@ -59,6 +66,9 @@ internal static class BackupRules
             yield return CommonRules.Error(path, found, "applies only to `s3`; remove it", code: "needs-other-setting");
         }
     }
+
+    // Either would become a folder in the project, which is lost with the checkout.
+    private static bool IsUrlOrVariable(string directory) => directory is ['$' or '%', ..] || directory.Split('/') is [[_, _, .., ':'], "", ..];
 
     private static bool IsContainerUrl(string address, bool hasCredentials)
     {
