@@ -24,9 +24,11 @@ public sealed class DriftTests
         // The stack file leaves this directive at its default, so the update keeps what someone has set.
         Assert.Equal("OK", await project.RedisCli(node, "cache", "CONFIG", "SET", "maxclients", "7700"));
         await project.Up();
+        Assert.Equal("OK", await project.RedisCli(node, "cache", "CONFIG", "SET", "protected-mode", "no", "replica-priority", "7"));
         drift = await project.Run("drift");
         Assert.True(drift.ExitCode == 3, drift.ToString());
-        MessageAssert.Contains($"{node} ... maxclients ... 7700 ... [unplanned-directive]", drift.Output);
+        foreach (var change in new[] { "maxclients ... 7700", "protected-mode ... no", "replica-priority ... 7" })
+            MessageAssert.Contains($"{node} ... {change} ... [unplanned-directive]", drift.Output);
         Assert.DoesNotContain("-differs]", drift.Output, StringComparison.Ordinal);
 
         await project.Succeeds("restart", "--node", node);

@@ -74,6 +74,6 @@ internal static class DriftCommand
         if (drift.Plan.Changes.Any())
             yield return $"{DisplayText.Count(drift.Plan.Changes.Count(), "resource")} changed since the last `up`. Run `{remedy}` to undo that";
         if (!drift.Unplanned.IsEmpty)
-            yield return "an update keeps a directive that the stack file does not set, and a restart loses it. Add it under `redis`, or run `redisinfra restart` to undo it";
+            yield return "an update does not revert an unplanned directive. Run `redisinfra restart` to undo it, or put it in the stack file if a setting allows it";
     }
 }

@@ -6,29 +6,29 @@ using RedisInfra.Verification;
 namespace RedisInfra.Engine;
 
 /// <summary>
-/// Finds the directives that the plan leaves at the server's default, and that someone has set on a running node. An update does not revert them,
-/// because that could undo the remedy for an incident, such as a higher <c>maxclients</c>.
+/// Finds the directives that someone has set on a running node, and that only a restart reverts. Those are the ones that the plan leaves at the
+/// server's default, and the planned ones that are not live. An update keeps the former, because one may be the remedy for an incident.
 /// </summary>
 internal static class UnplannedDirectives
 {
     /// <summary>The descriptors that a server keeps for itself if the limit on open files makes it lower <c>maxclients</c>.</summary>
     private const int ReservedFiles = 32;
 
-    /// <summary>The node scripts set these as they need.</summary>
-    private static readonly string[] s_managed =
-    [
-        "aof-load-truncated", "cluster-replica-no-failover", "min-replicas-to-write", "replica-ignore-disk-write-errors",
-        "replica-priority", "shutdown-on-sigterm",
-    ];
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Redis and Valkey have different defaults for these.</summary>
-    private static readonly string[] s_varying = ["lazyfree-lazy-user-flush", "replica-lazy-flush"];
+    /// <summary>The node scripts change these for a while, as until a restarted replica has synchronized.</summary>
+    private static readonly string[] s_transient =
+        ["aof-load-truncated", "cluster-replica-no-failover", "replica-ignore-disk-write-errors", "replica-priority"];
 
-    private static readonly string[] s_compared =
+    /// <summary>The node scripts choose the first two, and Redis and Valkey have different defaults for the others.</summary>
+    private static readonly string[] s_varying = ["min-replicas-to-write", "shutdown-on-sigterm", "lazyfree-lazy-user-flush", "replica-lazy-flush"];
+
+    private static readonly string[] s_withDefault =
     [
         .. DirectiveCatalog.All.Values.Where(known => known is { IsLive: true, NewName: null } && ServerDefaults.Of(known.Name) is not null)
             .Select(known => known.Name)
-            .Except([.. s_managed, .. s_varying], StringComparer.Ordinal),
+            .Except(s_varying, StringComparer.Ordinal),
     ];
 
     /// <summary>Returns one line for each such directive of each data node.</summary>
@@ -37,21 +37,34 @@ internal static class UnplannedDirectives
     {
         using var nodes = new RedisNodes(deployment, TimeProvider.System);
 
-        // A node that waits for its restart still has the directives that were removed from the plan.
-        var current = deployment.DataNodes.Where(node => !node.Configuration.IsEmpty && deployment.OutdatedNodes?.Contains(node.Name, StringComparer.Ordinal) != true);
-        var found = await Task.WhenAll(current.Select(async node =>
-        {
-            var unplanned = s_compared.Except(node.Configuration.Keys, StringComparer.Ordinal);
-            var reply = await nodes.ListAsync(node, Login.Operator, ["CONFIG", "GET", .. unplanned]);
-            return from pair in reply.Chunk(2).OrderBy(pair => pair[0], StringComparer.Ordinal)
-                   where !IsDefault(pair[0], pair[1])
-                   select $"{node.Name}: {pair[0]} is \"{pair[1]}\", and its default is \"{ServerDefaults.Of(pair[0])}\" [unplanned-directive]";
-        }));
-        return [.. found.SelectMany(lines => lines)];
+        // A node that waits for its restart still has the directives of an earlier plan.
+        var pending = new PendingRestart(deployment);
+        var current = deployment.DataNodes.Where(node => !node.Configuration.IsEmpty && !pending.MayBeOutdated(node));
+        var found = await Task.WhenAll(current.Select(node => Polling.UntilAsync(
+            () => CompareAsync(nodes, node), changes => !changes.Keys.Intersect(s_transient, StringComparer.Ordinal).Any(),
+            s_patience, s_pause, TimeProvider.System, CancellationToken.None)));
+        return [.. found.SelectMany(changes => changes.Values)];
     }
 
     public static bool IsDefault(string name, string value) =>
         DefaultDirectives.IsSame(value, ServerDefaults.Of(name)) || (name == "maxclients" && FollowsFileLimit(value));
+
+    /// <summary>Returns a line for each changed directive, by its name.</summary>
+    private static async Task<SortedDictionary<string, string>> CompareAsync(RedisNodes nodes, RunningNode node)
+    {
+        var fixedAtStart = node.Configuration.Keys.Where(name => DirectiveCatalog.All.GetValueOrDefault(name) is { IsLive: false });
+        var unplanned = s_withDefault.Except(node.Configuration.Keys, StringComparer.Ordinal);
+        var changes = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var pair in (await nodes.ListAsync(node, Login.Operator, ["CONFIG", "GET", .. fixedAtStart, .. unplanned])).Chunk(2))
+        {
+            var (name, value) = (pair[0], pair[1]);
+            var isAsExpected = node.Configuration.TryGetValue(name, out var planned) ? value == planned : IsDefault(name, value);
+            if (!isAsExpected)
+                changes[name] = $"{node.Name}: {name} is \"{value}\" instead of \"{planned ?? ServerDefaults.Of(name)}\" [unplanned-directive]";
+        }
+
+        return changes;
+    }
 
     // A server does not report that limit, but it is a round number.
     private static bool FollowsFileLimit(string maxClients)

@@ -61,7 +61,8 @@ internal static partial class ClockText
             [] => null,
             [var monthFirst, var dayFirst] => monthFirst.Or(dayFirst, "its first number can be the month or the day"),
             [var local] when inLog.Success => local.Or(
-                Read(text, s_dateOrders[0], TimeZoneInfo.Utc)!, "a log's time has no zone. A local node logs this machine's time, and a container logs UTC"),
+                Read(text, s_dateOrders[0], TimeZoneInfo.Utc)!,
+                "a log's time has no zone. A container logs UTC, and a local node logs in the system's zone, whatever TZ says"),
             _ => readings[0],
         };
     }
