@@ -61,6 +61,7 @@ public sealed class ShardFileTests : IDisposable
     [InlineData(9000, "1", true)]
     [InlineData(200, "0 1 2", false)]
     [InlineData(20, "0 1", true)] // as with few hash tags
+    [InlineData(4, "0 1 2", false)]
     [InlineData(20, "1", false)] // the file does not say that it is a shard's
     public void A_missing_shard_is_noticed(int keys, string shards, bool isMissing)
     {
@@ -69,6 +70,18 @@ public sealed class ShardFileTests : IDisposable
         using var source = Verify([.. shards.Split(' ').Select(shard => names[shard].Aggregate(new RdbFile(), (file, key) => file.Text(key)).ToBytes())]);
 
         Assert.Equal(isMissing, source.MissingShard is not null);
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(100, false)]
+    public void One_file_of_a_cluster_counts_as_complete_only_if_its_keys_cover_the_slots(int tags, bool isMissing)
+    {
+        var slots = new SlotCoverage();
+        for (var tag = 0; tag < tags; tag++)
+            slots.Add(Encoding.ASCII.GetBytes($"{{tenant{tag}}}:key"));
+
+        Assert.Equal(isMissing, slots.DescribeGap(files: 1, isFromCluster: true) is not null);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -10,7 +10,7 @@ internal sealed class RdbFileSource(IReadOnlyList<string> paths) : IKeySource, I
 {
     private readonly List<(string Path, FileStream Content)> _files = [];
     private readonly SlotCoverage _slots = new();
-    private bool _areShards = paths.Count > 1;
+    private bool _isFromCluster;
 
     /// <summary>Known after <see cref="Verify"/>.</summary>
     public string Name { get; private set; } = "";
@@ -24,7 +24,7 @@ internal sealed class RdbFileSource(IReadOnlyList<string> paths) : IKeySource, I
 
     /// <summary>Says why a shard's file seems to be missing; null if none does. Known after <see cref="Verify"/>.</summary>
     public string? MissingShard =>
-        _slots.DescribeGap(_areShards ? paths.Count : null) is { } gap ? $"{gap}, so a shard's file is missing, unless the keys have only a few hash tags" : null;
+        _slots.DescribeGap(paths.Count, _isFromCluster) is { } gap ? $"{gap}, so a shard's file is missing, unless the keys have only a few hash tags" : null;
 
     public IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, CancellationToken stop) =>
         _files.SelectMany(file => Read(file, reader => reader.Read(values: true), stop)).ToAsyncEnumerable();
@@ -82,7 +82,7 @@ internal sealed class RdbFileSource(IReadOnlyList<string> paths) : IKeySource, I
         foreach (var entry in reader.Check(ValueCheck.ForLoad()))
             yield return entry;
         reader.RequireEnd();
-        _areShards |= reader.IsFromCluster;
+        _isFromCluster |= reader.IsFromCluster;
         Facts = new(
             Facts.Server?.Number > reader.Server?.Number ? Facts.Server : reader.Server ?? Facts.Server,
             Facts.Memory + reader.UsedMemory,

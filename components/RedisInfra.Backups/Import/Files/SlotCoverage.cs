@@ -14,6 +14,9 @@ internal sealed class SlotCoverage
     private const int LeastMissedInShards = 100;
     private const int LeastMissedInAnyFile = 1000;
 
+    /// <summary>With fewer slots in use, files that do not name a cluster may as well be those of unrelated servers.</summary>
+    private const int LeastUsedToShowSplit = 10;
+
     private readonly bool[] _isUsed = new bool[Slots];
     private int _used;
 
@@ -29,8 +32,8 @@ internal sealed class SlotCoverage
     /// <summary>
     /// Describes the longest range of slots without keys, if chance cannot explain it, or if one more shard would fit into it. The range may wrap around.
     /// </summary>
-    /// <param name="shards">The number of files, if they are known to come from a sharded server. Otherwise null.</param>
-    public string? DescribeGap(int? shards)
+    /// <param name="isFromCluster">Whether a file says that a cluster's node wrote it.</param>
+    public string? DescribeGap(int files, bool isFromCluster)
     {
         var (last, longest, length) = (0, 0, 0);
         for (var slot = 0; slot < 2 * Slots; slot++)
@@ -41,9 +44,11 @@ internal sealed class SlotCoverage
         }
 
         var missed = longest * _used / Slots;
+        var areShards = isFromCluster || files > 1;
+        var isSplitBySlots = isFromCluster ? _used > 0 : files > 1 && _used >= LeastUsedToShowSplit;
         // Keys with few hash tags leave such a range by chance, but nothing then shows that the files are complete.
-        var hasRoomForShard = _used > 0 && longest >= Slots / (shards + 1);
-        if (!hasRoomForShard && missed < (shards is null ? LeastMissedInAnyFile : LeastMissedInShards))
+        var hasRoomForShard = isSplitBySlots && longest >= Slots / (files + 1);
+        if (!hasRoomForShard && missed < (areShards ? LeastMissedInShards : LeastMissedInAnyFile))
             return null;
         var first = last - longest + 1;
         return last < Slots ? $"no key is in the hash slots {first} to {last}" : $"all keys are in the hash slots {last - Slots + 1} to {first - 1}";
