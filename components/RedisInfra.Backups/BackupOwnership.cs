@@ -74,7 +74,8 @@ internal sealed class BackupOwnership
     /// <param name="option">The option that chooses this backup, or its archive.</param>
     public void RequireKnownPredecessor(BackupManifest chosen, string option)
     {
-        if (_owner is not { HasCommonName: true, HasLostKeys: false } || IsOwn(chosen) || OwnerOf(chosen) is not { } other)
+        var mayBeNewProject = _owner is { HasCommonName: true, HasLostKeys: false };
+        if (!mayBeNewProject || IsOwn(chosen) || OwnerOf(chosen) is not { } other)
             return;
         throw new BackupException(
             $"{chosen.Deployment}: nothing was changed, because the backup {chosen.Id} is from an earlier deployment, {other}. Many projects "

@@ -68,7 +68,13 @@ internal static class BackupRules
     }
 
     // Either would become a folder in the project, which is lost with the checkout.
-    private static bool IsUrlOrVariable(string directory) => directory is ['$' or '%', ..] || directory.Split('/') is [[_, _, .., ':'], "", ..];
+    private static bool IsUrlOrVariable(string directory)
+    {
+        var startsWithVariable = directory is ['$' or '%', ..];
+        // One letter before the colon is a drive.
+        var startsWithScheme = directory.Split('/') is [[_, _, .., ':'], "", ..];
+        return startsWithVariable || startsWithScheme;
+    }
 
     private static bool IsContainerUrl(string address, bool hasCredentials)
     {

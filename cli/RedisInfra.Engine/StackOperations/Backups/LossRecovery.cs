@@ -26,7 +26,7 @@ internal sealed class LossRecovery(EngineSession session, RunningDeployment targ
     }
 
     /// <exception cref="CommandException">The data would not bring the lost keys back, and the user has not accepted that.</exception>
-    public void RequireLostKeys(PendingLoss? loss, RestoreRequest request, RestoredData data)
+    public void RefuseShortfall(PendingLoss? loss, RestoreRequest request, RestoredData data)
     {
         if (!MayLeaveLoss(request) && loss?.FindShortfall(request, data) is { } shortfall)
             throw Refusal($"nothing was changed. The lost keys would not come back, because {shortfall}");

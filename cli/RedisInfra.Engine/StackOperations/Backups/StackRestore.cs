@@ -24,7 +24,7 @@ internal sealed class StackRestore(EngineSession session, DeployedStack stack, A
         {
             Owner = owner with { HasLostKeys = loss is not null },
             View = session.CreateView(json: false),
-            CheckData = data => recovery.RequireLostKeys(loss, request, data),
+            CheckData = data => recovery.RefuseShortfall(loss, request, data),
             Print = print,
             Warn = session.Warn,
             TemporaryServer = NodeMaintenance.Of(target, session.Time).TemporaryServer,

@@ -40,22 +40,23 @@ internal static class UnplannedDirectives
         // A node that waits for its restart still has the directives of an earlier plan.
         var pending = new PendingRestart(deployment);
         var current = deployment.DataNodes.Where(node => !node.Configuration.IsEmpty && !pending.MayBeOutdated(node));
-        var found = await Task.WhenAll(current.Select(node => Polling.UntilAsync(
-            () => CompareAsync(nodes, node), changes => !changes.Keys.Intersect(s_transient, StringComparer.Ordinal).Any(),
-            s_patience, s_pause, TimeProvider.System, CancellationToken.None)));
+        var found = await Task.WhenAll(current.Select(node =>
+            Polling.UntilAsync(() => CompareAsync(nodes, node), HasSettled, s_patience, s_pause, TimeProvider.System, CancellationToken.None)));
         return [.. found.SelectMany(changes => changes.Values)];
     }
 
     public static bool IsDefault(string name, string value) =>
         DefaultDirectives.IsSame(value, ServerDefaults.Of(name)) || (name == "maxclients" && FollowsFileLimit(value));
 
+    private static bool HasSettled(SortedDictionary<string, string> changes) => !s_transient.Any(changes.ContainsKey);
+
     /// <summary>Returns a line for each changed directive, by its name.</summary>
     private static async Task<SortedDictionary<string, string>> CompareAsync(RedisNodes nodes, RunningNode node)
     {
-        var fixedAtStart = node.Configuration.Keys.Where(name => DirectiveCatalog.All.GetValueOrDefault(name) is { IsLive: false });
+        var notLive = node.Configuration.Keys.Where(name => DirectiveCatalog.All.GetValueOrDefault(name) is { IsLive: false });
         var unplanned = s_withDefault.Except(node.Configuration.Keys, StringComparer.Ordinal);
         var changes = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var pair in (await nodes.ListAsync(node, Login.Operator, ["CONFIG", "GET", .. fixedAtStart, .. unplanned])).Chunk(2))
+        foreach (var pair in (await nodes.ListAsync(node, Login.Operator, ["CONFIG", "GET", .. notLive, .. unplanned])).Chunk(2))
         {
             var (name, value) = (pair[0], pair[1]);
             var isAsExpected = node.Configuration.TryGetValue(name, out var planned) ? value == planned : IsDefault(name, value);

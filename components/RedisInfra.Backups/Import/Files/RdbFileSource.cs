@@ -23,8 +23,9 @@ internal sealed class RdbFileSource(IReadOnlyList<string> paths) : IKeySource, I
     public SourceFacts Facts { get; private set; } = new();
 
     /// <summary>Says why a shard's file seems to be missing; null if none does. Known after <see cref="Verify"/>.</summary>
-    public string? MissingShard =>
-        _slots.DescribeGap(paths.Count, _isFromCluster) is { } gap ? $"{gap}, so a shard's file is missing, unless the keys have only a few hash tags" : null;
+    public string? MissingShard => _slots.DescribeGap(paths.Count, _isFromCluster) is { } gap
+        ? $"{gap}, so a shard's file is missing, unless the keys have only a few hash tags"
+        : null;
 
     public IAsyncEnumerable<RdbEntry> ReadAsync(Func<DateTimeOffset> now, CancellationToken stop) =>
         _files.SelectMany(file => Read(file, reader => reader.Read(values: true), stop)).ToAsyncEnumerable();

@@ -29,11 +29,24 @@ internal sealed class SlotCoverage
         isUsed = true;
     }
 
-    /// <summary>
-    /// Describes the longest range of slots without keys, if chance cannot explain it, or if one more shard would fit into it. The range may wrap around.
-    /// </summary>
+    /// <summary>Describes the longest range of slots without keys, if a missing shard may be its cause. The range may wrap around.</summary>
     /// <param name="isFromCluster">Whether a file says that a cluster's node wrote it.</param>
     public string? DescribeGap(int files, bool isFromCluster)
+    {
+        var (last, length) = FindLongestGap();
+        var areShards = isFromCluster || files > 1;
+        var isBeyondChance = length * _used / Slots >= (areShards ? LeastMissedInShards : LeastMissedInAnyFile);
+        var isSplitBySlots = isFromCluster ? _used > 0 : files > 1 && _used >= LeastUsedToShowSplit;
+        // Keys with few hash tags leave such a range by chance, but nothing then shows that the files are complete.
+        var hasRoomForShard = isSplitBySlots && length >= Slots / (files + 1);
+        if (!isBeyondChance && !hasRoomForShard)
+            return null;
+        var first = last - length + 1;
+        return last < Slots ? $"no key is in the hash slots {first} to {last}" : $"all keys are in the hash slots {last - Slots + 1} to {first - 1}";
+    }
+
+    /// <summary>If the range wraps around, its last slot is counted on beyond the highest.</summary>
+    private (int Last, int Length) FindLongestGap()
     {
         var (last, longest, length) = (0, 0, 0);
         for (var slot = 0; slot < 2 * Slots; slot++)
@@ -43,14 +56,6 @@ internal sealed class SlotCoverage
                 (last, longest) = (slot, length);
         }
 
-        var missed = longest * _used / Slots;
-        var areShards = isFromCluster || files > 1;
-        var isSplitBySlots = isFromCluster ? _used > 0 : files > 1 && _used >= LeastUsedToShowSplit;
-        // Keys with few hash tags leave such a range by chance, but nothing then shows that the files are complete.
-        var hasRoomForShard = isSplitBySlots && longest >= Slots / (files + 1);
-        if (!hasRoomForShard && missed < (areShards ? LeastMissedInShards : LeastMissedInAnyFile))
-            return null;
-        var first = last - longest + 1;
-        return last < Slots ? $"no key is in the hash slots {first} to {last}" : $"all keys are in the hash slots {last - Slots + 1} to {first - 1}";
+        return (last, longest);
     }
 }
