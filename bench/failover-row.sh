@@ -130,7 +130,7 @@ load_keys() {
 # drill OPTION...: runs the drills. Ignores a failure, because a preset may exceed the drill budgets.
 drill() {
   for name in $(echo "$drills" | tr , ' '); do set -- "$@" --drill "$name"; done
-  "$here/../redisinfra" verify "$@" --repeat "$repeats" --json "$report" --json-schema 2 || :
+  "$here/../redisinfra" verify "$@" --repeat "$repeats" --json "$report" || :
   jq -e '.deployments[].drills != []' "$report" || { rm -f "$report" && return 1; }
 }
 

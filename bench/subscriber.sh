@@ -24,7 +24,7 @@ config:
 STACK
   cli up
   rm -f report.json
-  cli verify --drill freeze --drill partition --repeat "$repeats" --json report.json --json-schema 2 || true
+  cli verify --drill freeze --drill partition --repeat "$repeats" --json report.json || true
   jq -r --arg topology "$topology" '.deployments.r.drills[]
     | "\($topology), \(.name) \(.status): server gap \(.serverGapMs), write gap \(.writeGapMs), message gap \(.messageGapMs) ms"' report.json
   cli destroy --yes --delete-data

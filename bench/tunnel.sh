@@ -105,7 +105,7 @@ compare() {
   client write >writes &
   writer=$!
   await_output writes
-  redisinfra verify --drill "$1" --disturb-production --context redisinfra-test --json report.json --json-schema 2 >&2 || :
+  redisinfra verify --drill "$1" --disturb-production --context redisinfra-test --json report.json >&2 || :
   read -r load _ </proc/loadavg
   end_background
   kube exec client -- touch /tmp/stop

@@ -45,12 +45,6 @@ DOTNET_CLI_UI_LANGUAGE=en dotnet restore "$probe/probe.csproj" --nologo -nodeReu
   -p:RestoreRootConfigDirectory="$root" -p:RestorePackagesPath="$probe/packages" -p:RestoreFallbackFolders="$cache" \
   >"$probe/log" 2>&1 || status=$?
 
-if [ -n "$(sh "$root/build/old-stand-ins.sh" list "$cache" "$probe/packages")" ]; then
-  echo "packages: NuGet's cache or a feed holds stand-ins that an earlier build/pack.sh packed under the official Pulumi ids." \
-    "Delete them from your feeds (such as packages/Pulumi.*.nupkg), run \`sh build/old-stand-ins.sh remove\`, and try again." >&2
-  exit 1
-fi
-
 [ "$status" -ne 0 ] || keep official official
 
 # An unreachable feed (NU1301 and others) does not prove that the packages are missing.

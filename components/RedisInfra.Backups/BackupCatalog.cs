@@ -6,7 +6,7 @@ namespace RedisInfra.Backups;
 
 /// <summary>Lists and finds the backups in a store.</summary>
 /// <param name="warn">Called for each backup with a damaged manifest, and if empty backups are passed over.</param>
-public sealed class BackupCatalog(IBackupStore store, Action<string>? warn = null)
+internal sealed class BackupCatalog(IBackupStore store, Action<string>? warn = null)
 {
     /// <summary>A busy archive has a thousand bases.</summary>
     private const int ConcurrentReads = 32;

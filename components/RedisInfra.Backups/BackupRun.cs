@@ -10,7 +10,7 @@ namespace RedisInfra.Backups;
 /// <param name="alone">
 /// True if no other backup of this stack can be running. Files left by interrupted runs are then deleted at once instead of after six hours.
 /// </param>
-public sealed class BackupRun(string stack, IBackupStore store, TimeProvider time, bool alone = false)
+internal sealed class BackupRun(string stack, IBackupStore store, TimeProvider time, bool alone = false)
 {
     /// <summary>An unfinished backup that is older than this is assumed to have been interrupted.</summary>
     internal static TimeSpan LongestBackup { get; } = TimeSpan.FromHours(6);

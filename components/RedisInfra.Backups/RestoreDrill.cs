@@ -5,7 +5,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Backups;
 
 /// <summary>Tests that a backup can be restored: takes or downloads one, loads it into a temporary server, counts the keys, and discards both.</summary>
-public sealed class RestoreDrill(TimeProvider time)
+internal sealed class RestoreDrill(TimeProvider time)
 {
     /// <summary>Replaces <see cref="RunningDeployment.Rehearsal"/> on a platform that has no such shell command.</summary>
     internal TemporaryServer? TemporaryServer { get; init; }

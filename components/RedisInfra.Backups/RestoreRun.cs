@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Backups;
 
 /// <summary>Restores a backup's keys to a deployment of any topology or size.</summary>
-public sealed class RestoreRun(IBackupStore store, TimeProvider time)
+internal sealed class RestoreRun(IBackupStore store, TimeProvider time)
 {
     /// <summary>Whether to convert values whose RDB version the deployment cannot read, as between Redis 8 and Valkey 9. Default: such data is refused.</summary>
     public bool Converts { get; init; }
@@ -43,7 +43,7 @@ public sealed class RestoreRun(IBackupStore store, TimeProvider time)
             var tally = await loader.RunAsync(report, stop);
             return part is null ? tally : tally with { Kept = part.Keys - tally.Written - tally.Expired };
         }
-        catch (Exception e) when (StoredFile.IsReadFailure(e))
+        catch (Exception e) when (store.IsReadFailure(e))
         {
             throw new BackupException($"{store.Address}/{backup.Path} can't be read: {e.Message.Split('\n')[0]}; run the same command again [backup-unreadable]", e);
         }

@@ -31,18 +31,14 @@ internal sealed class TransferRetry(RedisNodes nodes, RunningNode source, Action
     private async Task<string?> TryReadRunIdAsync()
     {
         // The first attempt may use a connection that broke together with the snapshot's.
-        for (var attempt = 1; attempt <= MaxAttempts; attempt++)
+        try
         {
-            try
-            {
-                return InfoReply.Parse(await nodes.TextAsync(source, Login.Operator, "INFO", "server"))["run_id"];
-            }
-            catch (RedisNodeException)
-            {
-                // The copy's own failure is the one to report.
-            }
+            var info = await Retry.RunAsync(MaxAttempts, e => e is RedisNodeException, () => nodes.TextAsync(source, Login.Operator, "INFO", "server"));
+            return InfoReply.Parse(info)["run_id"];
         }
-
-        return null;
+        catch (RedisNodeException)
+        {
+            return null; // the copy's own failure is the one to report
+        }
     }
 }

@@ -9,7 +9,7 @@ internal static class ChildProtection
     /// <param name="runsGuards">Whether the guards run after the component is registered. A refused name is then in the state, and a revert must delete it.</param>
     public static ComponentResourceOptions AddTo(ComponentResourceOptions? options, RedisPlatform platform, bool runsGuards)
     {
-        var protectsOnlyChildren = runsGuards && (options?.Protect ?? (options?.Parent is { } parent && ResourceInternals.ProtectOf(parent) is true));
+        var protectsOnlyChildren = runsGuards && (options?.Protect ?? (options?.Parent is { } parent && SdkInternals.ProtectOf(parent) is true));
         ResourceTransformationResult? Transform(ResourceTransformationArgs child)
         {
             // A rotation or a renewal removes the generated passwords and certificates of earlier generations.

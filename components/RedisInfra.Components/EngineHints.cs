@@ -1,13 +1,10 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Components;
 
 /// <summary>
 /// Environment variables and labels that tell the embedded engine how to probe a resource and whether it holds data. The Pulumi Command provider
 /// passes the variables to the command and otherwise ignores them.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class EngineHints
+internal static class EngineHints
 {
     /// <summary>
     /// A shell command that exits with 0 if the Command's result is intact. Otherwise the engine runs the Command again and reports the probe's output.

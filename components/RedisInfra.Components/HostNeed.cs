@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Components;
@@ -8,8 +7,7 @@ namespace RedisInfra.Components;
 /// <param name="Use">What it is used for.</param>
 /// <param name="Remedy">How to install it.</param>
 /// <param name="Found">Its path or version, or null if it is missing.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HostNeed(string Name, string Use, string Remedy, string? Found)
+internal sealed record HostNeed(string Name, string Use, string Remedy, string? Found)
 {
     /// <summary>Whether deployments work without it, so that only the feature named in <see cref="Use"/> is unavailable.</summary>
     public bool Optional { get; init; }

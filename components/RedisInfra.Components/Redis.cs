@@ -12,19 +12,19 @@ public sealed class Redis : ComponentResource
     /// <summary>Registers the deployment's resources. The guards, and the rules on a reference that is an output, run in the background before any of them.</summary>
     /// <exception cref="RunException">The settings are invalid. The message lists every error with its path.</exception>
     public Redis(string name, RedisArgs args, ComponentResourceOptions? options = null)
-        : this(name, OutputGuard.Run(() => new RedisSetup(name, args, options)))
+        : this(OutputGuard.Run(() => new RedisSetup(name, args, options)))
     {
     }
 
-    private Redis(string name, RedisSetup setup)
-        : base("redisinfra:index:Redis", name, setup.Args, setup.Options)
+    internal Redis(RedisSetup setup)
+        : base("redisinfra:index:Redis", setup.Resolved.Name, setup.Inputs, setup.Options)
     {
         _setup = setup;
-        var args = setup.Args;
-        Plan = args.Plan!;
-        HasPassword = args.Platform.GivesPassword(args.Settings);
+        var (_, topology, platform, settings) = setup.Resolved;
+        Plan = setup.Resolved.Plan;
+        HasPassword = platform.GivesPassword(settings);
         Registered = setup.Deploy(this);
-        var marked = Registered.Apply(d => Args.References!.Mark(d));
+        var marked = Registered.Apply(d => Resolved.References.Mark(d));
         var deployed = marked.Apply(d => setup.OnceVerifiedAsync(d));
         var running = deployed.Apply(d => d.Running);
         var target = deployed.Apply(d => d.Clients);
@@ -33,12 +33,12 @@ public sealed class Redis : ComponentResource
         CertificatesEnd = Registered.Apply(d => d.CertificatesEnd);
         Revision = Registered.Apply(d => d.Revision ?? Output.Create(""));
         var stack = Deployment.Instance.StackName;
-        bool? isProduction = args.IsFromStackFile ? null : args.IsProduction;
+        bool? isProduction = setup.IsFromStackFile ? null : Resolved.Production.IsProduction;
         Unverified = Output.CreateSecret(marked.Apply(d => d.Running).Apply(r => r with
         {
             Stack = stack,
             IsProduction = isProduction,
-            Waivers = ProductionRules.WaiversOf(args.Topology, args.Platform, args.Settings),
+            Waivers = ProductionRules.WaiversOf(topology, platform, settings),
         }));
         // A team's stack reference reads all of the stack's outputs. The commands get the operator's password from the cluster.
         Running = Unverified.Apply(r => setup.OnceVerifiedAsync(r.Teams is null ? r : r with { OperatorPassword = null }));
@@ -46,14 +46,14 @@ public sealed class Redis : ComponentResource
         SentinelMaster = bootstrapped.Apply(d => d.Plan.SentinelMaster);
         Exporter = bootstrapped.Apply(d => d.Plan.Exporter?.ToString());
         Password = Output.CreateSecret(running.Apply(r => r.Password));
-        if (HasPassword && args.Platform.HasAccessKeys)
+        if (HasPassword && platform.HasAccessKeys)
         {
             PrimaryKey = deployed.Apply(d => d.Keys!.Value.Primary);
             SecondaryKey = deployed.Apply(d => d.Keys!.Value.Secondary);
         }
 
-        var tls = args.Settings.Tls;
-        if (args.Platform is NodePlatform && tls is { Enabled: true, Issuer: TlsIssuer.SelfSigned or TlsIssuer.Files })
+        var tls = settings.Tls;
+        if (platform is NodePlatform && tls is { Enabled: true, Issuer: TlsIssuer.SelfSigned or TlsIssuer.Files })
         {
             CertificateAuthority = Output.Unsecret(running.Apply(r => r.Certificates!.Authority));
             if (tls.ClientCertificates != ClientCertificates.None)
@@ -65,7 +65,7 @@ public sealed class Redis : ComponentResource
 
         ClientView ViewOf(string? user, Output<string?> password) => new(target, HasPassword, Plan.SentinelMaster is not null, user, password, CertificateAuthority)
         {
-            ListsNodes = args.Platform is NodePlatform && Plan is { SentinelMaster: null, Shape.ReplicasPerPrimary: > 0 },
+            ListsNodes = platform is NodePlatform && Plan is { SentinelMaster: null, Shape.ReplicasPerPrimary: > 0 },
             HasSeed = Plan.SeedService is not null,
             Identity = tls.ClientCertificates == ClientCertificates.Required && ClientKey is not null ? (ClientCertificate!, ClientKey) : null,
             ExternalTarget = Plan.External is null ? null : deployed.Apply(d => d.Clients.Apply(c => c.Through(d.Plan.External!))),
@@ -73,18 +73,20 @@ public sealed class Redis : ComponentResource
         };
 
         var clients = ViewOf(user: null, Password);
+        Host = target.Apply(t => t.Entry.Host);
+        Port = target.Apply(t => t.Entry.Port);
         Endpoints = clients.Endpoints;
         External = clients.External;
         ConnectionString = clients.ConnectionString;
         Uri = clients.Uri;
         Variables = clients.Variables;
         Environment = ClientView.Join(Variables);
-        TeamAccess = args.Settings.Auth.AllTeams.IsEmpty
+        TeamAccess = settings.Auth.Teams.IsEmpty
             ? null
             : Output.Tuple(bootstrapped, CertificateAuthority?.Apply(pem => (string?)pem) ?? Output.Create((string?)null))
-                .Apply(t => Components.TeamAccess.Of(t.Item1.Plan, args.Settings, t.Item2).ToJson());
-        Users = args.Settings.Auth.Users.Keys.ToImmutableSortedDictionary(user => user, user => new RedisUser(running, user, ViewOf), StringComparer.Ordinal);
-        PartialError = Registered.Apply(d => PartialUpdate.FindErrorAsync(Args.Checked, d));
+                .Apply(t => Components.TeamAccess.Of(t.Item1.Plan, settings, t.Item2).ToJson());
+        Users = settings.Auth.Users.Keys.ToImmutableSortedDictionary(user => user, user => new RedisUser(running, user, ViewOf), StringComparer.Ordinal);
+        PartialError = Registered.Apply(d => PartialUpdate.FindErrorAsync(Engine, Checked, d));
         _ = Registered.Apply(d =>
         {
             setup.FinishOwnUpdate(this);
@@ -92,6 +94,15 @@ public sealed class Redis : ComponentResource
         });
         RegisterOutputs();
     }
+
+    /// <summary>The host in <see cref="Uri"/>.</summary>
+    public Output<string> Host { get; }
+
+    /// <summary>The port in <see cref="Uri"/>.</summary>
+    public Output<int> Port { get; }
+
+    /// <summary>The deployment's Kubernetes namespace. It resolves without waiting for Redis, and is empty on other platforms.</summary>
+    public Output<string> Namespace => field ??= PlatformOutputs.Apply(outputs => outputs?.Namespace ?? Output.Create(""));
 
     /// <summary>Addresses (<c>host:port</c>) by purpose: primary, replica, sentinel, seed.</summary>
     [Output("endpoints")]
@@ -182,7 +193,7 @@ public sealed class Redis : ComponentResource
     /// <summary>The platform's <see cref="DeployedNodes.Revision"/>. Empty if it has none.</summary>
     internal Output<string> Revision { get; }
 
-    /// <summary>Resolves once the children are registered. From then on <see cref="Args"/> and <see cref="Deployed"/> are final.</summary>
+    /// <summary>Resolves once the children are registered. From then on <see cref="Resolved"/> and <see cref="Deployed"/> are final.</summary>
     internal Output<PlatformDeployment> Registered { get; }
 
     internal PlatformDeployment Deployed => _setup.Deployed!;
@@ -204,10 +215,15 @@ public sealed class Redis : ComponentResource
     /// <inheritdoc cref="PlatformDeployment.Outputs"/>
     internal Output<PlatformOutputs?> PlatformOutputs { get; }
 
-    /// <inheritdoc cref="RedisSetup.Args"/>
-    internal RedisArgs Args => _setup.Args;
+    /// <inheritdoc cref="RedisSetup.Resolved"/>
+    internal ResolvedDeployment Resolved => _setup.Resolved;
+
+    /// <inheritdoc cref="RedisSetup.Checked"/>
+    internal CheckedUpdate? Checked => _setup.Checked;
+
+    internal ProgramEngine Engine => Resolved.Platform.Engine;
 
     /// <summary>Returns the error for a program that asks for the outputs of another platform.</summary>
     internal InvalidOperationException NotOn(string platform) =>
-        new($"{GetResourceName()}.platform.kind: {Args.Platform.Kind}: this deployment has no {platform} outputs, because it is on another platform");
+        new($"{GetResourceName()}.Platform: {Resolved.Platform.Kind}: this deployment has no {platform} outputs, because it is on another platform");
 }

@@ -4,39 +4,64 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Takes a <see cref="Redis"/> from its arguments to its children. It validates at once, with placeholders for outputs. Whatever must wait for an output or
+/// Takes a <see cref="Redis"/> from its arguments to its children. It resolves them at once, with placeholders for outputs. Whatever must wait for an output or
 /// for the network runs in the background.
 /// </summary>
 internal sealed class RedisSetup
 {
-    private readonly string _name;
-    private readonly RedisArgs _given;
     private readonly ComponentResourceOptions? _options;
-    private readonly ReferenceSet _references;
+    private readonly ArgumentNames _names;
     private readonly ChildRegistration _children = new();
+    private readonly SecretReuse? _secrets;
+
+    // Null for a stack file's deployment, whose references and guards belong to the whole stack.
+    private readonly (RedisArgs Args, ReferenceSet References, DeploymentResolver Resolver)? _own;
 
     // Null if the caller has begun the update of a larger set, or if there is no update to verify.
     private (UpdateCoordinator Coordinator, ComponentMemory Memory, PlannedDeployment Next)? _ownUpdate;
 
+    /// <summary>Sets up a component in a user's program.</summary>
     /// <exception cref="RunException">The settings are invalid.</exception>
-    public RedisSetup(string name, RedisArgs args, ComponentResourceOptions? options)
+    public RedisSetup(string name, RedisArgs given, ComponentResourceOptions? options)
     {
-        (_name, _options) = (name, options);
-        Refuse(ArgumentRules.Validate(args));
-        _given = args.With(args.Platform with { Stack = args.Platform.Stack ?? Deployment.Instance.StackName });
-        _references = new(("platform", _given.Platform), ("", _given.Settings));
-
-        // The guards of a larger set need the references of all its deployments, so the caller has resolved them.
-        var isResolved = _given.References is not null;
-        IsDeferred = !isResolved && (HasOutputs || !HostInspection.IsKnownToBeMocked);
-        var first = isResolved ? OnThisMachine(_given, HostInspection.IsEnabled) : _given.With(_references.Placeholders);
-        Args = ValidateAndPlan(first, isFinal: !PlansAgain);
-        if (HasOutputs)
-            Args.ResolvedFingerprint = Output.Create(_references.ReadAsync()).Apply(FingerprintWith);
+        new ArgumentNames(name ?? "name", given).ThrowIfErrors(ArgumentRules.Validate(given));
+        var (engine, args) = (ProgramEngine.Detect(), ArgumentCopy.Of(given));
+        var references = new ReferenceSet(engine, args);
+        var resolver = new DeploymentResolver(Deployment.Instance.StackName, engine, ComponentEnvironment.Of(args.Production)) { Options = options };
+        (_names, _own) = (new(name ?? "name", args), (args, references, resolver));
+        IsDeferred = HasOutputs || engine.IsLive;
+        ResolvesAgain = HasOutputs || (IsDeferred && args.Platform.AsksMachine);
+        _options = options;
+        Resolved = Accept(resolver.Resolve(name!, references.Placeholders.ApplyTo(args), references.Placeholders), isFinal: !ResolvesAgain);
+        if (args.Platform.RegisterPrerequisite(name!, options) is { } prerequisite)
+            _options = ComponentResourceOptions.Merge(options, new() { DependsOn = prerequisite });
     }
 
-    /// <summary>The validated arguments, with the plan. They have placeholders until the children are registered.</summary>
-    public RedisArgs Args { get; private set; }
+    /// <summary>Sets up a stack file's deployment.</summary>
+    /// <param name="passed">The result of the stack's guards.</param>
+    /// <param name="secrets">The secrets that a rendered deployment already has.</param>
+    public RedisSetup(ResolvedDeployment deployment, CheckedUpdate? passed, SecretReuse? secrets, ComponentResourceOptions options)
+    {
+        (_options, _names, _secrets, Checked) = (options, new(deployment.Name, args: null), secrets, passed);
+        var asksMachine = deployment.Platform.Engine.IsLive && !deployment.References.PostponesGuards;
+        Resolved = asksMachine ? deployment with { Platform = deployment.Platform.OnThisMachine(deployment.Name, options) } : deployment;
+        Refuse(Resolved, Resolved.Platform.CheckOptions(options));
+        Claim(Resolved, isFinal: true);
+    }
+
+    /// <summary>Has placeholders for outputs until the children are registered.</summary>
+    public ResolvedDeployment Resolved { get; private set; }
+
+    /// <inheritdoc cref="PlatformRequest.Checked"/>
+    public CheckedUpdate? Checked { get; private set; }
+
+    public bool IsFromStackFile => _own is null;
+
+    /// <summary>The component's input is a fingerprint of the plan, so that it counts as updated when any node's plan changes.</summary>
+    public ResourceArgs Inputs => new PlanInput
+    {
+        Fingerprint = HasOutputs ? Output.Create(_own!.Value.References.ReadAsync()).Apply(FingerprintWith) : Resolved.References.Mark(Resolved.Plan.Fingerprint),
+    };
 
     /// <summary>Null until the children are registered.</summary>
     public PlatformDeployment? Deployed { get; private set; }
@@ -44,8 +69,8 @@ internal sealed class RedisSetup
     /// <summary>Null under mocks and the embedded engine.</summary>
     public ComponentRecord? Record { get; private set; }
 
-    /// <summary>Whether <see cref="Args"/> may still change, because a reference is an output.</summary>
-    public bool HasOutputs => _references.HasOutputs;
+    /// <summary>Whether <see cref="Resolved"/> may still change, because a reference is an output.</summary>
+    public bool HasOutputs => _own is { References.HasOutputs: true };
 
     public GuardedResources Guarded => _children.Guarded;
 
@@ -53,24 +78,26 @@ internal sealed class RedisSetup
     public IChildReview? Review { get; private set; }
 
     public ComponentResourceOptions Options => _children.AddTo(
-        ChildProtection.AddTo(_options, Args.Platform, runsGuards: IsDeferred),
-        (child, args) => Args.Platform.Patch(Args, child, args),
+        ChildProtection.AddTo(_options, Resolved.Platform, runsGuards: IsDeferred),
+        (child, args) => Resolved.Platform.Patch(Resolved, child, args),
         child => Review?.Add(child) ?? HoldUntilGuardsPass(child));
 
     private bool IsDeferred { get; }
 
-    private Task Verified => Args.Checked?.Verified ?? Task.CompletedTask;
+    private Task Verified => Checked?.Verified ?? Task.CompletedTask;
 
-    private bool PlansAgain => HasOutputs || (IsDeferred && _given.Platform.AsksMachine);
+    private bool ResolvesAgain { get; }
+
+    private ProgramEngine Engine => Resolved.Platform.Engine;
 
     /// <summary>Registers the children, now or in the background. The result is known in every preview.</summary>
     public Output<PlatformDeployment> Deploy(Redis redis)
     {
         if (IsDeferred)
             return _children.Defer(redis, () => DeployAsync(redis));
-        Record = HostInspection.IsEnabled ? new(redis) : null;
+        Record = Engine.IsLive ? new(redis) : null;
         var deployed = Register(redis);
-        if (HostInspection.IsEnabled)
+        if (Engine.IsLive)
             _ = new DeletionGuard(redis, Guarded);
         return Output.Create(deployed);
     }
@@ -87,7 +114,7 @@ internal sealed class RedisSetup
     {
         if (_ownUpdate is not var (coordinator, memory, next))
             return;
-        var verification = Args.Settings.Verification;
+        var verification = Resolved.Settings.Verification;
         var outcome = coordinator.FinishWhenRunning([redis], new(verification.Drills) { Settings = verification });
         _ = outcome.Apply(finished =>
         {
@@ -98,106 +125,96 @@ internal sealed class RedisSetup
 
     private async Task<PlatformDeployment> DeployAsync(Redis redis)
     {
-        var hasEngine = await HostInspection.HasEngine;
-        var memory = hasEngine ? new ComponentMemory(redis) : null;
-        Record = hasEngine ? new(redis) : null;
-        var references = await _references.ResolveAsync(_name, redis);
-        var args = PlansAgain ? ValidateAndPlan(OnThisMachine(_given.With(references), hasEngine), isFinal: true) : Args;
+        var (args, set, resolver) = _own!.Value;
+        var memory = Engine.IsLive ? new ComponentMemory(redis) : null;
+        Record = Engine.IsLive ? new(redis) : null;
+        var references = await set.ResolveAsync(Resolved.Name, redis);
+        var deployment = ResolvesAgain
+            ? Accept((resolver with { AsksMachine = Engine.IsLive }).Resolve(Resolved.Name, references.ApplyTo(args), references), isFinal: true)
+            : Resolved;
         if (memory is not null)
         {
-            var located = args.With(await _children.Register(references, () => args.Platform.LocateAsync(new(_name, redis, args), _options)), args.Plan);
+            var located = await _children.Register(references, () => deployment.Platform.LocateAsync(new(deployment, redis), _options));
             if (!references.PostponesGuards)
-                args = await BeginOwnUpdateAsync(redis, located, memory);
+                await BeginOwnUpdateAsync(redis, deployment = deployment with { Platform = located }, memory);
         }
 
-        Args = args;
-        _references.Remember();
-        ReadyMarker.KeepReleased(redis, _references, Guarded);
+        Resolved = deployment;
+        set.Remember();
+        ReadyMarker.KeepReleased(redis, set, Guarded);
         var deployed = Register(redis);
-        if (hasEngine)
+        if (Engine.IsLive)
             DeletionGuard.RegisterForProgram(redis, Guarded, _options);
         return deployed;
     }
 
-    /// <summary>Runs the guards, and returns the arguments with their result.</summary>
-    private async Task<RedisArgs> BeginOwnUpdateAsync(Redis redis, RedisArgs located, ComponentMemory memory)
+    private async Task BeginOwnUpdateAsync(Redis redis, ResolvedDeployment located, ComponentMemory memory)
     {
-        var source = new ComponentSource(redis, located, _options?.Parent, memory);
+        var source = new ComponentSource(redis, located, _names, _options?.Parent, memory);
         var coordinator = await UpdateCoordinator.BeginAsync(source);
         await memory.BeginAsync(source.Next);
         _ownUpdate = (coordinator, memory, source.Next);
-        return located.With(located.Platform, located.Plan, coordinator.ResultFor(_name));
+        Checked = coordinator.ResultFor(located.Name);
     }
 
     private PlatformDeployment Register(Redis redis)
     {
-        Review = Args.Checked is { } passed && Record is not null ? Args.Platform.CreateReview(passed, Record) : null;
-        Deployed = _children.Register(Args.References!, () => Args.Platform.Deploy(new(_name, redis, Args)));
+        Review = Checked is { } passed && Record is not null ? Resolved.Platform.CreateReview(passed, Record) : null;
+        Deployed = _children.Register(Resolved.References, () => Resolved.Platform.Deploy(new(Resolved, redis) { Checked = Checked, Secrets = _secrets }));
         Review?.Start();
         if (Record is null)
             return Deployed;
+
         _children.AddLast(Record.RegisterMarker(Verified));
-        if (Args.References!.PostponesGuards)
-            ChangeImpactLog.WriteUncompared(Args);
+        if (Resolved.References.PostponesGuards)
+            ChangeImpactLog.WriteUncompared(Resolved);
         return Deployed;
     }
 
     private ResourceArgs HoldUntilGuardsPass(ResourceTransformationArgs child)
     {
-        if (child.Resource is CustomResource && Args.Checked is { } passed)
+        if (child.Resource is CustomResource && Checked is { } passed)
             child.Options.DependsOn = child.Options.DependsOn.Concat(ReadyMarker.NothingUntil(passed.AllGuardsPassed));
         return child.Args;
     }
 
-    private RedisArgs OnThisMachine(RedisArgs args, bool hasEngine) =>
-        hasEngine && !args.References!.PostponesGuards ? args.With(args.Platform.OnThisMachine(_name ?? "", _options)) : args;
-
     private Output<string> FingerprintWith(ResolvedReferences references)
     {
-        var args = _given.With(references);
-        return references.Mark(args.Platform.Plan(_name, args).Fingerprint);
+        var args = references.ApplyTo(_own!.Value.Args);
+        return references.Mark((args.Platform with { Stack = Resolved.Platform.Stack }).Plan(Resolved.Name, args).Fingerprint);
     }
 
     /// <param name="isFinal">False if it runs again with the references' values, so that nothing is claimed or printed twice.</param>
-    private RedisArgs ValidateAndPlan(RedisArgs args, bool isFinal)
+    /// <exception cref="RunException">The deployment has errors, or conflicts with another.</exception>
+    private ResolvedDeployment Accept(ResolvedDeployment deployment, bool isFinal)
     {
-        var references = args.References!;
-        void Check(IEnumerable<SettingError> errors) => Refuse(references.Checkable(errors));
-
-        Check(args.Platform.CheckOptions(_options));
-        Check(DeploymentRules.Validate(_name, args.Topology, args.Platform, args.Settings, args.Password is not null, [.. args.UserPasswords.Keys]));
-        Check(from user in args.PreviousUserPasswords.Keys.Prepend(AclUsers.Application)
-              where args.PreviousPasswordOf(user) is not null
-              from error in DeploymentRules.PreviousPassword(user, args.PasswordOf(user) is not null)
-              select error);
-        if (args.IsProduction)
-        {
-            var productionErrors = ProductionRules.Validate(args.Topology, args.Platform, args.Settings, args.Confirm);
-            var drillErrors = DrillRules.ValidateForProduction("verification.drills", args.Settings.Verification.Drills);
-            Refuse(ComponentEnvironment.Explain(args.Environment, references.Checkable(productionErrors.Concat(drillErrors))));
-        }
-
-        var plan = args.Platform.Plan(_name, args);
-        if (!references.PostponesGuards)
-            Check(DeploymentSet.OfProgram.AddComponent(_name, _options?.Parent, () => args.Platform.Describe(args.Topology, args.Settings, plan).DataPlace));
-        Check([.. args.Platform.Check(plan, args.Settings), .. isFinal ? DeploymentSet.OfProgram.Add(args.Platform, plan, ProvidersOf(_options)) : []]);
-        foreach (var advice in references.Checkable(isFinal ? AdviceOn(args) : []))
-            AdviceLog.Write(advice with { Path = $"{_name}.{advice.Path}" });
-        return args.With(args.Platform, plan);
+        var breaches = ComponentEnvironment.Explain(deployment.Production, deployment.Breaches);
+        Refuse(deployment, [.. deployment.Platform.CheckOptions(_options), .. deployment.Errors, .. breaches]);
+        Claim(deployment, isFinal);
+        foreach (var advice in isFinal ? deployment.Advice : [])
+            AdviceLog.Write(_names.Spell(advice with { Path = $"{deployment.Name}.{advice.Path}" }));
+        return deployment;
     }
 
-    // A forgotten size ends in an outage, so that warning does not wait to be asked for.
-    private static IEnumerable<SettingAdvice> AdviceOn(RedisArgs args)
+    private void Claim(ResolvedDeployment deployment, bool isFinal)
     {
-        var ofProduction = args.IsProduction ? ProductionRules.Advise(args.Platform, args.Settings) : [];
-        return args.Advise ? args.Platform.AllAdvice(args.Topology, args.Settings).Concat(ofProduction) : ofProduction;
+        if (!deployment.References.PostponesGuards)
+            Refuse(deployment, DeploymentSet.OfProgram.AddComponent(deployment.Name, _options?.Parent, () => deployment.Describe().DataPlace));
+        if (isFinal)
+            Refuse(deployment, DeploymentSet.OfProgram.Add(deployment.Platform, deployment.Plan, ProvidersOf(_options)));
     }
 
-    private void Refuse(IEnumerable<SettingError> errors) => DeploymentRules.ThrowIfErrors(_name ?? "name", errors);
+    private void Refuse(ResolvedDeployment deployment, IEnumerable<SettingError> errors) => _names.ThrowIfErrors(deployment.References.Checkable(errors));
 
     // The parent is included, because it may pass on providers that cannot be read here.
     private static string ProvidersOf(ComponentResourceOptions? options) => string.Join(
         ' ', from resource in (IEnumerable<Resource?>)[options?.Parent, options?.Provider, .. options?.Providers ?? []]
              where resource is not null
              select resource.GetResourceName());
+
+    private sealed class PlanInput : ResourceArgs
+    {
+        [Input("plan")]
+        public Input<string>? Fingerprint { get; init; }
+    }
 }

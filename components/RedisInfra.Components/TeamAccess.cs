@@ -42,7 +42,7 @@ internal sealed record TeamAccess
         return new()
         {
             Deployment = plan.Deployment,
-            Teams = settings.Auth.AllTeams,
+            Teams = settings.Auth.Teams,
             Target = target,
             ListsNodes = plan is { SentinelMaster: null, Shape.ReplicasPerPrimary: > 0 },
             Authority = authority,

@@ -1,22 +1,15 @@
-using System.Text;
 using RedisInfra.Verification;
 
 namespace RedisInfra.DayTwo;
 
-/// <summary>Reads secrets and certificates as editors and shells save them: in UTF-8 or UTF-16, with or without a byte order mark.</summary>
+/// <summary>Reads secrets and certificates as editors and shells save them: in UTF-8, or in the encoding of their byte order mark.</summary>
 internal static class InputText
 {
     /// <exception cref="FileTooLargeException">The input is too large for a secret.</exception>
     public static string Read(Stream input)
     {
-        var bytes = SmallFile.ReadBytes(input, SmallFile.MaxSecretBytes);
-        var withoutMark = bytes switch
-        {
-            [not 0, 0, ..] => Encoding.Unicode,
-            [0, not 0, ..] => Encoding.BigEndianUnicode,
-            _ => Encoding.UTF8,
-        };
-        using var reader = new StreamReader(new MemoryStream(bytes), withoutMark, detectEncodingFromByteOrderMarks: true);
+        using var reader = new StreamReader(new MemoryStream(SmallFile.ReadBytes(input, SmallFile.MaxSecretBytes)));
+
         // A pipe can add a mark of its own before the file's.
         return reader.ReadToEnd().TrimStart('\uFEFF');
     }

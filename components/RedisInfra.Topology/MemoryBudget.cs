@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 
 namespace RedisInfra.Topology;
@@ -7,8 +6,7 @@ namespace RedisInfra.Topology;
 /// How a data node's memory limit is divided. <c>maxmemory</c> is what remains after Redis' own overhead. If the data set could use the whole limit,
 /// the first fork would get the node OOM-killed (OT-CONTAINER-KIT/redis-operator#769, bitnami/charts#8592).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MemoryBudget
+internal sealed record MemoryBudget
 {
     /// <summary>The name of the file with the <see cref="NodeFile"/>, which lies beside a node's planned redis.conf.</summary>
     internal const string NodeFileName = "memory";

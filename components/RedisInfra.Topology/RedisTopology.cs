@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>
@@ -33,7 +31,6 @@ public abstract record RedisTopology
     internal virtual IEnumerable<SettingError> ValidateSelfHosted() => [];
 
     /// <summary>Plans a deployment. The settings must have passed <see cref="SettingsRules"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public RedisPlan Plan(string deployment, RedisSettings settings, Addressing addressing) =>
+    internal RedisPlan Plan(string deployment, RedisSettings settings, Addressing addressing) =>
         new Planner(this, deployment, settings, addressing).Plan();
 }

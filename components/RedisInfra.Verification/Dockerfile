@@ -6,6 +6,7 @@ FROM mcr.microsoft.com/dotnet/sdk:$DOTNET AS build
 WORKDIR /source
 COPY .editorconfig global.json Directory.Build.props Directory.Build.targets Directory.Packages.props ./
 COPY build build
+COPY offline offline
 COPY components/RedisInfra.Topology components/RedisInfra.Topology
 COPY components/RedisInfra.Client components/RedisInfra.Client
 COPY components/RedisInfra.Verification components/RedisInfra.Verification
@@ -14,7 +15,7 @@ COPY components/RedisInfra.Workloads components/RedisInfra.Workloads
 COPY components/RedisInfra.Operations components/RedisInfra.Operations
 COPY components/RedisInfra.DayTwo components/RedisInfra.DayTwo
 COPY components/RedisInfra.Verifier components/RedisInfra.Verifier
-# These projects use no Pulumi package. `offline` keeps the build from checking that the feed has one.
+# The verifier only compiles against Pulumi, so the stand-in will do, whatever the feed has.
 RUN dotnet publish components/RedisInfra.Verifier -c Release -o /app -p:PulumiPackages=offline -p:RunAnalyzers=false
 
 FROM mcr.microsoft.com/dotnet/runtime:$DOTNET

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
@@ -7,21 +6,24 @@ namespace RedisInfra.Verification;
 /// <summary>Verifies a running deployment.</summary>
 /// <param name="time">The clock for budgets and measurements.</param>
 /// <param name="budgets">The drill budgets; default: the deployment's own.</param>
-/// <param name="journal">Records the nodes that drills disturb; default: no record.</param>
-/// <param name="commands">Runs the commands that inject faults; default: the deployment's tunnel, or else the shell.</param>
-public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, IDrillJournal? journal = null, INodeCommands? commands = null)
+public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null)
 {
     private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(30); // a small host may start twenty nodes at once after a reboot
 
     private readonly SharedNodes _shared = new(time);
     private readonly VotePause _pause = new(time);
 
+    /// <summary>Records the nodes that drills disturb. Default: no record.</summary>
+    internal IDrillJournal? Journal { get; init; }
+
+    /// <summary>Runs the commands that inject faults. Default: the deployment's tunnel, or else the shell.</summary>
+    internal INodeCommands? Commands { get; init; }
+
     /// <summary>Locates the nodes of a deployment that has no tunnel.</summary>
     internal INodeLocator? Locator { get; init; }
 
     /// <summary>Shares connections among the deployment's key counts, checks and facts until the result is disposed.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public IDisposable StayConnected(RunningDeployment deployment) => _shared.Use(deployment);
+    internal IDisposable StayConnected(RunningDeployment deployment) => _shared.Use(deployment);
 
     /// <summary>Runs the checks that apply to the deployment. A failing check is retried until 30 s pass without progress.</summary>
     public async Task<ImmutableArray<CheckResult>> CheckAsync(RunningDeployment deployment, CancellationToken cancellation)
@@ -49,8 +51,7 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     /// Counts the keys, optionally waiting until each shard has a primary or the timeout expires. Returns null if the nodes cannot be queried from
     /// here.
     /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public async Task<KeyCensus?> CountAsync(RunningDeployment deployment, bool settles, CancellationToken cancellation)
+    internal async Task<KeyCensus?> CountAsync(RunningDeployment deployment, bool settles, CancellationToken cancellation)
     {
         if (deployment.Service is not null || !deployment.ReachableFromHere)
             return null;
@@ -96,7 +97,7 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
     /// discover a new primary.
     /// Returns null on success, or a description of the failure.
     /// </summary>
-    public async Task<string?> HandBackAsync(RunningDeployment deployment)
+    internal async Task<string?> HandBackAsync(RunningDeployment deployment)
     {
         using var nodes = new RedisNodes(deployment, time);
         if (!deployment.Shape.NeedsFailback)
@@ -117,7 +118,7 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
 
     /// <summary>Resumes, reconnects or restarts the nodes that a killed drill left disturbed.</summary>
     /// <param name="disturbed">The node names. Nodes that no longer exist are skipped.</param>
-    public async Task<Healing> HealAsync(RunningDeployment deployment, IReadOnlyCollection<string> disturbed, CancellationToken cancellation)
+    internal async Task<Healing> HealAsync(RunningDeployment deployment, IReadOnlyCollection<string> disturbed, CancellationToken cancellation)
     {
         using var nodes = new RedisNodes(deployment, time);
         return await new Healer(deployment, nodes, CommandsOf(deployment), DrillRun.StepTimeoutFor(deployment.Shape), time, cancellation)
@@ -176,12 +177,12 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null, ID
 
     private DrillBudget ConfiguredBudgetOf(RunningDeployment deployment, DrillKind kind) => (budgets ?? deployment.Budgets).Of(kind);
 
-    private INodeCommands CommandsOf(RunningDeployment deployment) => commands ?? new ShellCommands(time).For(deployment);
+    private INodeCommands CommandsOf(RunningDeployment deployment) => Commands ?? new ShellCommands(time).For(deployment);
 
     private VerificationContext CreateContext(RunningDeployment deployment, RedisNodes nodes) => new(deployment, nodes)
     {
         ConnectAsync = async () => await ApplicationClient.ConnectAsync(deployment),
-        Journal = journal ?? new NullDrillJournal(),
+        Journal = Journal ?? new NullDrillJournal(),
         Commands = CommandsOf(deployment),
         Time = time,
         Locator = Locator ?? deployment.Gateway as INodeLocator,

@@ -30,7 +30,7 @@ internal static class InClusterVerification
             deployment = deployment with { Nodes = [.. deployment.Nodes.Select(node => node with { Control = PodControls.Of(node), HandOver = null })] };
         }
 
-        var verifier = new Verification.Verifier(TimeProvider.System, commands: commands) { Locator = locator };
+        var verifier = new Verification.Verifier(TimeProvider.System) { Commands = commands, Locator = locator };
         await using var progress = PodProgress.Start("waiting for the checks to pass");
         DataProgress.ReportTo(progress.Report);
         if (deployment.Stack is { } stack)

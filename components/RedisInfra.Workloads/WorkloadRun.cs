@@ -6,7 +6,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Workloads;
 
 /// <summary>Runs workloads against a deployment concurrently, each with its own client.</summary>
-public sealed class WorkloadRun(TimeProvider time)
+internal sealed class WorkloadRun(TimeProvider time)
 {
     private static readonly TimeSpan s_progressInterval = TimeSpan.FromSeconds(6);
 

@@ -19,7 +19,7 @@ public static class ApplicationOnAks
         var sessions = new Redis("sessions", new RedisArgs
         {
             Topology = new SentinelTopology(),
-            Platform = new KubernetesPlatform { NamespaceFrom = shop.Metadata.Apply(metadata => metadata.Name) },
+            Platform = new KubernetesPlatform { Namespace = shop.Metadata.Apply(metadata => metadata.Name) },
             Settings = new() { Tls = new() { Enabled = true } },
         }, new() { Providers = { aks.Provider } }).OnKubernetes();
 

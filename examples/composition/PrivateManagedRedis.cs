@@ -30,10 +30,10 @@ public static class PrivateManagedRedis
             Topology = new ReplicationTopology { Replicas = 1 },
             Platform = new ManagedRedisPlatform
             {
-                ResourceGroupFrom = group.Name,
-                LocationFrom = group.Location,
-                Network = new() { SubnetFrom = subnet.Id },
-                Access = new() { Keys = false, Entra = [new() { Name = "shop", ObjectIdFrom = identity.PrincipalId }] },
+                ResourceGroup = group.Name,
+                Location = group.Location,
+                Network = new() { Subnet = subnet.Id },
+                Access = new() { Keys = false, Entra = [new() { Name = "shop", ObjectId = identity.PrincipalId }] },
             },
         }).OnAzure();
 

@@ -15,7 +15,7 @@ public sealed class TeamCache : ComponentResource
         var redis = new Redis(name, new RedisArgs
         {
             Topology = new SentinelTopology(),
-            Platform = new KubernetesPlatform { NamespaceFrom = home.Metadata.Apply(metadata => metadata.Name), LabelsFrom = { ["team"] = team } },
+            Platform = new KubernetesPlatform { Namespace = home.Metadata.Apply(metadata => metadata.Name), Labels = { ["team"] = team } },
             Settings = new()
             {
                 Memory = new() { Limit = memory },

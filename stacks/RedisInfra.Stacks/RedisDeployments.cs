@@ -36,25 +36,26 @@ public sealed class RedisDeployments
 
     /// <summary>Registers the deployments in the current stack's configuration, with references from the program. It blocks until those have resolved.</summary>
     /// <param name="options">The options of every component that the stack file creates, such as its parent or its Azure provider.</param>
-    /// <param name="references">Called once for each deployment. It returns a copy in which properties such as <see cref="AzureNetwork.SubnetFrom"/> are set.</param>
+    /// <param name="references">Called once for each deployment. It returns a copy in which references such as <see cref="AzureNetwork.Subnet"/> are outputs.</param>
     /// <exception cref="RunException">The configuration is invalid. The message lists every error with its path.</exception>
     public static RedisDeployments OfStack(ComponentResourceOptions? options, Func<StackDeployment, StackDeployment>? references) =>
-        OutputGuard.Run(() => Register(DeploymentEngine.Pulumi, options, references is null ? null : new(references, options?.Parent)));
+        OutputGuard.Run(() => Register(ProgramEngine.Detect(), options, references));
 
     /// <inheritdoc cref="OfStack()"/>
     /// <param name="secrets">The secrets that rendered deployments already have, by deployment.</param>
     /// <param name="servers">The servers that rendered deployments run, by deployment.</param>
     internal static RedisDeployments OfStackForEmbeddedEngine(
         IReadOnlyDictionary<string, SecretReuse>? secrets = null, IReadOnlyDictionary<string, DeployedServer>? servers = null) =>
-        OutputGuard.Run(() => Register(DeploymentEngine.Embedded, shared: null, references: null, secrets, servers));
+        OutputGuard.Run(() => Register(ProgramEngine.Detect(DeploymentEngine.Embedded), shared: null, supply: null, secrets, servers));
 
     private static RedisDeployments Register(
-        DeploymentEngine engine, ComponentResourceOptions? shared, ProgramReferences? references,
+        ProgramEngine engine, ComponentResourceOptions? shared, Func<StackDeployment, StackDeployment>? supply,
         IReadOnlyDictionary<string, SecretReuse>? secrets = null, IReadOnlyDictionary<string, DeployedServer>? servers = null)
     {
+        var references = supply is null ? null : new ProgramReferences(engine, supply, shared?.Parent);
         var config = StackProgram.Load(engine, references);
         StackConfig.ThrowIfAny(StackCluster.ValidateOptions(shared));
-        var isUnderPulumi = engine == DeploymentEngine.Pulumi;
+        var isUnderPulumi = !engine.IsEmbedded;
         config = isUnderPulumi ? config : AksBackupDefaults.WithoutResources(config);
 
         // The caller relies on the guards having passed when this returns, so it has to wait for them.
@@ -67,7 +68,7 @@ public sealed class RedisDeployments
 
         var errorsOnNewCluster = isUnderPulumi ? AksCustomResources.MissingOnNewCluster(config) : [];
         var adoptsObjects = update is { Coordinator.AdoptsResources: true, Cluster.KeepsProvider: true };
-        var cluster = new ClusterResources(config.Cluster, config.Deployments, errorsOnNewCluster, shared, update?.Cluster?.Identifier, adoptsObjects);
+        var cluster = new ClusterResources(config, errorsOnNewCluster, shared, update?.Cluster?.Identifier, adoptsObjects);
         var dockerProviders = new DockerProviders(config.Deployments);
         var deployments = config.Deployments.Select(d =>
         {
@@ -76,12 +77,12 @@ public sealed class RedisDeployments
             dockerProviders.AddTo(options, d);
             var passed = update?.Coordinator.ResultFor(d.Name);
             var server = passed is null ? servers?.GetValueOrDefault(d.Name) ?? d.Platform.DeployedServer : new(passed.Update.Next.RedisVersion);
-            var platform = StackCluster.AfterUpdate(d.Platform with { Engine = engine, DeployedServer = server }, config.Cluster, cluster.Kubeconfig);
-            var args = d.ToArgs().WithApplied(d.References).With(platform, passed: passed, secrets: secrets?.GetValueOrDefault(d.Name));
-            return (d.Name, Redis: new Redis(d.Name, args, ComponentResourceOptions.Merge(shared, options)));
+            var platform = StackCluster.AfterUpdate(d.Platform with { DeployedServer = server }, config.Cluster, cluster.Kubeconfig);
+            var setup = new RedisSetup(d with { Platform = platform }, passed, secrets?.GetValueOrDefault(d.Name), ComponentResourceOptions.Merge(shared, options));
+            return (d.Name, Redis: new Redis(setup));
         }).ToList();
         var byName = deployments.ToImmutableSortedDictionary(d => d.Name, d => d.Redis, StringComparer.Ordinal);
-        var outcome = update?.Coordinator.FinishWhenRunning(deployments.Select(d => d.Redis), config.Verification.ToRequest());
+        var outcome = update?.Coordinator.FinishWhenRunning(deployments.Select(d => d.Redis), config.Verification);
         cluster.AddAlerts(new(config.Cluster, config.Deployments), byName);
         var prometheus = new StackPrometheus(config.Deployments).Register(byName, dockerProviders, shared);
         return new(byName, OutputsOf(config, byName, cluster, prometheus), config)
@@ -94,7 +95,7 @@ public sealed class RedisDeployments
     private static async Task<(UpdateCoordinator Coordinator, PreviousUpdate Previous, ClusterMemory? Cluster)?> BeginUpdateAsync(
         StackConfig config, ComponentResourceOptions? options)
     {
-        var hasEngine = await HostInspection.HasEngine;
+        var hasEngine = config.Engine.IsLive;
         Action<StackConfig> checkHosts = _ => { };
         if (StackProgram.IsRunning)
         {
@@ -109,7 +110,7 @@ public sealed class RedisDeployments
         // Only the options can choose another provider.
         if (hasEngine && options is null)
             config = config with { Deployments = [.. config.Deployments.Select(d => d with { Platform = d.Platform.WithDefaultProvider() })] };
-        var previous = await PreviousUpdate.ReadAsync(isRequired: hasEngine && EngineCommand.IsUpdate && !config.Confirm.ContainsValue(Confirmation.Unguarded));
+        var previous = await PreviousUpdate.ReadAsync(isRequired: hasEngine && config.Engine.IsUpdate && !config.Confirm.ContainsValue(Confirmation.Unguarded));
         var source = new StackFileSource(config, previous, checkHosts);
         var coordinator = await UpdateCoordinator.BeginAsync(source);
         source.ClusterMemory?.Save();

@@ -3,7 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>A deployment of the stack file, to which a program adds references. Return a copy in which only properties such as <c>SubnetFrom</c> differ.</summary>
+/// <summary>A deployment of the stack file, to which a program adds references. Return a copy in which only references differ, as outputs.</summary>
 /// <param name="Name">The deployment's name in the stack file.</param>
 /// <param name="Platform">The platform with the stack file's settings.</param>
 /// <param name="Settings">The stack file's other settings.</param>

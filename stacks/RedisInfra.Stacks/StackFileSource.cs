@@ -10,8 +10,9 @@ internal sealed class StackFileSource(StackConfig config, PreviousUpdate previou
 {
     private readonly ClusterDeletion _deletion = new(config.Cluster, config.ClusterConsent);
 
-    public IEnumerable<(RedisPlatform Platform, RedisPlan Plan)> Planned =>
-        Guarded.Deployments.Select(deployment => (deployment.Platform, deployment.Plan()));
+    public ProgramEngine Engine => config.Engine;
+
+    public IEnumerable<ResolvedDeployment> Planned => Guarded.Deployments;
 
     /// <summary>Set by <see cref="CompleteAsync"/>.</summary>
     public ClusterMemory? ClusterMemory { get; private set; }
@@ -54,23 +55,23 @@ internal sealed class StackFileSource(StackConfig config, PreviousUpdate previou
         [
             .. _deletion.ValidateUpdate(previous.OwnedCluster),
             .. AksBackupDefaults.ValidateUpdate(config, previous.BackupsName, Pulumi.Deployment.Instance.StackName),
-            .. EngineCommand.IsUpdate && HostInspection.IsEnabled ? SampleBackups.Errors(config.Deployments) : [],
+            .. Engine.IsUpdate && Engine.IsLive ? SampleBackups.Errors(config.Deployments) : [],
         ];
     }
 
     public ImmutableArray<SettingChange> ChangedSettingsOf(DeploymentUpdate update) =>
         SettingChange.Between(previous.SettingValuesOf(update.Name), ConfigOf(update.Name).SettingValues(EncryptedSettings.Read()));
 
-    public IEnumerable<string> SecretSettingsOf(string deployment) => ConfigOf(deployment).SecretSettings();
+    public IEnumerable<string> SecretSettingsOf(string name) => ConfigOf(name).SecretSettings();
 
     public string InstructionsFor(IEnumerable<Confirmation> confirmations) =>
         StackPreflight.Instructions(Pulumi.Deployment.Instance.StackName, confirmations);
 
-    public DrillHistory? FindDrills(string deployment, DeploymentRevision revision)
+    public DrillHistory? FindDrills(string name, DeploymentRevision revision)
     {
-        if (previous.Records.GetValueOrDefault(deployment) is not { } record)
+        if (previous.Records.GetValueOrDefault(name) is not { } record)
             return null;
-        var written = ConfigOf(deployment).Written.Select(setting => $"{setting.Key}={setting.Value.Value}");
+        var written = ConfigOf(name).Written.Select(setting => $"{setting.Key}={setting.Value.Value}");
         return new(revision.FromStackOutput(record.Revision, written)) { OwesAll = record.AwaitsDrills, Results = record.Drills };
     }
 

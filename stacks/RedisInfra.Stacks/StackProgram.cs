@@ -45,15 +45,14 @@ public static class StackProgram
 
     /// <summary>Reads and validates the configuration of the stack that is being deployed.</summary>
     /// <exception cref="SettingsException">The configuration is invalid.</exception>
-    internal static StackConfig Load(DeploymentEngine engine, ProgramReferences? references)
+    internal static StackConfig Load(ProgramEngine engine, ProgramReferences? references)
     {
         var (directory, stack) = (PulumiCli.ProjectDirectory(), Deployment.Instance.StackName);
-        if (HostInspection.IsEnabled)
+        if (engine.IsLive)
         {
             StackFileLayout.CheckUnderPulumi(directory, stack);
         }
 
-        var asksMachine = HostInspection.IsEnabled || engine == DeploymentEngine.Embedded;
-        return new StackConfigReader(directory, stack, asksMachine, references).Read(ProgramConfig.Read());
+        return new StackConfigReader(directory, stack, asksMachine: engine.IsLive || engine.IsEmbedded, references) { Engine = engine }.Read(ProgramConfig.Read());
     }
 }

@@ -5,7 +5,7 @@ public sealed class TemporaryBackupFolder : IDisposable
 {
     public string Root { get; } = Directory.CreateTempSubdirectory("redisinfra-backups-").FullName;
 
-    public IBackupStore Store => BackupStores.Open(new() { Directory = Root });
+    internal IBackupStore Store => BackupStores.Open(new() { Directory = Root });
 
     public IEnumerable<string> Files => Directory.EnumerateFiles(Root, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file) != ".gitignore");
 

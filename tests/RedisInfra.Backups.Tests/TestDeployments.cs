@@ -22,7 +22,7 @@ public sealed class TestDeployments : IAsyncLifetime
     public async Task<RunningDeployment> ClusterAsync() => (await _cluster.Value).Running;
 
     /// <summary>Returns the deployment's first node as the source of an import. The user must have the operator's password.</summary>
-    public static ImportSource AsSource(RunningDeployment deployment, string user) =>
+    internal static ImportSource AsSource(RunningDeployment deployment, string user) =>
         new() { Address = deployment.Nodes[0].Address, User = user, Password = deployment.OperatorPassword };
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;

@@ -27,7 +27,7 @@ public class RegistrationBenchmark
         for (var i = 0; i < Deployments; i++)
         {
             var args = ArgsOf(i);
-            if (DeploymentRules.Validate(NameOf(i), args.Topology, args.Platform, args.Settings, hasPassword: false, []).Any())
+            if (DeploymentRules.Validate(NameOf(i), args.Topology, args.Platform, args.Settings).Any())
                 throw new InvalidOperationException("it is to be planned");
             nodes += args.Platform.Plan(NameOf(i), args).Nodes.Length;
         }

@@ -54,7 +54,11 @@ public sealed class ArchitectureTests
 
     [Fact]
     public void A_topology_is_plain_data() => Assert.All(
-        typeof(RedisTopology).Assembly.GetReferencedAssemblies(), a => Assert.StartsWith("System.", a.Name, StringComparison.Ordinal));
+        typeof(RedisTopology).Assembly.GetReferencedAssemblies(), a => Assert.Matches(@"^(System\.|Fastenshtein$|Pulumi$)", a.Name));
+
+    [Fact]
+    public void The_verifier_runs_without_Pulumi() =>
+        Assert.DoesNotContain(Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "verifier")), file => Path.GetFileName(file).StartsWith("Pulumi", StringComparison.Ordinal));
 
     [Fact]
     public void The_component_needs_backups_only_for_the_restore_drill()

@@ -50,7 +50,7 @@ public sealed class AccessChangeTests
     [InlineData("billing", "orders:*", 10, "removed")]
     public void Narrower_limits_of_a_team_concern_all_its_users(string team, string keys, int maxUsers, string? cause)
     {
-        static RedisSettings With(string name, TeamSettings limits) => new() { Auth = new() { Teams = new AuthSettings().AllTeams.Add(name, limits) } };
+        static RedisSettings With(string name, TeamSettings limits) => new() { Auth = new() { Teams = new AuthSettings().Teams.Entries.Add(name, limits) } };
         var before = With("orders", new() { Keys = ["orders:*"] });
         var files = FilesWith(["current", "next"]);
         var remembered = new RunningDeployment
@@ -78,7 +78,7 @@ public sealed class AccessChangeTests
     [InlineData("shop", true, "own", null)]
     public void Only_a_change_without_an_overlap_needs_consent(string user, bool enabled, string? secret, string? lockedOut)
     {
-        static AuthSettings With(string name) => new() { Users = new AuthSettings().Users.Add(name, new() { Keys = ["*"] }) };
+        static AuthSettings With(string name) => new() { Users = new AuthSettings().Users.Entries.Add(name, new() { Keys = ["*"] }) };
         var files = DeployedFiles.OfAccepted($"default {AclUsers.Hashes(["a", "b"])}\nshop {AclUsers.Hashes(["c", "d"])}\n");
         var next = Describe(new() { Auth = enabled ? With(user) with { ExistingSecret = secret } : new() { Enabled = false } });
 
@@ -128,6 +128,6 @@ public sealed class AccessChangeTests
     private static PlannedDeployment Describe(RedisSettings settings)
     {
         var platform = new KubernetesPlatform();
-        return platform.Describe(s_topology, settings, platform.Plan("cache", new() { Topology = s_topology, Platform = platform, Settings = settings }));
+        return Planned.Of("cache", s_topology, platform, settings).Describe();
     }
 }

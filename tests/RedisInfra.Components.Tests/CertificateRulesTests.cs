@@ -212,7 +212,7 @@ public sealed class CertificateRulesTests : IDisposable
         var files = _authority.Issue("a", days: 30, Service);
         var refused = await Assert.ThrowsAnyAsync<Exception>(
             () => Deployed.Of(new StandaloneTopology(), new() { Tls = new() { Enabled = true, Issuer = TlsIssuer.Files, Files = files } }));
-        Assert.Contains("orders.tls.files.certificate", refused.ToString(), StringComparison.Ordinal);
+        Assert.Contains("orders.Settings.Tls.Files.Certificate", refused.ToString(), StringComparison.Ordinal);
         MessageAssert.Contains("127.0.0.1, localhost ... [certificate-hosts]", refused.ToString());
     }
 

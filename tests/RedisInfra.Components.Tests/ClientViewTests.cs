@@ -46,8 +46,8 @@ public sealed class ClientViewTests
     {
         var redis = (await Deployed.Of(new StandaloneTopology())).Redis;
 
-        Assert.NotNull(redis.Args.Platform.Stack);
-        Assert.Equal(redis.Args.Platform.Stack, (await Deployed.Value(redis.Running)).Stack);
+        Assert.NotNull(redis.Resolved.Platform.Stack);
+        Assert.Equal(redis.Resolved.Platform.Stack, (await Deployed.Value(redis.Running)).Stack);
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class DefaultImagesTests
 
         Assert.All([new DockerPlatform().Image, new KubernetesPlatform().Image], image =>
         {
-            var version = Version.Parse(image.Split(':')[1]);
+            var version = Version.Parse(image.Value.Split(':')[1]);
             var least = Array.Find(firstFixed, line => line.ToString(2) == version.ToString(2)) ?? firstFixed[^1];
             Assert.True(version >= least, $"{image} is older than {least}");
         });

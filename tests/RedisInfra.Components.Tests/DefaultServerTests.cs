@@ -9,7 +9,7 @@ public sealed class DefaultServerTests
         var installed = (await ChildProcess.RunAsync(["redis-server", "--version"])).Output;
         foreach (var image in new[] { new DockerPlatform().Image, new KubernetesPlatform().Image })
         {
-            var minor = Version.Parse(image.Split(':')[1]).ToString(2);
+            var minor = Version.Parse(image.Value.Split(':')[1]).ToString(2);
             Assert.StartsWith($"Redis server v={minor}.", installed, StringComparison.Ordinal);
             Assert.Equal(RecordedReplies.DefaultServer, $"redis-{minor}");
         }

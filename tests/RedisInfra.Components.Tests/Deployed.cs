@@ -34,8 +34,7 @@ internal sealed record Deployed(
                 {
                     Topology = topology,
                     Platform = platform ?? new LocalPlatform { Directory = "/nodes" },
-                    Settings = settings ?? new(),
-                    Password = password is null ? null : (Input<string>)Output.CreateSecret(password),
+                    Settings = password is null ? settings ?? new() : (settings ?? new()) with { Auth = (settings?.Auth ?? new()) with { Password = Output.CreateSecret(password) } },
                 }, new ComponentResourceOptions
                 {
                     // Only a component's descendants see its transformations.

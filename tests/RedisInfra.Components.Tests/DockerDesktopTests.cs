@@ -67,7 +67,7 @@ public sealed class DockerDesktopTests
         var (four, three, monitored) = (new ClusterTopology { Shards = 4 }, new ClusterTopology(), new RedisSettings { Monitoring = new() { Enabled = true } });
         var platform = After(await Deployed.Of(four, platform: s_new));
         PlannedDeployment Describe(RedisTopology topology, RedisSettings settings) =>
-            platform.Describe(topology, settings, platform.Plan("orders", new() { Topology = topology, Platform = platform, Settings = settings }));
+            Planned.Of("orders", topology, platform, settings).Describe();
         IEnumerable<string?> Codes(PlannedDeployment next) =>
             ((DockerChangeRules)next.Rules).Validate(Describe(four, new()).ToSpec(), next.ToSpec()).Select(error => error.Code);
 
@@ -87,7 +87,7 @@ public sealed class DockerDesktopTests
         var expected = isNamed ? platform.SubnetOf("orders").ToString() : null;
 
         var running = await Deployed.Value(redis.Running);
-        var fromRecord = await platform.AccessTo(redis.Plan).ConnectAsync(platform.Describe(topology, settings, redis.Plan).ToSpec());
+        var fromRecord = await platform.AccessTo(redis.Plan).ConnectAsync(Planned.Of(redis.Plan.Deployment, topology, platform, settings).Describe().ToSpec());
 
         Assert.Equal(expected, running.Subnet);
         Assert.Equal(expected, DeploymentSpec.Of(running).Subnet);

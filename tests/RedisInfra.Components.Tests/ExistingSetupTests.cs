@@ -80,7 +80,7 @@ public sealed class ExistingSetupTests
     public void Only_a_managed_service_can_have_one_or_two_shards(int shards, bool isAccepted)
     {
         IEnumerable<string> PathsOn(RedisPlatform platform) => DeploymentRules
-            .Validate("cache", new ClusterTopology { Shards = shards }, platform, Azure.AzureSamples.WithoutPersistence, hasPassword: false, [])
+            .Validate("cache", new ClusterTopology { Shards = shards }, platform, Azure.AzureSamples.WithoutPersistence)
             .Select(error => error.Path);
 
         Assert.Equal(isAccepted ? "" : "topology.shards", string.Concat(PathsOn(Azure.AzureSamples.Cache)));
@@ -96,7 +96,7 @@ public sealed class ExistingSetupTests
         var (topology, platform) = (Azure.AzureSamples.Replicated, Azure.AzureSamples.Cache with { AllowPlainText = true });
         var settings = Azure.AzureSamples.Small with { Waivers = new() { Tls = reason } };
 
-        var errors = ProductionRules.Validate(topology, platform, settings, consent: null);
+        var errors = ProductionRules.Validate(new("cache", topology, platform, settings));
 
         Assert.Equal(reason is null ? "platform.allowPlainText" : "", string.Concat(errors.Select(error => error.Path)));
         Assert.Contains(platform.Advise(topology, settings), advice => advice is { Path: "platform.allowPlainText", IsWarning: true });
@@ -136,7 +136,7 @@ public sealed class ExistingSetupTests
     public async Task An_old_name_is_translated_and_a_default_changes_nothing(string name, string value, string added)
     {
         var plain = await Deployed.Of(new ClusterTopology());
-        var copied = await Deployed.Of(new ClusterTopology(), new() { Directives = new RedisSettings().Directives.Add(name, value) });
+        var copied = await Deployed.Of(new ClusterTopology(), new() { Directives = new RedisSettings().Directives.Entries.Add(name, value) });
 
         var difference = copied.Redis.Plan.Nodes[0].Directives.Except(plain.Redis.Plan.Nodes[0].Directives);
         Assert.Equal(added, string.Concat(difference.Select(directive => $"{directive.Name} {directive.Value}")));
@@ -161,7 +161,7 @@ public sealed class ExistingSetupTests
         var platform = Azure.AzureSamples.Cache with { Sku = "Standard_C1" };
         var settings = Azure.AzureSamples.WithoutPersistence with { Waivers = new() { Persistence = reason } };
 
-        var errors = platform.Validate(topology, settings).Concat(ProductionRules.Validate(topology, platform, settings, consent: null));
+        var errors = platform.Validate(topology, settings).Concat(ProductionRules.Validate(new("cache", topology, platform, settings)));
 
         Assert.Equal(reason is null ? "persistence.mode" : "", string.Concat(errors.Select(error => error.Path)));
         Assert.Equal(reason, ProductionRules.WaiversOf(topology, platform, settings)?["persistence"]);

@@ -15,7 +15,7 @@ public sealed class OutputGuardTests
     {
         var error = await Assert.ThrowsAsync<RunException>(() => Deployed.Of(new SentinelTopology(), password: "two words"));
 
-        MessageAssert.Contains("orders.auth.password ... [invalid-password]", error.Message);
+        MessageAssert.Contains("orders.Settings.Auth.Password ... [invalid-password]", error.Message);
         Assert.DoesNotContain("Exception", error.Message, StringComparison.Ordinal);
     }
 
@@ -65,7 +65,7 @@ public sealed class OutputGuardTests
 
         var error = await Assert.ThrowsAsync<RunException>(() => UpAsync(() => caught = Record.Exception(() => new Redis("cache", args))));
 
-        MessageAssert.Contains("cache.topology.shards: 2", error.Message);
+        MessageAssert.Contains("cache.Topology.Shards: 2", error.Message);
         Assert.Equal(error.Message, caught!.Message);
     }
 

@@ -38,7 +38,7 @@ public sealed class OwnProgramTests
     public async Task An_invalid_password_is_refused_and_not_printed(string password)
     {
         var message = await Refused(() => New("orders", new LocalPlatform(), password: Output.CreateSecret(password)));
-        MessageAssert.Contains("orders.auth.password: ... 128 ... [invalid-password]", message);
+        MessageAssert.Contains("orders.Settings.Auth.Password: ... 128 ... [invalid-password]", message);
         Assert.DoesNotContain(password, message);
     }
 
@@ -52,7 +52,7 @@ public sealed class OwnProgramTests
         }
 
         MessageAssert.Contains(
-            "orders.auth.password: ... 128 ... [invalid-password]",
+            "orders.Settings.Auth.Password: ... 128 ... [invalid-password]",
             await Refused(() => New("orders", new LocalPlatform(), password: Output.Create(Later()))));
     }
 
@@ -60,7 +60,7 @@ public sealed class OwnProgramTests
     public async Task A_remote_Docker_host_without_its_provider_is_refused()
     {
         var far = s_docker with { Host = "ssh://far" };
-        MessageAssert.Verify("orders.platform.host: ssh://far: ... [missing-provider]", await Refused(() => New("orders", far)));
+        MessageAssert.Verify("orders.Platform.Host: ssh://far: ... [missing-provider]", await Refused(() => New("orders", far)));
         await Run(() => New("orders", far, options: new() { Providers = { new Pulumi.Docker.Provider("far", new() { Host = "ssh://far" }) } }));
     }
 
@@ -69,27 +69,21 @@ public sealed class OwnProgramTests
     {
         MessageAssert.Verify("orders.args: ... [null-argument]", await Refused(() => new Redis("orders", null!)));
         var message = await Refused(() => new Redis("orders", new RedisArgs { Topology = null!, Platform = null!, Settings = null! }));
-        MessageAssert.Verify("orders.topology: ... [null-argument]", message);
-        MessageAssert.Verify("orders.platform: ... [null-argument]", message);
-        MessageAssert.Verify("orders.settings: ... [null-argument]", message);
+        MessageAssert.Verify("orders.Topology: ... [null-argument]", message);
+        MessageAssert.Verify("orders.Platform: ... [null-argument]", message);
+        MessageAssert.Verify("orders.Settings: ... [null-argument]", message);
         MessageAssert.Verify("aks.args: ... [null-argument]", await Refused(() => new AksCluster("aks", null!)));
     }
 
     [Fact]
-    public async Task A_password_for_an_unknown_user_or_with_an_existing_Secret_is_refused()
-    {
-        async Task<string> With(AuthSettings auth) => await Refused(() => new Redis("orders", new RedisArgs
+    public async Task A_password_with_an_existing_Secret_is_refused() => MessageAssert.Verify(
+        "orders.Settings.Auth.Users[\"shop\"].Password: ... redis-password-shop ... [conflicting-settings]",
+        await Refused(() => new Redis("orders", new RedisArgs
         {
             Topology = new StandaloneTopology(),
             Platform = new KubernetesPlatform(),
-            Settings = new() { Auth = auth },
-            UserPasswords = ImmutableSortedDictionary<string, Input<string>>.Empty.Add("shop", "a-password-of-the-user"),
-        }));
-        MessageAssert.Verify("orders.auth.users.shop.password: ... [unknown-user]", await With(new()));
-        MessageAssert.Verify(
-            "orders.auth.users.shop.password: ... redis-password-shop ... [conflicting-settings]",
-            await With(new() { ExistingSecret = "s", Users = new AuthSettings().Users.Add("shop", new() { Keys = ["*"] }) }));
-    }
+            Settings = new() { Auth = new() { ExistingSecret = "s", Users = { ["shop"] = new() { Keys = ["*"], Password = "a-password-of-the-user" } } } },
+        })));
 
     public static TheoryData<string> Records { get; } =
     [
@@ -103,7 +97,7 @@ public sealed class OwnProgramTests
     public void A_null_property_is_reported_with_its_path(string record)
     {
         var type = new[] { typeof(RedisTopology), typeof(RedisPlatform) }.SelectMany(t => t.Assembly.GetTypes()).Single(t => t.Name == record);
-        foreach (var property in type.GetProperties().Where(p => p.SetMethod is { IsPublic: true } && !p.PropertyType.IsPrimitive && !p.Name.EndsWith("From", StringComparison.Ordinal)))
+        foreach (var property in type.GetProperties().Where(p => p.SetMethod is { IsPublic: true } && !p.PropertyType.IsPrimitive))
         {
             var value = Activator.CreateInstance(type)!;
             var mayBeNull = property.GetValue(value) is null || !property.PropertyType.IsClass;
@@ -134,7 +128,7 @@ public sealed class OwnProgramTests
         {
             Tolerations = [new(), null!],
             Labels = ImmutableSortedDictionary<string, string>.Empty.Add("team", null!),
-            NetworkPolicy = new() { ClientNamespaces = default },
+            NetworkPolicy = new() { ClientNamespaces = null! },
         };
         var settings = new RedisSettings { Persistence = new() { Mode = (PersistenceMode)9 } };
         Assert.Equal(
@@ -161,7 +155,7 @@ public sealed class OwnProgramTests
                 {
                     Budgets = new()
                     {
-                        Own = ImmutableDictionary<DrillKind, DrillBudget>.Empty.Add(DrillKind.Graceful, new()).Add(DrillKind.Crash, null!),
+                        Own = { [DrillKind.Graceful] = new(), [DrillKind.Crash] = null! },
                     },
                 },
             },
@@ -180,24 +174,24 @@ public sealed class OwnProgramTests
                 Budgets = new()
                 {
                     All = new() { AcknowledgedLost = -1 },
-                    Own = ImmutableDictionary<DrillKind, DrillBudget>.Empty.Add(DrillKind.Crash, new() { WriteGap = TimeSpan.Zero }),
+                    Own = { [DrillKind.Crash] = new() { WriteGap = TimeSpan.Zero } },
                 },
             },
         }).Select(e => $"{e.Path}: {e.Code}"));
 
     [Fact]
     public async Task A_port_whose_cluster_bus_port_would_overflow_is_refused() => MessageAssert.Verify(
-        "orders.networking.port: 60000: ... 1024 ... 55522 ... [port-overflow]",
+        "orders.Settings.Networking.Port: 60000: ... 1024 ... 55522 ... [port-overflow]",
         await Refused(() => New("orders", new LocalPlatform(), new ClusterTopology(), port: 60000)));
 
     [Fact]
     public async Task Two_deployments_on_one_port_are_refused_as_in_a_stack_file() => MessageAssert.Verify(
-        "b.networking.port: 127.0.0.1:6379: ... b-node-0 ... a-node-0 ... [address-conflict]",
+        "b.Settings.Networking.Port: 127.0.0.1:6379: ... b-node-0 ... a-node-0 ... [address-conflict]",
         await Refused(() => New("a", new LocalPlatform()), () => New("b", new LocalPlatform())));
 
     [Fact]
     public async Task Two_deployments_on_published_ports_of_one_host_are_refused() => MessageAssert.Verify(
-        "b.networking.port: 127.0.0.1:6379: ... b-node-0 ... a-node-0 ... [address-conflict]",
+        "b.Settings.Networking.Port: 127.0.0.1:6379: ... b-node-0 ... a-node-0 ... [address-conflict]",
         await Refused(() => New("a", s_docker), () => New("b", s_docker)));
 
     [Fact]
@@ -205,7 +199,7 @@ public sealed class OwnProgramTests
     {
         var narrow = s_docker with { HostPorts = false, Subnet = "10.1.2.0/24" };
         MessageAssert.Verify(
-            "b.platform.subnet: 10.1.2.0/24: ... a ... [address-conflict]",
+            "b.Platform.Subnet: 10.1.2.0/24: ... a ... [address-conflict]",
             await Refused(() => New("a", narrow), () => New("b", narrow)));
     }
 
@@ -239,7 +233,7 @@ public sealed class OwnProgramTests
         var platform = new KubernetesPlatform { Alias = "redis-master" };
         ComponentResourceOptions On(ProviderResource cluster) => new() { Providers = { cluster } };
         MessageAssert.Verify(
-            "b.platform.alias: Service redis-master in namespace redis: ... a ... [address-conflict]",
+            "b.Platform.Alias: Service redis-master in namespace redis: ... a ... [address-conflict]",
             await Refused(() => New("a", platform), () => New("b", platform)));
         await Run(
             () => New("a", platform, options: On(new Pulumi.Kubernetes.Provider("east"))),
@@ -264,8 +258,7 @@ public sealed class OwnProgramTests
         {
             Topology = topology ?? new StandaloneTopology(),
             Platform = platform,
-            Settings = new() { Networking = new() { Port = port } },
-            Password = password,
+            Settings = new() { Networking = new() { Port = port }, Auth = new() { Password = password } },
         }, options);
 
     private static Task Run(params Func<Resource>[] program) => Deployment.TestAsync(

@@ -42,7 +42,7 @@ public sealed class PortsPerShardTests
             Assert.Single(Validate(new() { PortsPerShard = 2 }, platform))));
 
     private static IEnumerable<string> Validate(ClusterTopology topology, RedisPlatform platform) =>
-        DeploymentRules.Validate("cache", topology, platform, new(), hasPassword: false, []).Select(error => error.Describe());
+        DeploymentRules.Validate("cache", topology, platform, new()).Select(error => error.Describe());
 
     private static IEnumerable<NodeAddress> Addresses(ClusterTopology topology, RedisPlatform platform) =>
         platform.Plan("cache", new() { Topology = topology, Platform = platform }).Nodes.Select(node => node.Address);

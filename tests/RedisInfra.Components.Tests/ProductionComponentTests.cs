@@ -28,12 +28,12 @@ public sealed class ProductionComponentTests
 
         Assert.All(
             [
-                "auth.enabled: false",
-                "tls.enabled: false",
-                "persistence.mode: none",
-                "topology: standalone",
-                "monitoring.enabled: false",
-                "verification.drills: crash",
+                "Settings.Auth.Enabled: false",
+                "Settings.Tls.Enabled: false",
+                "Settings.Persistence.Mode: none",
+                "Topology: standalone",
+                "Settings.Monitoring.Enabled: false",
+                "Settings.Verification.Drills: crash",
             ],
             setting => MessageAssert.Contains($"orders.{setting}: ... [production-rule]", error.Message));
         Assert.DoesNotContain("drills: graceful", error.Message, StringComparison.Ordinal);
@@ -75,8 +75,8 @@ public sealed class ProductionComponentTests
         if (isRefused)
         {
             var error = await Assert.ThrowsAnyAsync<Exception>(Deploy);
-            MessageAssert.Contains("orders.tls.enabled: ... [production-rule]", error.Message);
-            MessageAssert.Contains($"orders.production: ... {stack} ... `Production = false`", error.Message);
+            MessageAssert.Contains("orders.Settings.Tls.Enabled: ... [production-rule]", error.Message);
+            MessageAssert.Contains($"orders.Production: ... {stack} ... `Production = false`", error.Message);
         }
         else
         {
@@ -85,8 +85,8 @@ public sealed class ProductionComponentTests
     }
 
     [Theory]
-    [InlineData("shop-prod", null, "aks.authorizedRanges: ... [production-rule]")]
-    [InlineData("blue", true, "aks.authorizedRanges: ... [production-rule]")]
+    [InlineData("shop-prod", null, "aks.Settings.AuthorizedRanges: ... [production-rule]")]
+    [InlineData("blue", true, "aks.Settings.AuthorizedRanges: ... [production-rule]")]
     [InlineData("prod", false, null)]
     [InlineData("blue", null, null)]
     public async Task An_open_AKS_cluster_is_refused_in_production(string stack, bool? production, string? refusal)
@@ -100,8 +100,8 @@ public sealed class ProductionComponentTests
     public async Task An_AKS_cluster_may_take_its_ranges_or_its_groups_from_outputs()
     {
         var open = Azure.AksDeployed.Settings;
-        var limited = await Azure.AksDeployed.Of(open with { AuthorizedRangesFrom = [Output.Create("20.1.2.3")] }, stack: "prod");
-        var withEntra = await Azure.AksDeployed.Of(open with { AdminGroupsFrom = [Output.Create("6f9619ff-8b86-d011-b42d-00c04fc964ff")] }, stack: "prod");
+        var limited = await Azure.AksDeployed.Of(open with { AuthorizedRanges = [Output.Create("20.1.2.3")] }, stack: "prod");
+        var withEntra = await Azure.AksDeployed.Of(open with { AdminGroups = [Output.Create("6f9619ff-8b86-d011-b42d-00c04fc964ff")] }, stack: "prod");
 
         Assert.Contains("apiServerAccessProfile", limited.Inputs("aks-cluster").Keys);
         Assert.Equal(true, withEntra.Inputs("aks-cluster")["disableLocalAccounts"]);

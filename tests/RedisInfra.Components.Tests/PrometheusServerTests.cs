@@ -46,17 +46,10 @@ public sealed class PrometheusServerTests
         MessageAssert.Verify(
             "a.monitoring.prometheus.enabled: true: ... platform.scrape: podMonitor ... [unsupported-on-platform]",
             await Refused(new KubernetesPlatform()));
-        MessageAssert.Verify("deployments: ... [missing]", await Refused());
+        MessageAssert.Verify("Deployments: ... [missing]", await Refused());
         MessageAssert.Verify(
             "monitoring.prometheus.enabled: true: ... [unsupported-on-platform]",
             Assert.Single(PrometheusValidation.Validate(new ManagedRedisPlatform(), new() { Enabled = true }, 9090)).Describe());
-    }
-
-    [Fact]
-    public void The_earlier_name_of_PrometheusValidation_still_works()
-    {
-        Assert.Equal("out-of-range", Assert.Single(WatchingRules.Validate(s_docker, new MonitoringSettings { Enabled = true }, 80)).Code);
-        Assert.Equal("prometheus-out-of-reach", Assert.Single(WatchingRules.Validate(s_docker, "a", new KubernetesPlatform())).Code);
     }
 
     /// <summary>If the server only named its networks, the engine would replace a network while the server is still attached.</summary>

@@ -104,8 +104,8 @@ public sealed class RedisGraphTests
         var settings = new RedisSettings { Networking = new() { Port = 80 } };
         var error = await Assert.ThrowsAnyAsync<Exception>(
             () => Deployed.Of(new ClusterTopology { Shards = 2 }, settings));
-        MessageAssert.Verify("orders.topology.shards: 2: ... 3 ... 100 ... [out-of-range]", error.Message);
-        Assert.Contains("orders.networking.port: 80", error.Message);
+        MessageAssert.Verify("orders.Topology.Shards: 2: ... 3 ... 100 ... [out-of-range]", error.Message);
+        Assert.Contains("orders.Settings.Networking.Port: 80", error.Message);
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Runtime.ExceptionServices;
 using Pulumi;
 using Pulumi.Random;
 using Pulumi.Testing;
@@ -15,24 +14,19 @@ public sealed class SdkInternalsTests
         var parent = new ComponentResource("test:index:Parent", "parent", new ComponentResourceOptions { Protect = true, Providers = { provider } });
         var child = new ComponentResource("test:index:Child", "child", new ComponentResourceOptions { Parent = parent });
 
-        Assert.True(ResourceInternals.ProtectOf(child), "The SDK has changed Resource._protect. Update ResourceInternals.");
+        Assert.True(SdkInternals.ProtectOf(child), "The SDK has changed Resource._protect. Update SdkInternals.");
         Assert.True(
-            ResourceInternals.InheritedProvider(child, "random:index/randomId:RandomId") == provider,
-            "The SDK has changed Resource.GetProvider. Update ResourceInternals.");
+            SdkInternals.InheritedProvider(child, "random:index/randomId:RandomId") == provider,
+            "The SDK has changed Resource.GetProvider. Update SdkInternals.");
     });
 
     [Fact]
     public Task Mocks_are_recognized_at_once() => Deployment.TestAsync(new RecordingMocks(), new TestOptions(), () =>
-        Assert.True(HostInspection.IsKnownToBeMocked, "The SDK's mocks answer getResource differently. Update EngineQueries."));
+        Assert.False(ProgramEngine.Detect().IsLive));
 
     [Fact]
-    public void Mocks_are_recognized_whatever_their_error_says()
-    {
-        var reworded = ExceptionDispatchInfo.SetRemoteStackTrace(new KeyNotFoundException("no such URN"), "at Pulumi.Testing.MockMonitor.InvokeAsync()");
-
-        Assert.True(EngineQueries.IsFromMocks(reworded));
-        Assert.False(EngineQueries.IsFromMocks(new IOException("unknown resource")));
-    }
+    public void A_private_member_that_is_gone_is_an_error() =>
+        Assert.EndsWith("[sdk-changed]", Assert.Throws<RunException>(() => SdkInternals.FieldOf(typeof(Resource), "_gone")).Message);
 
     [Fact]
     public void The_inputs_of_resource_arguments_can_be_listed()

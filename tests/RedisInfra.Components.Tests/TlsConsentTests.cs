@@ -83,7 +83,7 @@ public sealed class TlsConsentTests : IDisposable
     private static DeploymentSpec SpecOf(RedisTopology topology, TlsSettings tls)
     {
         var (platform, settings) = (new KubernetesPlatform(), new RedisSettings { Tls = tls });
-        return platform.Describe(topology, settings, platform.Plan("cache", new() { Topology = topology, Platform = platform, Settings = settings })).ToSpec();
+        return Planned.Of("cache", topology, platform, settings).Describe().ToSpec();
     }
 
     private static Confirmation? Judge(DeploymentSpec previous, IEnumerable<Lockout> lockouts, string clients)

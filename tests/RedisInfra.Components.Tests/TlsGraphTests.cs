@@ -61,8 +61,8 @@ public sealed class TlsGraphTests
     }
 
     [Theory]
-    [InlineData("docker", TlsIssuer.CertManager, "tls.issuer: certManager: ... docker ... selfSigned ... files ... [unsupported-on-platform]")]
-    [InlineData("kubernetes", TlsIssuer.Files, "tls.issuer: files: ... kubernetes ... selfSigned ... existingSecret ... [unsupported-on-platform]")]
+    [InlineData("docker", TlsIssuer.CertManager, "Settings.Tls.Issuer: certManager: ... docker ... selfSigned ... files ... [unsupported-on-platform]")]
+    [InlineData("kubernetes", TlsIssuer.Files, "Settings.Tls.Issuer: files: ... kubernetes ... selfSigned ... existingSecret ... [unsupported-on-platform]")]
     public async Task An_unsupported_issuer_is_refused_with_the_supported_ones(string platform, TlsIssuer issuer, string expectedError)
     {
         var refused = await Assert.ThrowsAnyAsync<Exception>(() => Of(platform, new() { Enabled = true, Issuer = issuer, Source = "x" }));

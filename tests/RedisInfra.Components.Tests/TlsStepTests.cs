@@ -119,6 +119,6 @@ public sealed class TlsStepTests
     {
         var platform = new KubernetesPlatform();
         topology ??= s_topology;
-        return platform.Describe(topology, settings, platform.Plan("cache", new() { Topology = topology, Platform = platform, Settings = settings }));
+        return Planned.Of("cache", topology, platform, settings).Describe();
     }
 }

@@ -99,7 +99,7 @@ public sealed partial class UsersGraphTests
         Assert.Equal(before, await Of(s_auth));
         Assert.NotEqual(before, await Of(With("shop") with { DisabledCommands = ["eval"] }));
         Assert.NotEqual(before, await Of(s_auth with { DisabledCommands = ["eval", "substr"] }));
-        Assert.NotEqual(before, await Of(s_auth with { Users = s_auth.Users.SetItem("shop", new() { Keys = ["*"] }) }));
+        Assert.NotEqual(before, await Of(s_auth with { Users = s_auth.Users.Entries.SetItem("shop", new() { Keys = ["*"] }) }));
     }
 
     [Fact]

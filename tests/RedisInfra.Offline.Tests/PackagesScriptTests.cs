@@ -14,7 +14,7 @@ public sealed class PackagesScriptTests : IDisposable
     {
         Directory.CreateDirectory(Path.Combine(_tree, "build"));
         Directory.CreateDirectory(Path.Combine(_tree, "feed"));
-        foreach (var file in new[] { "build/packages.sh", "build/old-stand-ins.sh", "Directory.Packages.props" })
+        foreach (var file in new[] { "build/packages.sh", "Directory.Packages.props" })
             File.Copy(Repository.Path(file), Path.Combine(_tree, file));
 
         UseFeed(Path.Combine(_tree, "feed"));
@@ -63,33 +63,6 @@ public sealed class PackagesScriptTests : IDisposable
         await AddPulumiToFeedAsync("The Pulumi .NET SDK");
 
         Assert.Equal((0, "packages: official\n", ""), await RunAsync());
-    }
-
-    [Fact, Runs(Tier.Thorough)]
-    public async Task An_old_stand_in_on_the_feed_is_not_taken_for_the_official_package_or_cached()
-    {
-        await AddPulumiToFeedAsync(OldStandIn);
-
-        var (status, _, error) = await RunAsync();
-
-        Assert.Equal(1, status);
-        Assert.Contains("Delete them from your feeds", error, StringComparison.Ordinal);
-        Assert.False(File.Exists(PackagesProps));
-        Assert.Empty(Directory.GetFileSystemEntries(Cache));
-    }
-
-    [Fact, Runs(Tier.Thorough)]
-    public async Task An_old_stand_in_in_the_cache_is_reported_and_the_remedy_removes_nothing_else()
-    {
-        var (standIn, official) = (AddToCache("pulumi.random", OldStandIn), AddToCache("pulumi.tls", "A Pulumi package for TLS"));
-
-        var (status, _, error) = await RunAsync();
-
-        Assert.Equal(1, status);
-        Assert.Contains("`sh build/old-stand-ins.sh remove`", error, StringComparison.Ordinal);
-        Assert.True(Directory.Exists(standIn));
-        Assert.Equal((0, $"{standIn}\n", ""), await RunAsync(script: "old-stand-ins.sh", arguments: "remove"));
-        Assert.Equal((false, true), (Directory.Exists(standIn), Directory.Exists(official)));
     }
 
     [Theory]

@@ -15,7 +15,7 @@ public sealed class ArgumentSettingsTests
         {
             Memory = new() { Limit = MemorySize.Mebibytes(512) },
             Persistence = new() { Mode = PersistenceMode.None },
-            Directives = s_defaults.Directives.Add("maxclients", 500),
+            Directives = s_defaults.Directives.Entries.Add("maxclients", 500),
         };
 
         Assert.Equal<SettingChange>(
@@ -32,7 +32,7 @@ public sealed class ArgumentSettingsTests
     public void The_record_does_not_depend_on_text_that_may_be_secret()
     {
         static RedisSettings With(string text) =>
-            s_defaults with { Modules = [$"/module.so {text}"], Directives = s_defaults.Directives.Add("syslog-ident", text) };
+            s_defaults with { Modules = [$"/module.so {text}"], Directives = s_defaults.Directives.Entries.Add("syslog-ident", text) };
         var (before, after) = (Of(With("hidden-1"), image: "hidden-1"), Of(With("hidden-2"), image: "redis:8"));
 
         Assert.DoesNotContain("hidden", string.Concat(ArgumentSettings.ToRecord(before)), StringComparison.Ordinal);

@@ -21,7 +21,6 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         Assert.Contains("name: redis-staging", await File.ReadAllTextAsync(workspace.PathOf("shop/Pulumi.staging.yaml")), StringComparison.Ordinal);
         Assert.Contains("backups: { enabled: true,", await File.ReadAllTextAsync(workspace.PathOf("shop/Pulumi.prod.yaml")), StringComparison.Ordinal);
         Assert.Contains("Passed: ", await workspace.Succeeds("shop", "dotnet", "test", "Infra.Tests"), StringComparison.Ordinal);
-        await AssertLostLabelsAreRefusedAsync("shop/Infra");
 
         // The workspace's own source has the CLI, and plays a public feed here.
         Directory.CreateDirectory(workspace.PathOf("plain/empty"));
@@ -49,8 +48,6 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         var program = Repository.Read("README.md").Split("```csharp\n")[1].Split("```")[0];
         await WriteProjectAsync("own");
         await File.WriteAllTextAsync(workspace.PathOf("own/Program.cs"), program);
-        // Programs also get this assembly through the component's package.
-        await File.WriteAllTextAsync(workspace.PathOf("own/Backups.cs"), "record Kept(RedisInfra.Backups.BackupManifest Backup);");
         await workspace.Succeeds("own", "dotnet", "build");
 
         // The NuGet cache holds Pulumi packages only where they are the official ones.
@@ -86,14 +83,25 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
 
     [Theory]
     [InlineData("RedisInfra.Components")]
-    [InlineData("RedisInfra.Operations")]
     [InlineData("RedisInfra.Stacks")]
     [InlineData("RedisInfra.Testing")]
-    public void A_package_for_programs_brings_the_backups_but_not_the_operators_tools(string id)
+    public void A_package_for_programs_brings_neither_the_operators_tools_nor_the_storage_SDKs(string id) =>
+        Assert.DoesNotContain(DependenciesOf(id), name => name is "RedisInfra.Engine" or "Azure.Storage.Blobs" || name.StartsWith("AWSSDK", StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData("RedisInfra.Components", "Backups Operations Topology Verification Workloads")]
+    [InlineData("RedisInfra.Engine", "DayTwo")]
+    public async Task A_package_has_its_further_assemblies_and_their_dependencies(string id, string assemblies)
     {
-        var brought = CompileDependenciesOf(id).ToList();
-        Assert.Contains("RedisInfra.Backups", brought);
-        Assert.DoesNotContain("RedisInfra.DayTwo", brought);
+        await using var package = await ZipFile.OpenReadAsync(workspace.PackageOf(id));
+        var brought = DependenciesOf(id).ToList();
+
+        Assert.All(assemblies.Split(' ').Select(name => $"RedisInfra.{name}"), assembly =>
+        {
+            Assert.NotNull(package.GetEntry($"lib/{Repository.Framework}/{assembly}.dll"));
+            var needed = XElement.Load(Repository.Path($"components/{assembly}/{assembly}.csproj")).Descendants("PackageReference");
+            Assert.All(needed, reference => Assert.Contains((string)reference.Attribute("Include")!, brought));
+        });
     }
 
     [Fact]
@@ -103,6 +111,7 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
         var ids = packages.ConvertAll(package => Element(package, "id"));
 
         Assert.All(ids, id => Assert.Matches(@"^(redisinfra|RedisInfra\..+)\z", id));
+        Assert.Equal(7, ids.Count(id => !id.StartsWith("RedisInfra.Offline.", StringComparison.Ordinal)));
         Assert.Equal(IsOffline, ids.Contains("RedisInfra.Offline.Pulumi"));
         Assert.Equal(IsOffline, workspace.Version.EndsWith("offline", StringComparison.Ordinal));
         Assert.All(packages, package => Assert.Equal(workspace.Version, Element(package, "version")));
@@ -164,13 +173,11 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
     }
 
     [Theory]
-    [InlineData("RedisInfra.Topology")]
     [InlineData("RedisInfra.Client", "net8.0")]
     [InlineData("RedisInfra.Components")]
     [InlineData("RedisInfra.Engine")]
     [InlineData("RedisInfra.Stacks")]
     [InlineData("RedisInfra.Testing")]
-    [InlineData("RedisInfra.Verification")]
     public async Task A_package_includes_its_XML_docs_readme_and_symbols(string id, string? framework = null)
     {
         await using var package = await ZipFile.OpenReadAsync(workspace.PackageOf(id));
@@ -189,28 +196,14 @@ public sealed class PackagesTests(PackageWorkspace workspace) : IClassFixture<Pa
 
     private static string Element(XElement manifest, string name) => manifest.Descendants(manifest.Name.Namespace + name).Single().Value;
 
-    /// <summary>Lists our packages against which a program compiles if it references only this one.</summary>
-    private IEnumerable<string> CompileDependenciesOf(string id)
+    /// <summary>Lists the packages that this one and our packages below it name.</summary>
+    private IEnumerable<string> DependenciesOf(string id)
     {
         var manifest = Manifest(workspace.PackageOf(id));
         return from dependency in manifest.Descendants(manifest.Name.Namespace + "dependency")
                let name = (string)dependency.Attribute("id")!
-               let excluded = (string?)dependency.Attribute("exclude") ?? ""
-               where name.StartsWith("RedisInfra.", StringComparison.Ordinal)
-               where !excluded.Contains("Compile", StringComparison.OrdinalIgnoreCase)
-               from brought in CompileDependenciesOf(name).Prepend(name)
+               from brought in name.StartsWith("RedisInfra.", StringComparison.Ordinal) ? DependenciesOf(name).Prepend(name) : [name]
                select brought;
-    }
-
-    // The template runs no analyzers, and gets the component's package only through another one.
-    private async Task AssertLostLabelsAreRefusedAsync(string project)
-    {
-        const string Source = """class Lost { public object Platform = new RedisInfra.Components.DockerPlatform { Labels = { { "a", "b" } } }; }""";
-        var file = workspace.PathOf($"{project}/Lost.cs");
-        await File.WriteAllTextAsync(file, Source);
-        var build = await workspace.Run(project, "dotnet", "build", "--no-restore");
-        Assert.Contains("error REDISINFRA001", build.ToString(), StringComparison.Ordinal);
-        File.Delete(file);
     }
 
     private Task WriteProjectAsync(string name, string moreReferences = "")

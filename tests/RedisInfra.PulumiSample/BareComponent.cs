@@ -61,19 +61,19 @@ internal static class BareComponent
             Platform = config.Get("platform") switch
             {
                 "kubernetes" => new KubernetesPlatform { DrillPods = config.GetBoolean("drillPods") ?? false },
-                "docker" => new DockerPlatform { ImageFrom = Output.CreateSecret(config.Require("image")), Subnet = "10.128.0.0/11" },
+                "docker" => new DockerPlatform { Image = Output.CreateSecret(config.Require("image")), Subnet = "10.128.0.0/11" },
                 _ => platform with { Directory = config.Get("directory") ?? platform.Directory },
             },
             Settings = new()
             {
                 Tls = new() { Enabled = config.GetBoolean("tls") ?? false, Because = isProduction ? "loopback only" : null },
+                Auth = new() { Password = config.Get("password") is { } password ? Output.CreateSecret(password) : null },
                 Monitoring = new() { Enabled = isProduction },
                 Waivers = isProduction ? new() { Backup = "a test" } : null,
                 Networking = new() { Port = port },
-                Directives = config.GetInt32("databases") is { } databases ? directives.Add("databases", databases) : directives,
+                Directives = config.GetInt32("databases") is { } databases ? directives.Entries.Add("databases", databases) : directives.Entries,
                 Verification = new() { Drills = config.GetBoolean("drill") == true ? [DrillKind.Restart] : [] },
             },
-            Password = config.Get("password") is { } password ? (Input<string>)Output.CreateSecret(password) : null,
             Production = production,
             Advise = config.GetBoolean("advise") ?? true,
             Confirm = config.Get("confirm"),

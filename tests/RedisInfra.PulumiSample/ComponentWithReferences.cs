@@ -33,11 +33,11 @@ internal static class ComponentWithReferences
         var redis = new Redis("data", new RedisArgs
         {
             Topology = config.Get("topology") == "cluster" ? new ClusterTopology() : new StandaloneTopology(),
-            Platform = new KubernetesPlatform { NamespaceFrom = isHidden ? OutputUtilities.CreateUnknown("") : ns, Image = config.Require("image"), Protect = false },
+            Platform = new KubernetesPlatform { Namespace = isHidden ? OutputUtilities.CreateUnknown("") : ns, Image = config.Require("image"), Protect = false },
             Settings = new()
             {
                 Memory = new() { Limit = MemorySize.Mebibytes(128) },
-                Auth = new() { ExistingSecretFrom = secret.Id.Apply(id => id.Split('/')[^1]) },
+                Auth = new() { ExistingSecret = secret.Id.Apply(id => id.Split('/')[^1]) },
             },
         }, new ComponentResourceOptions { Providers = { provider } });
 

@@ -11,10 +11,11 @@ internal static class ComponentWithSettings
     {
         var settings = new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = new Config().Require("deployments") };
         var deployment = StackConfig.Read(settings, Directory.GetCurrentDirectory(), Deployment.Instance.StackName).Deployments.Single();
+        var args = new RedisArgs { Topology = deployment.Topology, Platform = deployment.Platform, Settings = deployment.Settings, Production = false, Advise = false };
         var provider = new Pulumi.Kubernetes.Provider("cluster", new() { Context = "redisinfra-test", EnableConfigMapMutable = true, EnableSecretMutable = true });
-        _ = new Redis(deployment.Name, deployment.ToArgs(), new ComponentResourceOptions { Providers = { provider } });
+        _ = new Redis(deployment.Name, args, new ComponentResourceOptions { Providers = { provider } });
         if (new Config().GetBoolean("twin") == true)
-            _ = new Redis(deployment.Name, deployment.ToArgs(), new() { Parent = new ComponentResource("sample:index:Twin", "second"), Providers = { provider } });
+            _ = new Redis(deployment.Name, args, new() { Parent = new ComponentResource("sample:index:Twin", "second"), Providers = { provider } });
         return new Dictionary<string, object?>();
     }
 }

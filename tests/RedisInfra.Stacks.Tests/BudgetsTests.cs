@@ -38,7 +38,7 @@ public sealed class BudgetsTests
     [Fact]
     public void Stack_budgets_reach_each_deployments_settings() => Assert.Equal(
         TimeSpan.FromSeconds(4),
-        SchemaCheckedConfig.Read(Config("""{ "writeGap": "4s" }"""), FileSystem.Root, "test").Deployments[0].ToArgs().Settings.Verification.Budgets.All.WriteGap);
+        SchemaCheckedConfig.Read(Config("""{ "writeGap": "4s" }"""), FileSystem.Root, "test").Deployments[0].Settings.Verification.Budgets.All.WriteGap);
 
     public static TheoryData<DrillKind> Drills { get; } = [.. Enum.GetValues<DrillKind>()];
 
@@ -89,7 +89,7 @@ public sealed class BudgetsTests
         Assert.DoesNotContain("s3cret", error.Describe(), StringComparison.Ordinal);
     }
 
-    private static DrillBudgets Read(string budgets) => SchemaCheckedConfig.Read(Config(budgets), FileSystem.Root, "test").Verification.Budgets;
+    private static DrillBudgets Read(string budgets) => SchemaCheckedConfig.Read(Config(budgets), FileSystem.Root, "test").Verification.Settings!.Budgets;
 
     private static ImmutableArray<SettingError> Errors(string budgets) =>
         [.. Assert.Throws<SettingsException>(() => Read(budgets)).Errors];

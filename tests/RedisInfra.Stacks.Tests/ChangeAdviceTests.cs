@@ -58,20 +58,11 @@ public sealed class ChangeAdviceTests
         Assert.Empty(Read("""{ "persistence": { "mode": "none" } }""").AdviseChange(running));
     }
 
-    [Fact]
-    public void The_earlier_public_names_still_work()
-    {
-        var config = Read("""{ "auth": { "enabled": false } }""");
-        Assert.Equal("auth.enabled", config.Deployments[0].PartedBy(Running(Read("{}")).Single()));
-        config.CheckRoom(new Dictionary<string, KeyCensus>(StringComparer.Ordinal));
-        Assert.Equal($"redisinfra:{OwnKinds.Key}", Assert.Single(OwnKinds.Load(["missing.dll"], AppContext.BaseDirectory)).Path);
-    }
-
     private static IEnumerable<SettingAdvice> Change(string before, string after) => Read(after).AdviseChange(Running(Read(before)));
 
     private static IEnumerable<RunningDeployment> Running(StackConfig config) => config.Deployments.Select(d =>
     {
-        var plan = d.Plan();
+        var plan = d.Plan;
         return new RunningDeployment
         {
             Name = d.Name,

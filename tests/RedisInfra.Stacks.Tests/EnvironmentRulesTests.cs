@@ -64,7 +64,7 @@ public sealed class EnvironmentRulesTests
     public void A_drill_without_a_verification_image_needs_no_advice()
     {
         var staging = Read("staging", "{}", drills: "[\"graceful\"]");
-        Assert.Equal([DrillKind.Graceful], staging.Deployments[0].ToArgs().Settings.Verification.Drills);
+        Assert.Equal([DrillKind.Graceful], staging.Deployments[0].Settings.Verification.Drills);
         Assert.Empty(staging.Advice);
     }
 

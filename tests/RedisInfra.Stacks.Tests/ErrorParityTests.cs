@@ -30,7 +30,7 @@ public sealed class ErrorParityTests
     public Task An_invalid_password_gets_the_same_error() => AssertSameErrors(
         "a",
         $$"""{ "topology": { "kind": "standalone" }, "auth": { "password": {{JsonSerializer.Serialize(Password)}} } }""",
-        new() { Topology = new StandaloneTopology(), Platform = new LocalPlatform(), Password = Output.CreateSecret(Password) });
+        new() { Topology = new StandaloneTopology(), Platform = new LocalPlatform(), Settings = new() { Auth = new() { Password = Output.CreateSecret(Password) } } });
 
     [Fact]
     public Task Invalid_users_get_the_same_errors() => AssertSameErrors(
@@ -42,7 +42,7 @@ public sealed class ErrorParityTests
             Platform = new LocalPlatform(),
             Settings = new()
             {
-                Auth = new() { DisabledCommands = ["get"], Users = new AuthSettings().Users.Add("Shop", new() { Keys = ["a b"], Commands = ["all"] }) },
+                Auth = new() { DisabledCommands = ["get"], Users = { ["Shop"] = new() { Keys = ["a b"], Commands = ["all"] } } },
             },
         });
 
@@ -54,8 +54,7 @@ public sealed class ErrorParityTests
         {
             Topology = new StandaloneTopology(),
             Platform = new LocalPlatform(),
-            Settings = new() { Auth = new() { Users = new AuthSettings().Users.Add("shop", new() { Keys = ["shop:*"] }) } },
-            UserPasswords = new RedisArgs { Topology = new StandaloneTopology(), Platform = new LocalPlatform() }.UserPasswords.Add("shop", Output.CreateSecret(Password)),
+            Settings = new() { Auth = new() { Users = { ["shop"] = new() { Keys = ["shop:*"], Password = Output.CreateSecret(Password) } } } },
         });
 
     [Fact]
@@ -91,8 +90,8 @@ public sealed class ErrorParityTests
         Assert.NotEmpty(errors);
         Assert.All(errors, error =>
         {
-            var withoutPrefix = error.Describe().Replace("redisinfra:deployments.", "", StringComparison.Ordinal);
-            Assert.Contains(withoutPrefix, programError.Message, StringComparison.Ordinal);
+            // C# spells the paths differently.
+            Assert.Contains((error with { Path = "" }).Describe(), programError.Message.Replace("`Settings.", "`", StringComparison.Ordinal), StringComparison.OrdinalIgnoreCase);
         });
     }
 

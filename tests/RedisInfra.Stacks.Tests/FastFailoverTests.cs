@@ -39,7 +39,7 @@ public sealed class FastFailoverTests
     }
 
     private static bool IsOn(DeploymentConfig deployment) =>
-        !deployment.Plan().Nodes[0].Facts.Contains("FAST_FAILOVER='no'", StringComparison.Ordinal);
+        !deployment.Plan.Nodes[0].Facts.Contains("FAST_FAILOVER='no'", StringComparison.Ordinal);
 
     private static IEnumerable<string> WarnedPaths(StackConfig config) => config.Advice
         .Where(advice => advice.Message.EndsWith("[fast-failover-implied]", StringComparison.Ordinal))

@@ -14,7 +14,7 @@ public sealed record SettingPath(string Topology, string Platform, ImmutableArra
 {
     public static ImmutableArray<SettingPath> All { get; } =
     [
-        .. from found in PathsInRecord(typeof(DeploymentSettings), []) select new SettingPath("sentinel", "local", found.Keys, found.Type),
+        .. from found in PathsInRecord(typeof(RedisSettings), []) where found.Keys[0] != DeploymentConfig.SharedKey select new SettingPath("sentinel", "local", found.Keys, found.Type),
         .. from kind in KindsOf<RedisTopology>()
            from found in PathsInRecord(kind.GetType(), ["topology"])
                .Append((["topology", "kind"], typeof(RedisTopology))).Append((["topology"], typeof(object)))
@@ -74,7 +74,7 @@ public sealed record SettingPath(string Topology, string Platform, ImmutableArra
 
     private static IEnumerable<(ImmutableArray<string> Keys, Type Type)> PathsInRecord(Type record, ImmutableArray<string> at) =>
         from setting in SettingsModel.Of(record).Settings
-        from found in PathsAtAndBelow(setting.Property.PropertyType, at.Add(setting.Key))
+        from found in PathsAtAndBelow(setting.Model.Type == typeof(MonitoringSettings) ? typeof(StackMonitoring) : setting.Model.Type, at.Add(setting.Key))
         select found;
 
     private static IEnumerable<(ImmutableArray<string> Keys, Type Type)> PathsAtAndBelow(Type declared, ImmutableArray<string> at)

@@ -33,12 +33,12 @@ public sealed class SpellingTests
         var (actual, expected) = (Read(typed).Deployments[0], Read(documented).Deployments[0]);
 
         Assert.Equal(expected.Topology, actual.Topology);
-        Assert.Equal(expected.Plan().Fingerprint, actual.Plan().Fingerprint);
+        Assert.Equal(expected.Plan.Fingerprint, actual.Plan.Fingerprint);
         Assert.Equal(expected.Settings.Backup, actual.Settings.Backup);
         Assert.Equal(expected.Written, actual.Written);
         Assert.Equal(
-            AclUsers.ApplicationsRules(NodeKind.Data, expected.Settings.Auth.ToSettings()),
-            AclUsers.ApplicationsRules(NodeKind.Data, actual.Settings.Auth.ToSettings()));
+            AclUsers.ApplicationsRules(NodeKind.Data, expected.Settings.Auth),
+            AclUsers.ApplicationsRules(NodeKind.Data, actual.Settings.Auth));
     }
 
     [Fact]

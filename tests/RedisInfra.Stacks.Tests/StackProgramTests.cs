@@ -106,8 +106,8 @@ public sealed class StackProgramTests
             new() { Parent = new ComponentResource("test:index:Shop", "shop"), ResourceTransformations = { Record } },
             d => d with
             {
-                Platform = (KubernetesPlatform)d.Platform with { NamespaceFrom = Output.Create("generated") },
-                Settings = d.Settings with { Auth = d.Settings.Auth with { ExistingSecretFrom = Output.Create("own-passwords") } },
+                Platform = (KubernetesPlatform)d.Platform with { Namespace = Output.Create("generated") },
+                Settings = d.Settings with { Auth = d.Settings.Auth with { ExistingSecret = Output.Create("own-passwords") } },
             }));
 
         Assert.Equal("shop", Assert.Single(parents));
@@ -124,7 +124,7 @@ public sealed class StackProgramTests
         const string Deployments = """{ "a": { "topology": { "kind": "replication", "replicas": 1 }, "platform": { "kind": "azure-managed-redis", "location": "westeurope" } } }""";
 
         await Run(Deployments, mocks, preview: true, define: () => RedisDeployments.OfStack(
-            options: null, d => d with { Platform = (AzurePlatform)d.Platform with { Network = new() { SubnetFrom = OutputUtilities.CreateUnknown("") } } }));
+            options: null, d => d with { Platform = (AzurePlatform)d.Platform with { Network = new() { Subnet = OutputUtilities.CreateUnknown("") } } }));
 
         Assert.DoesNotContain("subnet", Assert.Single(mocks.Resources, r => r.Name == "a-endpoint").Inputs.Keys);
     }

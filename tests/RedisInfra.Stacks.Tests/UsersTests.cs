@@ -11,13 +11,13 @@ public sealed class UsersTests
     [InlineData("""{ "keys": ["shop:*"], "commands": "queue" }""", "queue")]
     [InlineData("""{ "keys": ["shop:*"], "commands": ["read", "+@hash", "-hscan"] }""", "read +@hash -hscan")]
     public void Commands_accept_a_single_value_or_a_list(string user, string commands) => Assert.Equal(
-        commands, string.Join(' ', Read($$"""{ "shop": {{user}} }""").Settings.ToRedisSettings().Auth.Users["shop"].Commands));
+        commands, string.Join(' ', Read($$"""{ "shop": {{user}} }""").Settings.Auth.Users["shop"].Commands));
 
     [Fact]
     public void Users_are_merged_with_the_defaults_key_by_key()
     {
         var users = Read("""{ "shop": { "keys": ["store:*"] }, "own": { "keys": ["own:*"] } }""", """{ "shop": { "keys": ["shop:*"], "commands": "read" } }""")
-            .Settings.ToRedisSettings().Auth.Users;
+            .Settings.Auth.Users;
         Assert.Equal(["own", "shop"], users.Keys);
         Assert.Equal("store:*", Assert.Single(users["shop"].Keys));
         Assert.Equal("read", Assert.Single(users["shop"].Commands));
@@ -47,7 +47,7 @@ public sealed class UsersTests
         Assert.DoesNotContain("SHOP_PASSWORD", error, StringComparison.Ordinal);
 
         var moving = Read("""{ "shop": { "keys": ["*"], "password": "k3Vw9QzLr7Xb2NfT5hYc", "previousPassword": "${SHOP_PASSWORD}" } }""");
-        Assert.Equal("${SHOP_PASSWORD}", moving.Settings.Auth.Users["shop"].PreviousPassword);
+        Assert.Equal("${SHOP_PASSWORD}", moving.Passwords["shop"].Previous?.Value);
     }
 
     private static string Refused(string users, string defaults) =>

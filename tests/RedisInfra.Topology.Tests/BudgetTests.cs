@@ -6,7 +6,7 @@ public sealed class BudgetTests
     [Fact]
     public void A_drills_own_budget_overrides_the_budget_for_all_drills()
     {
-        var budgets = new DrillBudgets { All = Of(1), Own = new DrillBudgets().Own.Add(DrillKind.Crash, Of(2)).Add(DrillKind.Freeze, new()) };
+        var budgets = new DrillBudgets { All = Of(1), Own = { [DrillKind.Crash] = Of(2), [DrillKind.Freeze] = new() } };
         Assert.Equal([Of(2), Of(1), Of(1)], new[] { DrillKind.Crash, DrillKind.Freeze, DrillKind.Graceful }.Select(budgets.Of));
     }
 
@@ -16,7 +16,7 @@ public sealed class BudgetTests
         var budgets = new DrillBudgets
         {
             All = Of(1) with { WriteGap = TimeSpan.Zero, AcknowledgedLost = 0 },
-            Own = new DrillBudgets().Own.Add(DrillKind.Crash, new() { StaleReads = -1 }),
+            Own = { [DrillKind.Crash] = new() { StaleReads = -1 } },
         };
         Assert.Collection(
             BudgetRules.Validate(budgets).Select(e => e.Describe()),

@@ -124,5 +124,5 @@ public sealed class DirectiveTests
         Assert.Equal("persistence.savePoints", error.Path);
     }
 
-    private static RedisSettings With(string name, string value) => new() { Directives = new RedisSettings().Directives.Add(name, value) };
+    private static RedisSettings With(string name, string value) => new() { Directives = new RedisSettings().Directives.Entries.Add(name, value) };
 }

@@ -32,5 +32,5 @@ public sealed class ExtraDirectiveTests
         Assert.False(RunningNode.Of(plan.DataNodes.First(), control: null).Configuration.ContainsKey("search.newer"));
     }
 
-    private static RedisSettings With(string name, string value) => new() { ExtraDirectives = new RedisSettings().Directives.Add(name, value) };
+    private static RedisSettings With(string name, string value) => new() { ExtraDirectives = new RedisSettings().Directives.Entries.Add(name, value) };
 }

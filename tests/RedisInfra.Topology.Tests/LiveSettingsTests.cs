@@ -28,13 +28,4 @@ public sealed class LiveSettingsTests
             Samples.Plan(new SentinelTopology()).Nodes.Zip(planned.Nodes),
             node => Assert.Equal(node.First.Kind == restarted, LiveSettings.RequiresRestart(RunningNode.Of(node.First, control: null), node.Second)));
     }
-
-    [Fact]
-    public void The_earlier_name_of_RequiresRestart_still_works()
-    {
-        var node = Samples.Plan(new StandaloneTopology()).Nodes[0];
-        var running = RunningNode.Of(node, control: null);
-        Assert.False(LiveSettings.TakeRestart(running, node));
-        Assert.True(LiveSettings.TakeRestart(running with { Port = 7000 }, node));
-    }
 }

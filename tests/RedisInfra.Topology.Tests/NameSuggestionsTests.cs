@@ -23,11 +23,4 @@ public sealed class NameSuggestionsTests
     [InlineData("prevew", "preview", "preview")]
     public void A_suggestion_corrects_a_typo_and_never_means_the_opposite(string typed, string known, string? expected) =>
         Assert.Equal(expected, NameSuggestions.Of(typed, known.Split(' ')));
-
-    [Fact]
-    public void The_earlier_name_of_NameSuggestions_still_works()
-    {
-        Assert.Equal("cluster", Nearest.Of("clustr", ["cluster", "sentinel"]));
-        Assert.Equal(NameSuggestions.Message("kind", "clustr", ["cluster"]), Nearest.Message("kind", "clustr", ["cluster"]));
-    }
 }

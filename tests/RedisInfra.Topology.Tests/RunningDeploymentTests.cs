@@ -20,7 +20,7 @@ public sealed class RunningDeploymentTests
             Budgets = new()
             {
                 All = new() { WriteGap = TimeSpan.FromMilliseconds(4500), AcknowledgedLost = 0 },
-                Own = ImmutableDictionary<DrillKind, DrillBudget>.Empty.Add(DrillKind.Crash, new() { StaleReads = 3 }),
+                Own = { [DrillKind.Crash] = new() { StaleReads = 3 } },
             },
             Nodes =
             [

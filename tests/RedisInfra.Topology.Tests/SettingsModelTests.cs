@@ -22,18 +22,6 @@ public sealed class SettingsModelTests
     public void Limits_apply_in_groups_lists_and_maps_of_any_assembly() =>
         Assert.Equal(["main.port", "others[1].port", "named.admin.port"], Limits.Validate("", s_service).Select(error => error.Path));
 
-    [Fact]
-    public void Included_settings_count_as_the_holders_own()
-    {
-        var settings = SettingsModel.Of(typeof(Holder)).Settings;
-        Assert.Equal(["main", "others"], settings.Select(setting => setting.Key));
-        Assert.Equal(typeof(string), settings[0].Model.Type);
-
-        var holder = new Holder();
-        settings[1].SetValue(holder, s_service.Others);
-        Assert.Equal(s_service.Others, holder.Included.Others);
-    }
-
     private sealed record Listener
     {
         [Between(1, 10)]
@@ -50,13 +38,5 @@ public sealed class SettingsModelTests
 
         [JsonPropertyName("named")]
         public ImmutableSortedDictionary<string, Listener> ByName { get; init; } = ImmutableSortedDictionary<string, Listener>.Empty;
-    }
-
-    private sealed record Holder
-    {
-        public string Main { get; init; } = "";
-
-        [IncludeSettings(Except = nameof(Service.ByName))]
-        internal Service Included { get; init; } = new();
     }
 }

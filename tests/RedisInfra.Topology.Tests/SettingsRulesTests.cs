@@ -130,7 +130,7 @@ public sealed class SettingsRulesTests
     [Fact]
     public void An_unknown_alert_name_is_refused_with_a_suggestion()
     {
-        var alerts = new AlertSettings { Off = ["RedisForkSlow", "RedisForkSlo"], Thresholds = new AlertSettings().Thresholds.Add("RedisFrokSlow", 1) };
+        var alerts = new AlertSettings { Off = ["RedisForkSlow", "RedisForkSlo"], Thresholds = new AlertSettings().Thresholds.Entries.Add("RedisFrokSlow", 1) };
         var errors = SettingsRules.Validate(new StandaloneTopology(), new() { Monitoring = new() { Alerts = alerts } }).ToList();
         Assert.Equal(["monitoring.alerts.off[1]", "monitoring.alerts.thresholds.RedisFrokSlow"], errors.Select(e => e.Path));
         Assert.All(errors, e => MessageAssert.Verify("`RedisForkSlow` ... [unknown-value]", e.Describe()));

@@ -69,7 +69,7 @@ public sealed class UserRulesTests
         ["auth.users.-shop", "auth.users.-shop.keys[0]", "auth.users.-shop.commands[0]", "auth.users.monitor", "auth.disabledCommands[0]"],
         Errors(new()
         {
-            Users = With("-shop", new() { Keys = [" "], Commands = ["x"] }).Users.Add("monitor", s_shop),
+            Users = With("-shop", new() { Keys = [" "], Commands = ["x"] }).Users.Entries.Add("monitor", s_shop),
             DisabledCommands = ["nosuch"],
         }).Select(e => e.Path));
 

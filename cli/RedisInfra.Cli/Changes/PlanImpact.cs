@@ -54,7 +54,7 @@ internal sealed class PlanImpact(
         {
             Access = await impact.Access.WithConnectionsAsync(impact.ChangesDeployment ? now : null, time),
             Outline = now is null || impact.ChangesDeployment ? DeploymentOutline.Of(described, secrets) : null,
-            Drills = DrillForecast.Of(described, next.Verification, drills.Due, isOwed: drills.Unchanged is not null),
+            Drills = DrillForecast.Of(described, next.Settings.Verification, drills.Due, isOwed: drills.Unchanged is not null),
         };
     }
 

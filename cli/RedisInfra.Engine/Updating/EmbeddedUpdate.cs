@@ -34,7 +34,7 @@ internal abstract class EmbeddedUpdate(EngineSession session, IRunView view, Emb
         });
         EmbeddedPreflight.Enforce(session, verdict);
         var skips = options.SkipDrills || options.Canary;
-        var drills = new StackDrills(request, plan, store.State, config.Verification.ToRequest(), skips, options.DrillsWholeStack);
+        var drills = new StackDrills(request, plan, store.State, config.Verification, skips, options.DrillsWholeStack);
         if (!await ConfirmAsync(plan, file, config, store.State, drills, verdict.Unconfirmed))
             return ExitCodes.Failed;
         await sequence.BeginAsync();

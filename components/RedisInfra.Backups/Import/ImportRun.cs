@@ -5,7 +5,7 @@ using RedisInfra.Verification;
 namespace RedisInfra.Backups;
 
 /// <summary>Imports keys into a deployment from another Redis server or from an RDB file.</summary>
-public sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
+internal sealed class ImportRun(RunningDeployment deployment, TimeProvider time)
 {
     /// <summary>Whether to convert values whose RDB version the deployment cannot read, as between Redis 8 and Valkey 9. Default: such data is refused.</summary>
     public bool Converts { get; init; }

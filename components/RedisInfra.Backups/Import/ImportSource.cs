@@ -9,7 +9,7 @@ using StackExchange.Redis;
 namespace RedisInfra.Backups;
 
 /// <summary>The Redis to import from, given by a primary, a sentinel, or any node of a cluster.</summary>
-public sealed record ImportSource
+internal sealed record ImportSource
 {
     /// <summary>The server's address. For a Unix socket, the host is its absolute path and the port is 0.</summary>
     public required NodeAddress Address { get; init; }

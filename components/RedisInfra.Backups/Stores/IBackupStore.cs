@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace RedisInfra.Backups;
 
 /// <summary>Stores files under slash-separated names. Failures are thrown as <see cref="BackupException"/>.</summary>
-public interface IBackupStore
+internal interface IBackupStore
 {
     /// <summary>The store's location, for display.</summary>
     string Address { get; }
@@ -17,4 +17,7 @@ public interface IBackupStore
     Task<ImmutableArray<string>> ListAsync(string path, CancellationToken stop);
 
     Task DeleteAsync(string name, CancellationToken stop);
+
+    /// <summary>Returns whether the exception is this store's failure in the middle of a file.</summary>
+    bool IsReadFailure(Exception e) => e is IOException;
 }

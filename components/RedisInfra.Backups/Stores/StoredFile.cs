@@ -1,14 +1,8 @@
-using Amazon.Runtime;
-using Azure;
-
 namespace RedisInfra.Backups;
 
 /// <summary>Reads whole files from a store.</summary>
 internal static class StoredFile
 {
-    /// <summary>Returns whether the exception is a store's failure in the middle of a file.</summary>
-    public static bool IsReadFailure(Exception e) => e is IOException or RequestFailedException or AmazonClientException;
-
     /// <summary>Reads a file to its end, and returns its SHA-256 checksum.</summary>
     /// <param name="copy">Receives the file's bytes, unless it is null.</param>
     public static async Task<string> DownloadAsync(
@@ -21,7 +15,7 @@ internal static class StoredFile
             await reading.CopyToAsync(Stream.Null, stop);
             return reading.Sha256;
         }
-        catch (Exception e) when (IsReadFailure(e))
+        catch (Exception e) when (store.IsReadFailure(e))
         {
             var reason = e.Message.Split('\n')[0];
             throw new BackupException($"{store.Address}/{name} can't be read: {reason}; run the same command again [backup-unreadable]", e);

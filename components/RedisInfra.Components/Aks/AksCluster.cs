@@ -36,15 +36,16 @@ public sealed class AksCluster : ComponentResource
     /// <summary>Registers the cluster's resources.</summary>
     /// <exception cref="RunException">The settings are invalid. The message lists every error with its path.</exception>
     public AksCluster(string name, AksClusterArgs args, ComponentResourceOptions? options = null)
-        : this(name, args, options, OutputGuard.Run(() => ValidatedReferences(name, args)), new ChildRegistration())
+        : this(name, OutputGuard.Run(() => Prepare(name, args)), options, new ChildRegistration())
     {
     }
 
-    private AksCluster(string name, AksClusterArgs args, ComponentResourceOptions? options, ReferenceSet references, ChildRegistration children)
-        : base("redisinfra:index:AksCluster", name, args, children.AddTo(options))
+    private AksCluster(string name, (ProgramEngine, AksClusterArgs Args, ReferenceSet) prepared, ComponentResourceOptions? options, ChildRegistration children)
+        : base("redisinfra:index:AksCluster", name, prepared.Args, children.AddTo(options))
     {
+        (Engine, var args, var references) = prepared;
         (_name, _children, _references) = (name, children, references.Placeholders);
-        _settings = _references.ApplyTo("", args.Settings);
+        _settings = _references.ApplyTo(args).Settings;
         _registered = references.HasOutputs ? children.Defer(this, () => RegisterLaterAsync(args, references)) : Output.Create(RegisterChildren(args));
         var ready = _registered.Apply(cluster => _references.PostponesGuards ? _references.Mark("") : cluster);
         var credentials = ready.Apply(_ => ListManagedClusterUserCredentials.Invoke(
@@ -65,7 +66,7 @@ public sealed class AksCluster : ComponentResource
     /// </summary>
     /// <exception cref="InvalidOperationException">The resource group is an output.</exception>
     public string ClusterIdentifier => _references.Has("resourceGroup")
-        ? throw new InvalidOperationException($"{_name}.resourceGroup: the identifier is not a plain value, because `ResourceGroupFrom` is set; use the cluster's `Provider`")
+        ? throw new InvalidOperationException($"{_name}.Settings.ResourceGroup: is an output, so the identifier is not a plain value; use the cluster's `Provider`")
         : Identifier;
 
     // Changing this text replaces every object. It has no region, because the settings of an existing cluster have none.
@@ -98,13 +99,15 @@ public sealed class AksCluster : ComponentResource
 
     internal Output<BackupResources> Backups => _settings.Backups.Enabled
         ? _registered.Apply(_ => _backups!)
-        : throw new InvalidOperationException($"{_name}.backups.enabled: false: the cluster has no resources for backups; set it to true");
+        : throw new InvalidOperationException($"{_name}.Settings.Backups.Enabled: false: the cluster has no resources for backups; set it to true");
 
     internal Output<string> WorkloadIssuerUrl => field ??=
         Require(Facts.Apply(facts => facts.WorkloadIssuerUrl), "workload identity", "--enable-oidc-issuer --enable-workload-identity");
 
     /// <summary>The backup identity's newest federated credential.</summary>
     internal Resource? LastFederation { get; set; }
+
+    private ProgramEngine Engine { get; }
 
     private Output<AksFacts> Facts => field ??= _registered.Apply(_ => ReadFacts());
 
@@ -115,7 +118,7 @@ public sealed class AksCluster : ComponentResource
         ArgumentNullException.ThrowIfNull(deployment);
         if (!_settings.Prometheus.Enabled)
         {
-            throw new InvalidOperationException($"{_name}.prometheus.enabled: false: alerts need the managed Prometheus; set it to true");
+            throw new InvalidOperationException($"{_name}.Settings.Prometheus.Enabled: false: alerts need the managed Prometheus; set it to true");
         }
 
         var certificatesEnd = deployment.CertificateAuthority is null ? null : deployment.CertificatesEnd;
@@ -129,16 +132,17 @@ public sealed class AksCluster : ComponentResource
     private void RegisterAlerts(Redis deployment, Action<WatchedDeployment> register) =>
         deployment.Guarded.Add(_registered.Apply(_ => deployment.Registered).Apply(_ => _children.RegisterForOther(_references, () =>
         {
-            var args = deployment.Args;
-            register(ManagedPrometheus.WithinLimits(args.Platform.Watch(args.Platform.Stack!, deployment.Plan, args.Settings)));
+            var resolved = deployment.Resolved;
+            register(ManagedPrometheus.WithinLimits(resolved.Platform.Watch(resolved.Platform.Stack!, deployment.Plan, resolved.Settings)));
         })));
 
-    private static ReferenceSet ValidatedReferences(string name, AksClusterArgs args)
+    private static (ProgramEngine, AksClusterArgs, ReferenceSet) Prepare(string name, AksClusterArgs given)
     {
-        DeploymentRules.ThrowIfErrors(name, ArgumentRules.Validate(args));
-        var references = new ReferenceSet(("", args.Settings));
-        _ = Validated(name, args, references.Placeholders);
-        return references;
+        new ArgumentNames(name, given).ThrowIfErrors(ArgumentRules.Validate(given));
+        var (engine, args) = (ProgramEngine.Detect(), ArgumentCopy.Of(given));
+        var references = new ReferenceSet(engine, args);
+        _ = Validated(engine, name, args, references.Placeholders);
+        return (engine, args, references);
     }
 
     // An existing cluster is read only on request, because its credentials need other permissions than its properties.
@@ -152,24 +156,24 @@ public sealed class AksCluster : ComponentResource
         where T : class => fact.Apply(value => OutputGuard.RunAsync(() => Task.FromResult(
             value ?? throw new RunException($"{_name}: the cluster has no {what}. Run `az aks update {flag}` on it [cluster-feature-missing]"))));
 
-    private static AksSettings Validated(string name, AksClusterArgs args, ResolvedReferences references)
+    private static AksSettings Validated(ProgramEngine engine, string name, AksClusterArgs args, ResolvedReferences references)
     {
-        var settings = references.ApplyTo("", args.Settings);
-        var samples = SampleValues.Errors("", settings).Where(_ => HostInspection.IsEnabled);
+        var settings = references.ApplyTo(args).Settings;
+        var samples = SampleValues.Errors("", settings).Where(_ => engine.IsLive);
         var environment = ComponentEnvironment.Of(args.Production);
 
         // Admin groups that are not known yet may turn the certificates off.
         var isKnown = !references.Values.Any(value => value is { IsPlaceholder: true, Reference.Path: "adminGroups" });
         var breaches = environment.IsProduction && isKnown ? references.Checkable(AksProductionRules.Validate(settings)) : [];
-        DeploymentRules.ThrowIfErrors(
-            name, [.. references.Checkable(AksClusterArgs.Errors(settings).Concat(samples)), .. ComponentEnvironment.Explain(environment, breaches)]);
+        new ArgumentNames(name, args).ThrowIfErrors(
+            [.. references.Checkable(AksClusterArgs.Errors(settings).Concat(samples)), .. ComponentEnvironment.Explain(environment, breaches)]);
         return settings;
     }
 
     private async Task<Output<string>> RegisterLaterAsync(AksClusterArgs args, ReferenceSet references)
     {
         _references = await references.ResolveAsync(_name, this);
-        _settings = Validated(_name, args, _references);
+        _settings = Validated(Engine, _name, args, _references);
         references.Remember();
         ReadyMarker.KeepReleased(this, references, _children.Guarded);
         return RegisterChildren(args);
@@ -178,10 +182,10 @@ public sealed class AksCluster : ComponentResource
     private Output<string> RegisterChildren(AksClusterArgs args)
     {
         foreach (var advice in _references.Checkable(args.Advise ? AksClusterArgs.Advice(_settings) : []))
-            AdviceLog.Write(advice with { Path = $"{_name}.{advice.Path}" });
-        var live = _settings.Existing || !HostInspection.IsEnabled ? null : new LiveCluster(_name, _settings, this);
+            AdviceLog.Write(new ArgumentNames(_name, args).Spell(advice with { Path = $"{_name}.{advice.Path}" }));
+        var live = _settings.Existing || !Engine.IsLive ? null : new LiveCluster(Engine, _name, _settings, this);
         var cluster = _children.Register(_references, () => _settings.Existing ? RegisterBesideExisting() : Register(args.ErrorsIfNew, live));
-        if (!HostInspection.IsKnownToBeMocked)
+        if (Engine.IsLive)
             _ = new DeletionGuard(this, _children.Guarded);
         return cluster;
     }
@@ -198,7 +202,7 @@ public sealed class AksCluster : ComponentResource
         if (_settings.Prometheus.Enabled)
             _prometheus = new(new(_name, this), _settings, group, cluster);
         if (_settings.Backups.Enabled)
-            _backups = new(new($"{_name}-backups", this), _settings, group, guard, () => KubeletOf(ReadFacts()), pools, _references.PostponesGuards);
+            _backups = new(new($"{_name}-backups", this) { Engine = Engine }, _settings, group, guard, () => KubeletOf(ReadFacts()), pools, _references.PostponesGuards);
     }
 
     /// <param name="live">Null under mocks.</param>
@@ -266,9 +270,9 @@ public sealed class AksCluster : ComponentResource
         [
             new RoleAssignment($"{_name}-network", new RoleAssignmentArgs
             {
-                PrincipalId = AzurePreview.IdsOf(identity, group, this).PrincipalId,
+                PrincipalId = AzurePreview.IdsOf(Engine, identity, group, this).PrincipalId,
                 PrincipalType = AuthorizationPrincipalType.ServicePrincipal,
-                RoleDefinitionId = AksRoles.IdOf(NetworkContributor, subnet.Split('/')[2]),
+                RoleDefinitionId = AksRoles.IdOf(NetworkContributor, subnet.Value.Split('/')[2]),
                 Scope = subnet,
             }, Child()),
         ];

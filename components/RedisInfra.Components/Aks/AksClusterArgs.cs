@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Pulumi;
 using RedisInfra.Components.Azure;
 using RedisInfra.Topology;
@@ -9,6 +8,7 @@ namespace RedisInfra.Components;
 public sealed class AksClusterArgs : ResourceArgs
 {
     /// <summary>The cluster's settings. Set the name and region; the rest have safe defaults.</summary>
+    [Inline]
     public AksSettings Settings { get; init; } = new();
 
     /// <summary>
@@ -24,10 +24,8 @@ public sealed class AksClusterArgs : ResourceArgs
     internal IEnumerable<SettingError> ErrorsIfNew { get; init; } = [];
 
     /// <summary>Returns the validation errors, with paths relative to the settings.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static IEnumerable<SettingError> Errors(AksSettings settings) => AzureRules.Errors(AksRules.All, settings);
+    internal static IEnumerable<SettingError> Errors(AksSettings settings) => AzureRules.Errors(AksRules.All, settings);
 
     /// <summary>Returns warnings about settings that are valid but risky.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static IEnumerable<SettingAdvice> Advice(AksSettings settings) => AzureRules.Warnings(AksRules.All, settings);
+    internal static IEnumerable<SettingAdvice> Advice(AksSettings settings) => AzureRules.Warnings(AksRules.All, settings);
 }

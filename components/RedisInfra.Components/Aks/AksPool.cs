@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
@@ -19,5 +20,5 @@ public sealed record AksPool
     public int Max { get; init; } = 9;
 
     /// <summary>Availability zones. Default: 1, 2 and 3.</summary>
-    public ImmutableArray<int> Zones { get; init; } = [1, 2, 3];
+    public SettingsList<int> Zones { get; init; } = SettingsList<int>.Default(1, 2, 3);
 }

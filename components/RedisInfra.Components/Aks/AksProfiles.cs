@@ -101,7 +101,7 @@ internal static class AksProfiles
         };
         if (settings.Subnet is { } subnet)
         {
-            properties["vnetSubnetID"] = subnet;
+            properties["vnetSubnetID"] = subnet.Value;
         }
 
         return properties;

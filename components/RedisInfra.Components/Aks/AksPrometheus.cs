@@ -16,20 +16,12 @@ public sealed record AksPrometheus
 
     /// <summary>Resource id of an Azure Monitor workspace in the cluster's region. Default: a new workspace.</summary>
     [Reference]
-    public string? Workspace { get; init; }
-
-    /// <summary><see cref="Workspace"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? WorkspaceFrom { get; init; }
+    public SettingsText? Workspace { get; init; }
 
     /// <summary>The label <c>cluster</c> of the series that the alerts read. Set it to the add-on's <c>cluster_alias</c>, if any. Default: the cluster's name.</summary>
     public string? ClusterLabel { get; init; }
 
     /// <summary>Resource ids of up to five action groups that the deployments' alerts notify. Default: none.</summary>
     [Reference]
-    public ImmutableArray<string> ActionGroups { get; init; } = [];
-
-    /// <summary>More <see cref="ActionGroups"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputList<string> ActionGroupsFrom { get => field ??= []; init; }
+    public SettingsTextList ActionGroups { get; init; } = [];
 }

@@ -32,7 +32,7 @@ internal static partial class AksRules
             message: settings => $"Azure would name the nodes' resource group {NodeGroupOf(settings)}, which has more than 80 characters; "
                 + "shorten the name, or set `resourceGroup` to an existing group with a shorter name"),
         new("K2", "location",
-            isBroken: settings => CreatesResources(settings) && settings.Location.Length == 0,
+            isBroken: settings => CreatesResources(settings) && settings.Location.Value.Length == 0,
             found: _ => null,
             message: "must be an Azure region name in lower case, such as swedencentral"),
         new("K2", "resourceGroup",
@@ -70,7 +70,7 @@ internal static partial class AksRules
             found: settings => Text(settings.Retiring!),
             message: PoolLimits),
         new("K5", "user",
-            isBroken: settings => settings.User.Zones.Length < 3 || settings.User.Min < settings.User.Zones.Length,
+            isBroken: settings => settings.User.Zones.Count < 3 || settings.User.Min < settings.User.Zones.Count,
             found: settings => Text(settings.User),
             message: "losing one zone could take down a majority of the Redis pods; use three zones with at least one Kubernetes node in each",
             isWarning: true),
@@ -87,8 +87,8 @@ internal static partial class AksRules
             found: settings => settings.AuthorizedRanges.First(range => !AuthorizedRange.IsPublic(range)),
             message: "must be public IPv4 addresses or CIDR blocks, because the API server sees the address from which a client reaches the internet"),
         new("K7", "authorizedRanges",
-            isBroken: settings => settings.AuthorizedRanges.Length > MostRanges,
-            found: settings => settings.AuthorizedRanges.Length,
+            isBroken: settings => settings.AuthorizedRanges.Count > MostRanges,
+            found: settings => settings.AuthorizedRanges.Count,
             message: "Azure accepts at most 200 ranges; combine them into larger CIDR blocks"),
         new("K7", "authorizedRanges",
             isBroken: AksProductionRules.IsOpenWithoutReason,
@@ -154,16 +154,16 @@ internal static partial class AksRules
             found: settings => settings.Prometheus.ActionGroups.First(id => !AzureRules.IsId(id)),
             message: "must be resource ids: /subscriptions/…"),
         new("K11", "prometheus.actionGroups",
-            isBroken: settings => settings.Prometheus.ActionGroups.Length > AzureRules.MostActionGroups,
-            found: settings => settings.Prometheus.ActionGroups.Length,
+            isBroken: settings => settings.Prometheus.ActionGroups.Count > AzureRules.MostActionGroups,
+            found: settings => settings.Prometheus.ActionGroups.Count,
             message: AzureRules.TooManyActionGroups),
         new("K18", "tags",
             isBroken: settings => CreatesResources(settings) && InvalidTags(settings).Any(),
             found: settings => InvalidTags(settings).First(),
             message: "a tag's name must be 1 to 512 characters (128 with `backups`) without < > % & \\ ? /, and its value at most 256 characters"),
         new("K18", "tags",
-            isBroken: settings => CreatesResources(settings) && settings.Tags.Count > MostTags,
-            found: settings => settings.Tags.Count,
+            isBroken: settings => CreatesResources(settings) && settings.Tags.Entries.Count > MostTags,
+            found: settings => settings.Tags.Entries.Count,
             message: "must be at most 49 tags, because a resource takes 50 and one is always set"),
         .. AksBackupRules.All,
     ];
@@ -172,7 +172,7 @@ internal static partial class AksRules
 
     private static bool HasValidSizeAndZones(AksPool pool) =>
         pool.Min >= 1 && pool.Min <= pool.Max && pool.Max <= 1000
-        && pool.Zones.All(z => z is >= 1 and <= 3) && pool.Zones.Distinct().Count() == pool.Zones.Length;
+        && pool.Zones.All(z => z is >= 1 and <= 3) && pool.Zones.Distinct().Count() == pool.Zones.Count;
 
     private static bool HasValidName(AksPool pool) =>
         pool.Name is not { } name || (name != AksProfiles.SystemPoolName && PoolNamePattern().IsMatch(name));

@@ -13,22 +13,14 @@ public sealed record AksSettings
 
     /// <summary>The resource group. Default: one named after the cluster.</summary>
     [Reference(IsGuarded = true)]
-    public string? ResourceGroup { get; init; }
-
-    /// <summary><see cref="ResourceGroup"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ResourceGroupFrom { get; init; }
+    public SettingsText? ResourceGroup { get; init; }
 
     /// <summary>Whether to use an existing cluster. It is never changed. Give its name and resource group, and for backups or alerts its region.</summary>
     public bool Existing { get; init; }
 
     /// <summary>The region, such as <c>swedencentral</c>, with three availability zones.</summary>
     [Reference(IsGuarded = true)]
-    public string Location { get; init; } = "";
-
-    /// <summary><see cref="Location"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? LocationFrom { get; init; }
+    public SettingsText Location { get; init; } = "";
 
     /// <summary>
     /// The Kubernetes version, such as <c>1.35</c>. The <see cref="AksUpgrades.Patch"/> channel installs its patches. A patch version, such as <c>1.35.2</c>,
@@ -59,19 +51,11 @@ public sealed record AksSettings
     /// <para>The network and its peers must not use 172.16.0.0/16 or 10.244.0.0/16, which the cluster's Services and pods have.</para>
     /// </remarks>
     [Reference(Placeholder = ReferenceAttribute.UnknownSubnet, IsGuarded = true)]
-    public string? Subnet { get; init; }
-
-    /// <summary><see cref="Subnet"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? SubnetFrom { get; init; }
+    public SettingsText? Subnet { get; init; }
 
     /// <summary>Public IPv4 addresses or CIDR blocks that may reach the API server. Default: all.</summary>
     [Reference]
-    public ImmutableArray<string> AuthorizedRanges { get; init; } = [];
-
-    /// <summary>More <see cref="AuthorizedRanges"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputList<string> AuthorizedRangesFrom { get => field ??= []; init; }
+    public SettingsTextList AuthorizedRanges { get; init; } = [];
 
     /// <summary>Object ids of Entra groups that administer the cluster; kubeconfigs then need <c>kubelogin</c>. Default: none.</summary>
     /// <remarks>
@@ -82,11 +66,7 @@ public sealed record AksSettings
     /// </para>
     /// </remarks>
     [Reference]
-    public ImmutableArray<string> AdminGroups { get; init; } = [];
-
-    /// <summary>More <see cref="AdminGroups"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputList<string> AdminGroupsFrom { get => field ??= []; init; }
+    public SettingsTextList AdminGroups { get; init; } = [];
 
     /// <summary>
     /// Whether everyone signs in with Entra, and Azure roles grant access to the cluster. The kubeconfig then holds no credential, and needs
@@ -128,11 +108,7 @@ public sealed record AksSettings
 
     /// <summary>Resource id of a Log Analytics workspace, in the cluster's region, for container and control plane logs. Default: none.</summary>
     [Reference]
-    public string? Workspace { get; init; }
-
-    /// <summary><see cref="Workspace"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? WorkspaceFrom { get; init; }
+    public SettingsText? Workspace { get; init; }
 
     /// <summary>The weekly window in which AKS may upgrade the cluster. Default: Sunday from 02:00 UTC, 4 hours.</summary>
     public MaintenanceWindow Maintenance { get; init; } = new() { Day = DayOfWeek.Sunday, StartHour = 2, Hours = 4 };
@@ -142,11 +118,7 @@ public sealed record AksSettings
 
     /// <summary>Tags for all resources.</summary>
     [Reference]
-    public ImmutableSortedDictionary<string, string> Tags { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
-
-    /// <summary>More <see cref="Tags"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputMap<string> TagsFrom { get => field ??= []; init; }
+    public SettingsTextMap Tags { get; init; } = [];
 
     /// <summary>
     /// Whether Pulumi refuses to delete or replace the cluster, its resource group and the Redis pool. Azure deletes the disks of all volumes with the

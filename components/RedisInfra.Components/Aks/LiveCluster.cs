@@ -7,12 +7,12 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>Follows what Azure does to the stack's own cluster after the provider has written it. It needs the real engine.</summary>
-internal sealed class LiveCluster(string name, AksSettings settings, Resource parent)
+internal sealed class LiveCluster(ProgramEngine engine, string name, AksSettings settings, Resource parent)
 {
     private static readonly TimeSpan s_longestWait = TimeSpan.FromMinutes(15);
 
     private readonly StoredOutputs _memory = new(
-        "Revision", name, parent, ["revision"], "a refresh may be followed by an update of the cluster that changes nothing");
+        engine, "Revision", name, parent, ["revision"], "a refresh may be followed by an update of the cluster that changes nothing");
 
     // Another release may send other values for the same settings.
     private readonly string _revision = Digest.Of($"{VerificationRun.Release} {JsonSerializer.Serialize(settings)}");
@@ -23,7 +23,7 @@ internal sealed class LiveCluster(string name, AksSettings settings, Resource pa
     /// <summary>Returns the cluster's name once its add-ons are installed, because Azure refuses to change a pool until then.</summary>
     public Output<string> NameOnceReady(ManagedCluster cluster)
     {
-        if (!EngineCommand.IsUpdate)
+        if (!engine.IsUpdate)
             return cluster.Name;
         var ready = cluster.Id.Apply(_ => OutputGuard.RunAsync(WaitAsync));
         _memory.Save(Output.CreateSecret(ready.Apply(found => HasSystemPoolOfSettings(found) ? _revision : "")));
@@ -34,7 +34,7 @@ internal sealed class LiveCluster(string name, AksSettings settings, Resource pa
     public AksFacts FactsOf(ManagedCluster cluster)
     {
         var given = AksFacts.Of(cluster);
-        var found = AzurePreview.Read(cluster, FindAsync);
+        var found = AzurePreview.Read(engine, cluster, FindAsync);
         return new(
             given.Id,
             AzurePreview.Keep(given.OidcIssuerUrl, found, live => live.OidcIssuerProfile?.IssuerURL),

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Topology;
@@ -7,8 +6,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>Builds the files that Prometheus needs to monitor deployments.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PrometheusFiles
+internal static class PrometheusFiles
 {
     private const string Alerts = "alerts.yml";
     private const string Configuration = "prometheus.yml";

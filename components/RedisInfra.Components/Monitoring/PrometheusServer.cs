@@ -24,7 +24,7 @@ public sealed class PrometheusServer : ComponentResource
     {
         var stack = Deployment.Instance.StackName;
         var certificateEnds = Output.All(args.Deployments.Select(d => (Input<DateTimeOffset?>)d.CertificatesEnd));
-        Output<string> Register() => children.Register(args.Deployments[0].Args.References!, () => args.Deployments[0].Args.Platform.RunPrometheus(new(name, this, args.Port)
+        Output<string> Register() => children.Register(args.Deployments[0].Resolved.References, () => args.Deployments[0].Resolved.Platform.RunPrometheus(new(name, this, args.Port)
         {
             Deployments = args.Deployments,
             Files = certificateEnds.Apply(ends => FilesOf(stack, args, ends)),
@@ -34,7 +34,7 @@ public sealed class PrometheusServer : ComponentResource
         async Task<Output<string>> RegisterLaterAsync()
         {
             await OutputUtilities.GetValueAsync(Output.All(args.Deployments.Select(d => d.Registered)));
-            DeploymentRules.ThrowIfErrors(name, ErrorsOf(args, options));
+            new ArgumentNames(name, args).ThrowIfErrors(ErrorsOf(args, options));
             return Register();
         }
 
@@ -58,8 +58,8 @@ public sealed class PrometheusServer : ComponentResource
         var watched = new List<(NodePlatform Platform, WatchedDeployment Deployment)>();
         foreach (var (redis, end) in args.Deployments.Zip(certificateEnds))
         {
-            var deployment = new WatchedDeployment(stack, redis.Plan, redis.Args.Settings) { CertificatesEnd = end };
-            watched.Add(((NodePlatform)redis.Args.Platform, deployment));
+            var deployment = new WatchedDeployment(stack, redis.Plan, redis.Resolved.Settings) { CertificatesEnd = end };
+            watched.Add(((NodePlatform)redis.Resolved.Platform, deployment));
         }
 
         return PrometheusFiles.Of(watched, args.Alertmanagers);
@@ -67,25 +67,23 @@ public sealed class PrometheusServer : ComponentResource
 
     private static PrometheusServerArgs Checked(string name, PrometheusServerArgs args, ComponentResourceOptions? options)
     {
-        if (args.Deployments.IsDefaultOrEmpty)
-        {
-            DeploymentRules.ThrowIfErrors(name, [new("deployments", Found: null, "must contain at least one deployment") { Code = "missing" }]);
-        }
-
-        DeploymentRules.ThrowIfErrors(name, [.. ErrorsOf(args, options), .. DeploymentSet.OfProgram.Add(name, args.Port)]);
-        return args;
+        if (args?.Deployments is null or [])
+            DeploymentRules.ThrowIfErrors(name, [new("Deployments", Found: null, "must contain at least one deployment") { Code = "missing" }]);
+        var copy = new PrometheusServerArgs { Deployments = args!.Deployments.Items, Port = args.Port, Alertmanagers = args.Alertmanagers.Items };
+        new ArgumentNames(name, copy).ThrowIfErrors([.. ErrorsOf(copy, options), .. DeploymentSet.OfProgram.Add(name, copy.Port)]);
+        return copy;
     }
 
     private static List<SettingError> ErrorsOf(PrometheusServerArgs args, ComponentResourceOptions? options)
     {
-        var (first, firstName) = (args.Deployments[0].Args, args.Deployments[0].Plan.Deployment);
-        var errors = first.References!.Checkable(first.Platform.CheckOptions(options)).ToList();
+        var (first, firstName) = (args.Deployments[0].Resolved, args.Deployments[0].Plan.Deployment);
+        var errors = first.References.Checkable(first.Platform.CheckOptions(options)).ToList();
         errors.AddRange(Alertmanagers.Validate("alertmanagers", args.Alertmanagers, first.Platform));
         foreach (var deployment in args.Deployments)
         {
-            var platform = deployment.Args.Platform;
+            var platform = deployment.Resolved.Platform;
             var isComparable = !Placeholder.IsIn(platform.Daemon) && !Placeholder.IsIn(first.Platform.Daemon);
-            var found = PrometheusValidation.Validate(platform, deployment.Args.Settings.Monitoring, args.Port)
+            var found = PrometheusValidation.Validate(platform, deployment.Resolved.Settings.Monitoring, args.Port)
                 .Concat(isComparable ? PrometheusValidation.Validate(platform, firstName, first.Platform) : []);
             errors.AddRange(found.Select(error => error.Under(deployment.Plan.Deployment)));
         }

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Globalization;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
 /// <summary>Validates that a <see cref="PrometheusServer"/> can monitor deployments. Error paths are relative to the deployment.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PrometheusValidation
+internal static class PrometheusValidation
 {
     private const string Setting = "monitoring.prometheus.enabled";
 

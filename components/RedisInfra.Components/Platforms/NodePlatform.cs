@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Pulumi;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -8,14 +8,12 @@ using RedisInfra.Verification;
 namespace RedisInfra.Components;
 
 /// <summary>A platform that runs the Redis nodes itself, unlike a managed service.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record NodePlatform : RedisPlatform
 {
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override ImmutableArray<TlsIssuer> Issuers => [TlsIssuer.SelfSigned, TlsIssuer.Files];
+    [JsonInclude]
+    internal override ImmutableArray<TlsIssuer> Issuers => [TlsIssuer.SelfSigned, TlsIssuer.Files];
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings)
+    internal override IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings)
     {
         var errors = base.Check(plan, settings);
         if (!settings.Tls.Enabled)
@@ -35,14 +33,13 @@ public abstract record NodePlatform : RedisPlatform
     }
 
     /// <summary>Returns the Prometheus <c>scrape_configs</c> entry for a deployment.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual JsonObject ScrapeJobOf(WatchedDeployment deployment) => ScrapeJob.OfExporter(deployment);
+    internal virtual JsonObject ScrapeJobOf(WatchedDeployment deployment) => ScrapeJob.OfExporter(deployment);
 
     /// <inheritdoc cref="RunningDeployment.HasExporterPerNode"/>
     private protected virtual bool RunsExporterPerNode => false;
 
     /// <summary>Returns the addressing of a deployment's nodes on this platform.</summary>
-    protected abstract Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings);
+    private protected abstract Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings);
 
     /// <inheritdoc cref="RedisPlan.External"/>
     private protected virtual ExternalAccess? ExternalAccessOf(RedisPlan plan) => null;
@@ -92,12 +89,10 @@ public abstract record NodePlatform : RedisPlatform
     private protected virtual string? DataOf(RedisPlan plan, NodePlan node) => null;
 
     /// <summary>Returns the claims on the addresses that the nodes and the exporter listen on.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<Claim> Claims(RedisPlan plan) => plan.Nodes
+    internal override IEnumerable<Claim> Claims(RedisPlan plan) => plan.Nodes
         .SelectMany(n => n.Ports.Select(port => new Claim(n.SettingOf(port), (n.Address with { Port = port }).ToString(), n.Name)))
         .Concat(plan.Exporter is { } exporter ? [new("monitoring.port", exporter.ToString(), $"{plan.Deployment}'s exporter")] : []);
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public override RedisPlan Plan(string name, RedisArgs args)
     {
         var plan = args.Topology.Plan(name, WithBundledModules(args.Settings), AddressingFor(name, args.Topology, args.Settings));
@@ -106,8 +101,8 @@ public abstract record NodePlatform : RedisPlatform
 
     internal override PlatformDeployment Deploy(PlatformRequest request)
     {
-        var plan = request.Args.Plan!;
-        var settings = request.Args.Settings;
+        var plan = request.Deployment.Plan;
+        var settings = request.Settings;
         var certificateHosts = settings.Tls.Enabled ? HostsOf(plan) : ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty;
         var credentials = new Credentials(request, certificateHosts);
         var nodes = plan.Nodes.Select(node => RunningNodeOf(plan, node)).ToImmutableArray();
@@ -129,8 +124,8 @@ public abstract record NodePlatform : RedisPlatform
         };
     }
 
-    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        base.Describe(topology, settings, plan) with { WithControls = running => WithControls(running, plan) };
+    internal override PlannedDeployment Describe(ResolvedDeployment deployment) =>
+        base.Describe(deployment) with { WithControls = running => WithControls(running, deployment.Plan) };
 
     /// <summary>Adds the control commands and data locations to the nodes that are also in the plan.</summary>
     private RunningDeployment WithControls(RunningDeployment running, RedisPlan plan) => running with
@@ -187,7 +182,7 @@ public abstract record NodePlatform : RedisPlatform
         OperatorPassword = secrets.Passwords.GetValueOrDefault(AclUsers.Operator),
         DefaultMayFlush = settings.Auth.DefaultMayFlush,
         Users = UsersOf(settings.Auth, secrets.Passwords),
-        Teams = settings.Auth.AllTeams.IsEmpty ? null : [.. settings.Auth.AllTeams.Keys],
+        Teams = settings.Auth.Teams.IsEmpty ? null : [.. settings.Auth.Teams.Keys],
         Tls = settings.Tls.IsAnnounced,
         Certificates = secrets.Certificates.GetValueOrDefault(NodeSecrets.Client) is { } client
             ? new() { Authority = client.Authority, Certificate = client.Certificate, Key = client.Key }

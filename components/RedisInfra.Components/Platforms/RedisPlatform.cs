@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
+using System.Text.Json.Serialization;
 using Pulumi;
 using RedisInfra.Topology;
 
@@ -21,7 +21,6 @@ public abstract record RedisPlatform
     public virtual IEnumerable<SettingAdvice> Advise(RedisTopology topology, RedisSettings settings) => [];
 
     /// <summary>Plans a deployment with this platform's addresses.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public abstract RedisPlan Plan(string name, RedisArgs args);
 
     /// <summary>Returns <see cref="Advise"/>, and the advice that all platforms of this family share.</summary>
@@ -31,19 +30,19 @@ public abstract record RedisPlatform
     /// <summary>Registers the deployment's resources under its component.</summary>
     internal abstract PlatformDeployment Deploy(PlatformRequest request);
 
-    // What the platform can do. The order of the public properties decides the names of Kubernetes Jobs.
+    // What the platform can do. The public properties and those with JsonInclude decide, in this order, the names of Kubernetes Jobs.
 
     /// <summary>Whether deployments can read passwords from the platform's existing secrets.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual bool ReadsExistingSecrets => false;
+    [JsonInclude]
+    internal virtual bool ReadsExistingSecrets => false;
 
     /// <summary>Whether the platform can run the web UI for browsing keys.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual bool HasUi => false;
+    [JsonInclude]
+    internal virtual bool HasUi => false;
 
     /// <summary>The supported certificate sources. Empty for a managed service that has its own certificates.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual ImmutableArray<TlsIssuer> Issuers => [];
+    [JsonInclude]
+    internal virtual ImmutableArray<TlsIssuer> Issuers => [];
 
     /// <summary>Whether clients on the machine that deploys can reach the nodes.</summary>
     public virtual bool ReachableFromHere => true;
@@ -95,8 +94,7 @@ public abstract record RedisPlatform
     // Further rules on the settings.
 
     /// <summary>Returns every error in a deployment's settings on this platform, including those from the rules that all platforms share.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public IEnumerable<SettingError> Check(RedisTopology topology, RedisSettings settings)
+    internal IEnumerable<SettingError> Check(RedisTopology topology, RedisSettings settings)
     {
         if (settings.Auth.ExistingSecret is { } secret && !ReadsExistingSecrets)
         {
@@ -107,7 +105,7 @@ public abstract record RedisPlatform
             { Code = "unsupported-on-platform" };
         }
 
-        if (!settings.Auth.AllTeams.IsEmpty && !ReadsExistingSecrets)
+        if (!settings.Auth.Teams.IsEmpty && !ReadsExistingSecrets)
         {
             yield return new("auth.teams", Found: null, $"the platform `{Kind}` has no Secrets in which teams could declare users; remove this setting")
             { Code = "unsupported-on-platform" };
@@ -175,12 +173,10 @@ public abstract record RedisPlatform
     }
 
     /// <summary>Returns the errors in a plan, such as ports out of range or certificates that do not cover the nodes' hosts.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) => PortRules.Validate(plan);
+    internal virtual IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) => PortRules.Validate(plan);
 
     /// <summary>Returns what a deployment needs exclusively, so that conflicts within a stack can be detected.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual IEnumerable<Claim> Claims(RedisPlan plan) => [];
+    internal virtual IEnumerable<Claim> Claims(RedisPlan plan) => [];
 
     /// <summary>Returns the errors in the settings that this platform forbids in production.</summary>
     /// <param name="consent">The deployment's confirmation, if it has one.</param>
@@ -192,16 +188,13 @@ public abstract record RedisPlatform
     // The stack, the engine and the machine that deploy.
 
     /// <summary>Checks this machine for missing programs and ports in use before anything is changed. Returns nothing if the platform runs elsewhere.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual IEnumerable<SettingError> CheckHost(RedisPlan plan) => [];
+    internal virtual IEnumerable<SettingError> CheckHost(RedisPlan plan) => [];
 
     /// <summary>The platform's prerequisites on this machine, and whether each was found.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual IEnumerable<HostNeed> Needs => [];
+    internal virtual IEnumerable<HostNeed> Needs => [];
 
     /// <summary>Returns a copy of this platform for one stack, with paths resolved against the project's directory and kept separate from other stacks.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual RedisPlatform In(string rootDirectory, string stack) => this with { Stack = stack };
+    internal virtual RedisPlatform In(string rootDirectory, string stack) => this with { Stack = stack };
 
     /// <summary>Returns a copy that has asked this machine about the choices that the settings leave open. Mocks and offline validation do not call it.</summary>
     internal virtual RedisPlatform OnThisMachine(string deployment, ComponentResourceOptions? options) => this;
@@ -219,7 +212,7 @@ public abstract record RedisPlatform
     internal virtual ServerChoice? ServerChoice => null;
 
     /// <summary>The engine that runs the program.</summary>
-    internal DeploymentEngine Engine { get; init; }
+    internal ProgramEngine Engine { get; init; } = ProgramEngine.None;
 
     /// <summary>The part of <see cref="CheckHost"/> that runs before every update. A program's own resources may still prepare the host, but cannot free a port.</summary>
     internal virtual IEnumerable<SettingError> CheckPorts(RedisPlan plan) => [];
@@ -233,13 +226,11 @@ public abstract record RedisPlatform
     // The bundled Prometheus.
 
     /// <summary>The error message that names an alternative if the platform cannot run Prometheus, or null if it can.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual string? InsteadOfPrometheus =>
+    internal virtual string? InsteadOfPrometheus =>
         "the managed service has its own metrics, and `monitoring.enabled` turns on its alerts; remove this setting or set it to false";
 
     /// <summary>Like <see cref="CheckHost"/>, but for a Prometheus server.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public virtual IEnumerable<SettingError> CheckPrometheus(string name, int port) => [];
+    internal virtual IEnumerable<SettingError> CheckPrometheus(string name, int port) => [];
 
     /// <summary>Registers a Prometheus server. The result resolves once the server responds.</summary>
     internal virtual Output<string> RunPrometheus(PrometheusRequest request) => throw new InvalidOperationException(InsteadOfPrometheus);
@@ -260,11 +251,14 @@ public abstract record RedisPlatform
 
     // The children's options and arguments.
 
+    /// <summary>Registers what a component in a user's program needs before it, as its sibling. A stack file does that once for all deployments.</summary>
+    internal virtual Resource? RegisterPrerequisite(string name, ComponentResourceOptions? options) => null;
+
     /// <summary>Returns whether ordinary updates replace a child, so that it must not inherit the component's protection.</summary>
     internal virtual bool IsReplacedByUpdates(Resource child) => false;
 
     /// <summary>Returns a child's arguments with the user's patches, or null if none applies.</summary>
-    internal virtual ResourceArgs? Patch(RedisArgs deployment, Resource child, ResourceArgs args) => null;
+    internal virtual ResourceArgs? Patch(ResolvedDeployment deployment, Resource child, ResourceArgs args) => null;
 
     /// <summary>Returns the guards that need the children's arguments. Null if the platform has none.</summary>
     internal virtual IChildReview? CreateReview(CheckedUpdate passed, ComponentRecord record) => null;
@@ -291,8 +285,12 @@ public abstract record RedisPlatform
     internal virtual DeploymentEngine? OwnerOf(RedisPlan plan) => null;
 
     /// <summary>Describes a deployment on this platform for the preflight.</summary>
-    internal virtual PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        new(Kind, topology, settings, plan) { OffersDrill = OffersDrill, NeedsBackupTimer = UsesSystemd && settings.Backup.Schedule is not null };
+    internal virtual PlannedDeployment Describe(ResolvedDeployment deployment) =>
+        new(Kind, deployment.Topology, deployment.Settings, deployment.Plan)
+        {
+            OffersDrill = OffersDrill,
+            NeedsBackupTimer = UsesSystemd && deployment.Settings.Backup.Schedule is not null,
+        };
 
     /// <summary>Returns a copy that knows the place to which a component's provider deploys, so that the guards can read it.</summary>
     internal virtual Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options) => Task.FromResult(this);

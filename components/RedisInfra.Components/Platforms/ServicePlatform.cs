@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Pulumi;
 using RedisInfra.Topology;
 
@@ -13,7 +12,6 @@ public abstract record ServicePlatform : RedisPlatform
     public override bool TakesPassword => false;
 
     /// <summary>Returns a plan without nodes, because the service reports its own address.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public override RedisPlan Plan(string name, RedisArgs args)
     {
         var asked = args.Topology.Shape(args.Settings);
@@ -28,13 +26,13 @@ public abstract record ServicePlatform : RedisPlatform
 
     internal sealed override PlatformDeployment Deploy(PlatformRequest request)
     {
-        var plan = request.Args.Plan!;
+        var plan = request.Deployment.Plan;
         var record = ((Redis)request.Parent).Record;
-        var timeout = record is not null && request.Args.Verify ? EndpointWait.ReadTimeout() : TimeSpan.Zero;
+        var timeout = record is not null && request.Deployment.Verify ? EndpointWait.ReadTimeout() : TimeSpan.Zero;
         var endpoint = Order(request);
 
         // Applications get the address only after the wait, so that they are not created before the name resolves.
-        var address = record is null || !EngineCommand.IsUpdate
+        var address = record is null || !Engine.IsUpdate
             ? endpoint.Address
             : Output.Tuple(endpoint.Address, endpoint.Service).Apply(t => WaitForNewEndpointAsync(t.Item1, t.Item2));
         var target = address.Apply(known => ClientTarget.Of(known, plan.Shape.Slots > 0 ? EndpointPurpose.Seed : EndpointPurpose.Primary, endpoint.Tls));
@@ -57,7 +55,7 @@ public abstract record ServicePlatform : RedisPlatform
             Nodes = [new() { Name = endpoint.Name ?? plan.Deployment, Kind = NodeKind.Data, Role = NodeRole.Primary, Host = known.Host, Port = known.Port }],
             Tls = endpoint.Tls,
             Service = service,
-            Budgets = request.Args.Settings.Verification.Budgets,
+            Budgets = request.Settings.Verification.Budgets,
         };
     }
 }

@@ -18,7 +18,7 @@ internal static class ReadyMarker
         options.DependsOn = children;
 
         // A program for Azure has no other reason to pass a `random` provider.
-        if (IsDefaultProviderDisabled() && ResourceInternals.InheritedProvider(component, "random:index/randomId:RandomId") is null)
+        if (IsDefaultProviderDisabled() && SdkInternals.InheritedProvider(component, "random:index/randomId:RandomId") is null)
             options.Provider = new Pulumi.Random.Provider($"{NameIn(component)}-provider", new(), OptionsIn(component));
         return new RandomId(NameIn(component), new() { ByteLength = 1 }, options);
     }

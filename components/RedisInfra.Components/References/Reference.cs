@@ -6,8 +6,8 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>A setting that may take another resource's output, in one instance of its record. Values are JSON here, so that one type serves all shapes.</summary>
-/// <param name="Plain">The value of the plain property.</param>
-/// <param name="Input">The value of the <c>From</c> property. Null if it is not set.</param>
+/// <param name="Plain">The part of the value that is not an output.</param>
+/// <param name="Input">The part that is an output. Null if there is none.</param>
 internal sealed record Reference(string Path, SettingProperty Setting, object? Plain, object? Input)
 {
     public string PlaceholderJson => Setting.Model.Shape switch
@@ -17,13 +17,13 @@ internal sealed record Reference(string Path, SettingProperty Setting, object? P
         _ => $$"""{"{{Placeholder.Text}}":"{{Placeholder.Text}}"}""",
     };
 
-    /// <summary>Lists the references in a settings record and in the records below it.</summary>
-    public static IEnumerable<Reference> In(string path, object section) =>
-        from entry in new SettingEntry(path, section).Walk()
+    /// <summary>Lists the references in a component's arguments.</summary>
+    public static IEnumerable<Reference> In(ResourceArgs args) =>
+        from entry in new SettingEntry("", args).Walk()
         where entry.Shape == SettingShape.Group
         from setting in SettingsModel.Of(entry.Value!.GetType()).Settings
-        where setting.Input is not null
-        select new Reference(entry.Below(setting.Key), setting, setting.GetValue(entry.Value!), ShallowCopy.ValueIfSet(entry.Value!, setting.Input!));
+        where setting.Reference is not null
+        select new Reference(entry.Below(setting.Key), setting, setting.GetValue(entry.Value!), setting.GetInput(entry.Value!));
 
     /// <summary>Returns the strings in a value, including null for a missing one.</summary>
     public static IEnumerable<string?> TextsIn(string json) => JsonElement.Parse(json) switch
@@ -35,8 +35,8 @@ internal sealed record Reference(string Path, SettingProperty Setting, object? P
 
     public Output<string> ReadInput() => Input switch
     {
-        InputList<string> list => list.Apply(items => JsonSerializer.Serialize(items.IsDefault ? [] : items)),
-        InputMap<string> map => map.Apply(entries => JsonSerializer.Serialize((entries ?? []).ToImmutableSortedDictionary(StringComparer.Ordinal))),
+        Output<ImmutableArray<string>> list => list.Apply(items => JsonSerializer.Serialize(items)),
+        Output<ImmutableDictionary<string, string>> map => map.Apply(entries => JsonSerializer.Serialize(entries.ToImmutableSortedDictionary(StringComparer.Ordinal))),
         _ => ((Input<string>)Input!).Apply(text => JsonSerializer.Serialize(text)),
     };
 

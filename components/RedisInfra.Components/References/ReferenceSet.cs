@@ -11,15 +11,18 @@ internal sealed class ReferenceSet
 {
     private const string CurrentLayout = "2";
 
+    private readonly ProgramEngine _engine;
+    private readonly ResourceArgs _args;
     private readonly ImmutableArray<Reference> _all;
     private readonly Task<ReferenceValue[]> _values;
     private StoredOutputs? _memory;
     private ResolvedReferences _resolved = ResolvedReferences.None;
 
-    /// <param name="sections">The settings records, each with its path.</param>
-    public ReferenceSet(params IEnumerable<(string Path, object Section)> sections)
+    /// <param name="args">The component's own copy of its arguments.</param>
+    public ReferenceSet(ProgramEngine engine, ResourceArgs args)
     {
-        _all = [.. sections.SelectMany(each => Reference.In(each.Path, each.Section))];
+        (_engine, _args) = (engine, args);
+        _all = [.. Reference.In(args)];
         var outputs = _all.Where(reference => reference.Input is not null).ToList();
         Placeholders = new([.. outputs.Select(reference => new ReferenceValue(reference, reference.PlaceholderJson) { IsPlaceholder = true })]);
         _values = Task.WhenAll(outputs.Select(ReadAsync));
@@ -45,13 +48,13 @@ internal sealed class ReferenceSet
     /// <exception cref="RunException">An output has no value, or is unknown in an update.</exception>
     public async Task<ResolvedReferences> ResolveAsync(string name, Resource? parent, string? path = null)
     {
-        if (await HostInspection.HasEngine)
-            _memory = new("References", name, parent, ["values", "secrets", "layout"], "a preview may show replacements that the update does not make");
+        if (_engine.IsLive)
+            _memory = new(_engine, "References", name, parent, ["values", "secrets", "layout"], "a preview may show replacements that the update does not make");
         var stored = _memory is null ? [] : await _memory.Last;
         IsFromEarlierRelease = stored is [not null, _, not CurrentLayout];
         var component = path ?? name;
         var values = await _values;
-        DeploymentRules.ThrowIfErrors(component, values.Select(ErrorOf).OfType<SettingError>());
+        new ArgumentNames(component, _args).ThrowIfErrors(values.Select(ErrorOf).OfType<SettingError>());
         var unknown = values.Where(value => value.IsPlaceholder).Select(value => value.Reference.Path).ToList();
         var previous = unknown.Count > 0 && stored is [var plain, var secret, _]
             ? Parse(plain, isSecret: false).Concat(Parse(secret, isSecret: true)).ToDictionary(entry => entry.Path, StringComparer.Ordinal)
@@ -102,13 +105,13 @@ internal sealed class ReferenceSet
     private static bool HasNull(ReferenceValue value) => Reference.TextsIn(value.Json).Any(text => text is null);
 
     // Whether a reference is set decides which resources exist, so an output cannot unset it.
-    private static SettingError? ErrorOf(ReferenceValue value)
+    private SettingError? ErrorOf(ReferenceValue value)
     {
-        var (path, property) = (value.Reference.Path, $"{value.Reference.Setting.Property.Name}From");
+        var path = value.Reference.Path;
         if (HasNull(value))
-            return new(path, Found: null, $"the output in `{property}` is null; pass an output that has a value, or remove it") { Code = "null-argument" };
-        return value.IsPlaceholder && EngineCommand.IsUpdate
-            ? new(path, Found: null, $"the output in `{property}` is unknown, because its resource was not created; fix that resource, or add it to `--target`") { Code = "reference-unknown" }
+            return new(path, Found: null, "the output is null; pass an output that has a value, or remove it") { Code = "null-argument" };
+        return value.IsPlaceholder && _engine.IsUpdate
+            ? new(path, Found: null, "the output is unknown, because its resource was not created; fix that resource, or add it to `--target`") { Code = "reference-unknown" }
             : null;
     }
 }

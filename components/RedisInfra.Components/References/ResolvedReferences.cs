@@ -23,9 +23,11 @@ internal sealed record ResolvedReferences(ImmutableArray<ReferenceValue> Values)
 
     public bool Has(string path) => Values.Any(value => value.Reference.Path == path);
 
-    /// <summary>Returns a settings record in which the values are plain, as if the user had written them.</summary>
-    public T ApplyTo<T>(string path, T section)
-        where T : class => Values.IsEmpty ? section : (T)Rewrite(new(path, section))!;
+    /// <summary>Returns a copy of a component's arguments in which the values are plain, as if the user had written them.</summary>
+    public T ApplyTo<T>(T args)
+        where T : ResourceArgs => Values.IsEmpty
+            ? args
+            : ArgumentCopy.Of(args, path => Values.FirstOrDefault(each => each.Reference.Path == path) is { } value ? value.Reference.Combine(value.Json) : null);
 
     /// <summary>Leaves out the errors that a placeholder may have caused. The update checks the real value.</summary>
     public IEnumerable<SettingError> Checkable(IEnumerable<SettingError> errors) =>
@@ -53,35 +55,4 @@ internal sealed record ResolvedReferences(ImmutableArray<ReferenceValue> Values)
 
     private bool IsAboutPlaceholder(string path, string text) =>
         Values.Any(value => value.IsPlaceholder && (Placeholder.IsIn(text) || value.Reference.Path == path));
-
-    private object? Rewrite(SettingEntry entry)
-    {
-        if (!Values.Any(value => value.Reference.Path.StartsWith(entry.Path, StringComparison.Ordinal)))
-            return entry.Value;
-        return entry.Shape switch
-        {
-            SettingShape.Group => RewriteGroup(entry),
-            SettingShape.List => entry.Children.Index().Aggregate(
-                entry.Value!, (list, item) => list.GetType().GetMethod(nameof(ImmutableArray<>.SetItem))!.Invoke(list, [item.Index, Rewrite(item.Item)])!),
-            _ => entry.Value,
-        };
-    }
-
-    private object RewriteGroup(SettingEntry group)
-    {
-        var copy = ShallowCopy.Of(group.Value!);
-        foreach (var child in group.Children)
-        {
-            var value = Values.FirstOrDefault(each => each.Reference.Path == child.Path);
-            if (value is not null)
-                child.Setting!.Input!.SetValue(copy, value: null);
-
-            // Setting a property to its own default could make it count as set.
-            var rewritten = value is null ? Rewrite(child) : value.Reference.Combine(value.Json);
-            if (value is not null || !ReferenceEquals(rewritten, child.Value))
-                child.Setting!.SetValue(copy, rewritten!);
-        }
-
-        return copy;
-    }
 }

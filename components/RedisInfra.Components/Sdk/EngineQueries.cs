@@ -25,21 +25,6 @@ internal static class EngineQueries
     public static async Task<bool> IsEngineRunningAsync(DeploymentInstance program) =>
         (await AskForMissingResourceAsync(program))?.Message.Contains(MissingResource, StringComparison.Ordinal) != false;
 
-    /// <summary>Returns false under mocks.</summary>
-    /// <remarks>
-    /// The SDK does not say whether it is mocked, and the environment says nothing in an inline program or a component provider. But the SDK's mock
-    /// monitor answers this function itself.
-    /// </remarks>
-    public static async Task<bool> HasEngineAsync(DeploymentInstance program) => !IsFromMocks(await AskForMissingResourceAsync(program));
-
-    /// <summary>Either sign is enough, so that neither a reworded error nor a renamed class turns the guards on in a unit test.</summary>
-    internal static bool IsFromMocks(Exception? error)
-    {
-        var isThrownByMocks = error?.StackTrace?.Contains("Pulumi.Testing.MockMonitor", StringComparison.Ordinal) == true;
-        var hasTextOfMocks = error is InvalidOperationException && error.Message.StartsWith("Unknown resource", StringComparison.Ordinal);
-        return isThrownByMocks || hasTextOfMocks;
-    }
-
     private static async Task<Exception?> AskForMissingResourceAsync(DeploymentInstance program)
     {
         try

@@ -1,4 +1,3 @@
-using System.Reflection;
 using Pulumi;
 
 namespace RedisInfra.Components;
@@ -10,20 +9,13 @@ namespace RedisInfra.Components;
 /// </remarks>
 internal static class ProgramEnd
 {
-    private const BindingFlags Hidden = BindingFlags.NonPublic | BindingFlags.Instance;
-
     /// <summary>Makes the SDK report this failure and the earlier ones, but no later one. Call it at most once in a program.</summary>
-    /// <returns>False if this SDK waits differently.</returns>
-    public static bool TryEnd(Exception failure)
+    public static void FailWith(Exception failure)
     {
-        var tasks = Read(Read(Read(Deployment.Instance, "_deployment"), "_runner"), "_inFlightTasks");
-        var end = tasks?.GetType().GetField("_promise", Hidden);
-        if (end?.FieldType != typeof(TaskCompletionSource<IEnumerable<Exception>>)
-            || Read(tasks, "_lockObject") is not { } sync
-            || Read(tasks, "_exceptions") is not List<Exception> earlier)
-        {
-            return false;
-        }
+        var tasks = SdkInternals.Read(SdkInternals.Read(SdkInternals.Read(Deployment.Instance, "_deployment")!, "_runner")!, "_inFlightTasks")!;
+        var end = SdkInternals.FieldOf(tasks.GetType(), "_promise");
+        var earlier = (List<Exception>)SdkInternals.Read(tasks, "_exceptions")!;
+        var sync = SdkInternals.Read(tasks, "_lockObject")!;
 
         // An SDK that becomes idle would complete the task itself, and forget the failures.
         _ = Output.Create(new TaskCompletionSource<bool>().Task);
@@ -37,9 +29,5 @@ internal static class ProgramEnd
             // The rest of the program runs inside this call, so it must not hold the caller's locks.
             _ = Task.Run(() => ended.TrySetResult(failures));
         }
-
-        return true;
     }
-
-    private static object? Read(object? owner, string field) => owner?.GetType().GetField(field, Hidden)?.GetValue(owner);
 }

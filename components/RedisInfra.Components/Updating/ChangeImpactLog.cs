@@ -11,14 +11,14 @@ namespace RedisInfra.Components;
 internal sealed class ChangeImpactLog(PreflightRequest request)
 {
     /// <summary>Prints what a deployment will be, if a preview lacks the references to compare it with anything.</summary>
-    public static void WriteUncompared(RedisArgs args)
+    public static void WriteUncompared(ResolvedDeployment deployment)
     {
-        var next = args.Platform.Describe(args.Topology, args.Settings, args.Plan!);
-        var (inside, fromHere) = args.Platform.DrillsOf(args.Settings.Verification);
+        var next = deployment.Describe();
+        var (inside, fromHere) = deployment.Platform.DrillsOf(deployment.Settings.Verification);
         Write(new(next.Name)
         {
-            Outline = DeploymentOutline.Of(next, args.References!.SecretPaths),
-            Drills = DrillForecast.Of(next, args.Settings.Verification, args.Verify ? [.. inside, .. fromHere] : inside, isOwed: false),
+            Outline = DeploymentOutline.Of(next, deployment.References.SecretPaths),
+            Drills = DrillForecast.Of(next, deployment.Settings.Verification, deployment.Verify ? [.. inside, .. fromHere] : inside, isOwed: false),
         });
     }
 

@@ -13,9 +13,9 @@ namespace RedisInfra.Components;
 internal sealed class ComponentMemory(Redis redis)
 {
     private readonly StoredOutputs _identity = new(
-        "Identity", redis.GetResourceName(), redis, ["name", "stack", "platform", "dataName", "directory", "folder"], "a rename or a copy would not be noticed");
+        redis.Engine, "Identity", redis.GetResourceName(), redis, ["name", "stack", "platform", "dataName", "directory", "folder"], "a rename or a copy would not be noticed");
 
-    private readonly StoredOutputs _target = new("Target", redis.GetResourceName(), redis, ["target", "settings"], "a move would not be noticed");
+    private readonly StoredOutputs _target = new(redis.Engine, "Target", redis.GetResourceName(), redis, ["target", "settings"], "a move would not be noticed");
 
     /// <summary>Returns null if the engine does not answer.</summary>
     public async Task<EngineMemory?> ReadAsync()

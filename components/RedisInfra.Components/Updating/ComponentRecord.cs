@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 internal sealed class ComponentRecord(Redis redis)
 {
     private readonly StoredOutputs _stored = new(
-        "Record", redis.GetResourceName(), redis, ["route", "drills", "drilledRevision", "secrets"], "the drills may run again");
+        redis.Engine, "Record", redis.GetResourceName(), redis, ["route", "drills", "drilledRevision", "secrets"], "the drills may run again");
 
     private string? _route;
 
@@ -28,7 +28,7 @@ internal sealed class ComponentRecord(Redis redis)
     public async Task<DrillHistory?> ReadReleasedDrillsAsync(DeploymentRevision revision)
     {
         var ofService = await _stored.Last is [_, _, var stored, ..] ? stored : null;
-        var ofNodes = redis.Args.Checked?.Update.Previous?.Record.DrilledRevision;
+        var ofNodes = redis.Checked?.Update.Previous?.Record.DrilledRevision;
         return (ofService ?? ofNodes) is { } drilled ? new(revision.FromReleasedRecord(drilled)) : null;
     }
 

@@ -6,20 +6,25 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components;
 
 /// <summary>Describes a <see cref="Redis"/> in a user's own program as a set of one.</summary>
-/// <param name="args">The validated arguments, with the plan, with plain references and with the located platform.</param>
-internal sealed class ComponentSource(Redis redis, RedisArgs args, Resource? parent, ComponentMemory memory) : IUpdateSource
+/// <param name="deployment">Has the located platform.</param>
+internal sealed class ComponentSource(Redis redis, ResolvedDeployment deployment, ArgumentNames names, Resource? parent, ComponentMemory memory) : IUpdateSource
 {
-    private readonly string _name = redis.GetResourceName();
-    private readonly ImmutableSortedDictionary<string, SettingValue> _arguments =
-        ArgumentSettings.Hide(args.ListArguments(), args.References!.SecretPaths);
+    private readonly string _name = deployment.Name;
+    private readonly ImmutableSortedDictionary<string, SettingValue> _arguments = ArgumentSettings.Hide(deployment.ListArguments(), deployment.References.SecretPaths);
 
-    public IEnumerable<(RedisPlatform Platform, RedisPlan Plan)> Planned => [(args.Platform, args.Plan!)];
+    public ProgramEngine Engine => deployment.Platform.Engine;
+
+    public IEnumerable<ResolvedDeployment> Planned => [deployment];
 
     public PlannedDeployment Next => field ??= Describe();
 
+    public SettingError Spell(SettingError error) => names.Spell(error);
+
+    public SettingAdvice Spell(SettingAdvice advice) => names.Spell(advice);
+
     public async Task<PreflightRequest> CompleteAsync(PreflightRequest request)
     {
-        var consent = args.Confirm == Confirmation.Unprotect && DeletionGuard.Applies(args) ? null : args.Confirm;
+        var consent = deployment.Confirm == Confirmation.Unprotect && DeletionGuard.Applies(deployment) ? null : deployment.Confirm;
         var types = (await OutputUtilities.GetValueAsync(redis.Urn)).Split("::")[2].Split('$');
         return request with
         {
@@ -27,8 +32,8 @@ internal sealed class ComponentSource(Redis redis, RedisArgs args, Resource? par
             Confirmed = consent is null ? [] : new Dictionary<string, string>(StringComparer.Ordinal) { [_name] = consent },
             Memory = await memory.ReadAsync(),
             Parents = string.Join('$', types[..^1]),
-            AccessOf = args.Platform.AccessOf,
-            OtherLocations = new KnownPlatforms(Directory.GetCurrentDirectory(), args.Platform.Stack ?? "").LocationsOf,
+            AccessOf = deployment.Platform.AccessOf,
+            OtherLocations = new KnownPlatforms(Directory.GetCurrentDirectory(), deployment.Platform.Stack ?? "").LocationsOf,
         };
     }
 
@@ -39,32 +44,27 @@ internal sealed class ComponentSource(Redis redis, RedisArgs args, Resource? par
     public ImmutableArray<SettingChange> ChangedSettingsOf(DeploymentUpdate update) =>
         SettingChange.Between(ArgumentSettings.FromRecord(update.Previous?.Applied.Arguments), _arguments);
 
-    public IEnumerable<string> SecretSettingsOf(string deployment) => args.References!.SecretPaths;
+    public IEnumerable<string> SecretSettingsOf(string name) => deployment.References.SecretPaths;
 
     public string InstructionsFor(IEnumerable<Confirmation> confirmations) =>
         $"add this line to the deployment's RedisArgs:\n  Confirm = \"{confirmations.Single().Token}\",";
 
-    public DrillHistory? FindDrills(string deployment, DeploymentRevision revision) => null;
+    public DrillHistory? FindDrills(string name, DeploymentRevision revision) => null;
 
     private async Task<ImmutableDictionary<string, SuppliedPassword>> ReadPasswordsAsync()
     {
         var passwords = ImmutableDictionary.CreateBuilder<string, SuppliedPassword>(StringComparer.Ordinal);
-        foreach (var user in args.Settings.Auth.ApplicationUsers)
-        {
-            if (args.SuppliedPasswordOf(user) is { } password)
-                passwords[user] = await PreviewedPassword.ReadAsync(password);
-        }
-
+        foreach (var (user, given) in deployment.Passwords)
+            passwords[user] = await PreviewedPassword.ReadAsync(given.ToOutput());
         return passwords.ToImmutable();
     }
 
     private PlannedDeployment Describe()
     {
-        var planned = args.References!.Protect(args.Platform.Describe(args.Topology, args.Settings, args.Plan!));
+        var planned = deployment.Describe();
         return planned with
         {
             Arguments = ArgumentSettings.ToRecord(_arguments),
-            Production = args.Environment,
             Rules = planned.Rules.WithOptionalPrerequisites(),
         };
     }

@@ -29,18 +29,19 @@ internal sealed class DeletionGuard : ComponentResource
     /// <summary>Registers the guard of a deployment in a user's program, whose removal no stack file's guards cover.</summary>
     public static void RegisterForProgram(Redis redis, GuardedResources guarded, ComponentResourceOptions? options)
     {
-        var isLifted = redis.Args.Confirm == Confirmation.Unprotect;
-        _ = new DeletionGuard(redis, guarded, Applies(redis.Args), isLifted);
+        var isLifted = redis.Resolved.Confirm == Confirmation.Unprotect;
+        _ = new DeletionGuard(redis, guarded, Applies(redis.Resolved), isLifted);
 
         // Wrappers and the SDK's provider host pass `Protect = false` by default, so it does not show an intent.
-        if (Applies(redis.Args) && isLifted)
+        if (Applies(redis.Resolved) && isLifted)
             Log.Warn($"{redis.GetResourceName()}: after this update, Pulumi may delete the deployment. If it stays, remove `Confirm` [unprotected]");
-        else if (Applies(redis.Args) && options?.Protect == false)
+        else if (Applies(redis.Resolved) && options?.Protect == false)
             Log.Info($"{redis.GetResourceName()}: `Protect = false` does not unprotect this deployment. To delete it, set `Confirm = \"{Confirmation.Unprotect}\"` [still-protected]");
     }
 
     /// <summary>Whether a deletion needs <see cref="RedisArgs.Confirm"/>: in production, and wherever it would delete the data.</summary>
-    public static bool Applies(RedisArgs args) => !args.Platform.HasProtectSetting && (args.IsProduction || !args.Platform.RetainsData);
+    public static bool Applies(ResolvedDeployment deployment) =>
+        !deployment.Platform.HasProtectSetting && (deployment.Production.IsProduction || !deployment.Platform.RetainsData);
 
     // Lifting the protection must not wait for the verification, or a broken deployment could never be deleted.
     private static ComponentResourceOptions OptionsOf(Resource component, GuardedResources guarded, bool protect) =>

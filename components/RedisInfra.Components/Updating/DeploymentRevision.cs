@@ -7,9 +7,9 @@ namespace RedisInfra.Components;
 /// </summary>
 /// <param name="resources">The revision of the deployment's resources. Empty for a managed service.</param>
 internal sealed class DeploymentRevision(
-    RedisArgs args, RunningDeployment running, string resources, VerificationRequest afterChange)
+    ResolvedDeployment deployment, RunningDeployment running, string resources, VerificationRequest afterChange)
 {
-    public string Value => field ??= Hash(resources, ArgumentSettings.TextsOf(args.Topology, args.Platform, args.Settings));
+    public string Value => field ??= Hash(resources, ArgumentSettings.TextsOf(deployment.Topology, deployment.Platform, deployment.Settings));
 
     /// <summary>Reads a revision in a stack's outputs. Earlier releases hashed the stack file's values.</summary>
     public string FromStackOutput(string stored, IEnumerable<string> writtenSettings) =>
@@ -19,7 +19,7 @@ internal sealed class DeploymentRevision(
     public string FromReleasedRecord(string stored)
     {
         // The arguments stood in for the resources of a managed service, except in a stack file.
-        var arguments = string.Join('\n', ArgumentSettings.ToRecord(args.ListArguments()));
+        var arguments = string.Join('\n', ArgumentSettings.ToRecord(deployment.ListArguments()));
         var isUnchanged = stored == Hash(resources, []) || (resources.Length == 0 && stored == Hash(arguments, []));
         return isUnchanged ? Value : stored;
     }

@@ -12,7 +12,7 @@ internal sealed class GuardedResources
     private readonly List<ResourceTransformationArgs> _children = [];
 
     /// <summary>Whether Pulumi would refuse to delete one of the children.</summary>
-    public bool HasProtectedChild => _children.Exists(child => ResourceInternals.ProtectOf(child.Resource) ?? child.Options.Protect ?? false);
+    public bool HasProtectedChild => _children.Exists(child => SdkInternals.ProtectOf(child.Resource) ?? child.Options.Protect ?? false);
 
     /// <summary>The children that do not wait for the verification.</summary>
     public ImmutableArray<Resource> Children => [.. _children.Select(child => child.Resource)];

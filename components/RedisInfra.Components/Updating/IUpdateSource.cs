@@ -8,8 +8,16 @@ namespace RedisInfra.Components;
 /// </summary>
 internal interface IUpdateSource
 {
-    /// <summary>The deployments after the update, each with its platform.</summary>
-    IEnumerable<(RedisPlatform Platform, RedisPlan Plan)> Planned { get; }
+    ProgramEngine Engine { get; }
+
+    /// <summary>The deployments after the update.</summary>
+    IEnumerable<ResolvedDeployment> Planned { get; }
+
+    /// <summary>Returns a guard's error with the names that the user wrote.</summary>
+    SettingError Spell(SettingError error) => error;
+
+    /// <inheritdoc cref="Spell(SettingError)"/>
+    SettingAdvice Spell(SettingAdvice advice) => advice;
 
     /// <summary>Adds the planned deployments, the user's consent, and what Pulumi remembers of the last update.</summary>
     Task<PreflightRequest> CompleteAsync(PreflightRequest request);
@@ -22,11 +30,11 @@ internal interface IUpdateSource
     ImmutableArray<SettingChange> ChangedSettingsOf(DeploymentUpdate update);
 
     /// <summary>Returns the paths of the settings whose values must not be printed.</summary>
-    IEnumerable<string> SecretSettingsOf(string deployment);
+    IEnumerable<string> SecretSettingsOf(string name);
 
     /// <summary>Tells the user how to give consent.</summary>
     string InstructionsFor(IEnumerable<Confirmation> confirmations);
 
     /// <summary>Returns what this source knows of a deployment's drills, if its <see cref="ComponentRecord"/> has none.</summary>
-    DrillHistory? FindDrills(string deployment, DeploymentRevision revision);
+    DrillHistory? FindDrills(string name, DeploymentRevision revision);
 }

@@ -70,8 +70,16 @@ internal static class OutputGuard
         {
             if (first.Task.IsCompleted)
                 return;
-            if (!ProgramEnd.TryEnd(failure))
-                _ = Output.Create(Task.FromException<bool>(failure));
+            try
+            {
+                ProgramEnd.FailWith(failure);
+            }
+            catch (RunException changedSdk)
+            {
+                // The refusal must fail the update all the same.
+                _ = Output.Create(Task.FromException<bool>(new RunException($"{failure.Message}\n{changedSdk.Message}")));
+            }
+
             first.SetResult(failure);
         }
     }

@@ -8,9 +8,9 @@ internal static class PartialUpdate
 {
     /// <summary>Waits until the resources are registered.</summary>
     /// <returns>The error that replaces the verification, or null if the deployment can be verified.</returns>
-    public static async Task<string?> FindErrorAsync(CheckedUpdate? passed, PlatformDeployment deployed)
+    public static async Task<string?> FindErrorAsync(ProgramEngine engine, CheckedUpdate? passed, PlatformDeployment deployed)
     {
-        if (passed is null || EngineCommand.IsRefreshOrDestroy)
+        if (passed is null || engine.IsRefreshOrDestroy)
             return null;
         var leftOut = new List<string>();
         foreach (var input in deployed.TrackedInputs)
@@ -26,14 +26,14 @@ internal static class PartialUpdate
         var message = Describe(deployed, [.. leftOut.Distinct(StringComparer.Ordinal)]);
 
         // With unchanged settings the checks still apply. With an unknown output the verification never starts, so it cannot report the error.
-        if (EngineCommand.IsUpdate && passed.Update.ChangesSettings && await OutputUtilities.GetIsKnownAsync(deployed.Revision!))
+        if (engine.IsUpdate && passed.Update.ChangesSettings && await OutputUtilities.GetIsKnownAsync(deployed.Revision!))
             return message;
         Log.Warn(message);
         return null;
     }
 
     /// <summary>Makes the output of a resource unknown if its creation was left out. The SDK gives it no value, but calls it known.</summary>
-    public static Output<string> UnknownIfLeftOut(this Output<string> output) => HostInspection.IsKnownToBeMocked
+    public static Output<string> UnknownIfLeftOut(this Output<string> output, ProgramEngine engine) => !engine.IsLive
         ? output
         : output.Apply(value => string.IsNullOrEmpty(value) ? OutputUtilities.CreateUnknown("") : Output.Create(value));
 

@@ -10,14 +10,15 @@ namespace RedisInfra.Components;
 /// </summary>
 internal sealed class StoredOutputs : ComponentResource
 {
+    private readonly ProgramEngine _engine;
     private readonly string[] _keys;
 
     /// <param name="kind">The last part of the resource's type and name.</param>
     /// <param name="consequence">What the warning says if the values cannot be read.</param>
-    public StoredOutputs(string kind, string component, Resource? parent, string[] keys, string consequence)
+    public StoredOutputs(ProgramEngine engine, string kind, string component, Resource? parent, string[] keys, string consequence)
         : base($"redisinfra:index:{kind}", $"{component}-{kind.ToLowerInvariant()}", new ComponentResourceOptions { Parent = parent, Protect = false })
     {
-        _keys = keys;
+        (_engine, _keys) = (engine, keys);
         Last = ReadAsync(consequence);
 
         // A saved plan must allow whatever the update stores. The engine's error would print the values, even secret ones.
@@ -31,7 +32,7 @@ internal sealed class StoredOutputs : ComponentResource
     /// <summary>Stores a value for each key, except in a preview. The engine accepts this once, and keeps the previous values if it is not called.</summary>
     public void Save(params object?[] values)
     {
-        if (EngineCommand.IsUpdate)
+        if (_engine.IsUpdate)
             Register(values);
     }
 

@@ -29,9 +29,8 @@ internal sealed class UpdateCoordinator
     /// <exception cref="RunException">There are errors, or a change lacks consent.</exception>
     public static async Task<UpdateCoordinator> BeginAsync(IUpdateSource source)
     {
-        var hasEngine = await HostInspection.HasEngine;
-        UpdateLock.Hold();
-        var coordinator = new UpdateCoordinator(source, await source.CompleteAsync(EmptyRequest(hasEngine) with { ChangedSettingsOf = source.ChangedSettingsOf }));
+        UpdateLock.Hold(source.Engine);
+        var coordinator = new UpdateCoordinator(source, await source.CompleteAsync(EmptyRequest(source.Engine) with { ChangedSettingsOf = source.ChangedSettingsOf }));
         var updates = await GuardGroup.OfProgram.Add(Task.Run(coordinator.GuardAsync));
         await Task.WhenAll(updates.Select(coordinator.ReadAccessAsync));
         await coordinator.DescribeImpactsAsync(updates);
@@ -48,7 +47,7 @@ internal sealed class UpdateCoordinator
     {
         if (!_request.InspectsHosts || _sequence.Updates.FirstOrDefault(each => each.Name == deployment) is not { } update)
             return null;
-        var verified = EngineCommand.IsUpdate ? OutputGuard.WaitAsync(_verification.Task.Unwrap()) : Task.CompletedTask;
+        var verified = _source.Engine.IsUpdate ? OutputGuard.WaitAsync(_verification.Task.Unwrap()) : Task.CompletedTask;
         return new(update, verified, _request, _source) { Reviews = _reviews, AllGuardsPassed = WaitForAllGuardsAsync() };
     }
 
@@ -63,7 +62,7 @@ internal sealed class UpdateCoordinator
             return Output.Create(AnnounceAsync(redis, member, afterChange)).Apply(announced => announced);
         }
 
-        var outcome = Output.All(components.Select(WhenRunning).ToList()).Apply(members => EngineCommand.IsUpdate
+        var outcome = Output.All(components.Select(WhenRunning).ToList()).Apply(members => _source.Engine.IsUpdate
             ? OutputGuard.RunAsync(() => FinishAsync(members))
             : Task.FromResult(OutcomeOf(members, member => member.Drills.Unchanged)));
         _verification.SetResult(OutputUtilities.GetIsKnownAsync(outcome));
@@ -76,7 +75,7 @@ internal sealed class UpdateCoordinator
     {
         List<string> refusals =
         [
-            .. verdict.Errors.Select(error => error.Describe()),
+            .. verdict.Errors.Select(error => source.Spell(error).Describe()),
             .. verdict.Unconfirmed.Select(confirmation => confirmation.ToString()),
         ];
         if (!verdict.Unconfirmed.IsEmpty)
@@ -85,22 +84,22 @@ internal sealed class UpdateCoordinator
             throw new RunException(string.Join('\n', refusals));
 
         foreach (var advice in verdict.Advice)
-            AdviceLog.Write(advice);
+            AdviceLog.Write(source.Spell(advice));
     }
 
     // Under mocks, the request touches no host.
-    private static PreflightRequest EmptyRequest(bool hasEngine)
+    private static PreflightRequest EmptyRequest(ProgramEngine engine)
     {
         static Task<KeyCensus?> CountAsync(RunningDeployment running) =>
             new Verifier(TimeProvider.System).CountAsync(running, settles: false, CancellationToken.None);
 
         return new(new(RecordOwner.Pulumi, Deployment.Instance.ProjectName, Deployment.Instance.StackName), [])
         {
-            Count = hasEngine ? CountAsync : null,
+            Count = engine.IsLive ? CountAsync : null,
             Folder = PulumiCli.ProjectDirectory(),
             RetainsData = KnownPlatforms.RetainsData,
             Warn = message => Log.Warn(message),
-            IsPreview = !EngineCommand.IsUpdate,
+            IsPreview = !engine.IsUpdate,
         };
     }
 
@@ -120,8 +119,8 @@ internal sealed class UpdateCoordinator
         var guardsPassed = verdict.Errors.IsEmpty;
         var errors = verdict.Errors.Concat(_source.Validate(guardsPassed)).Concat(FindNodesOfOthers(guardsPassed));
         Enforce(verdict with { Errors = [.. errors] }, _source);
-        if (EngineCommand.IsRefreshOrDestroy)
-            Log.Warn($"nothing is verified or recorded, because {EngineCommand.Variable} is set. Remove that variable before `pulumi up` [not-verified]");
+        if (_source.Engine.IsRefreshOrDestroy)
+            Log.Warn($"nothing is verified or recorded, because {ProgramEngine.CommandVariable} is set. Remove that variable before `pulumi up` [not-verified]");
         return verdict.Updates;
     }
 
@@ -139,8 +138,9 @@ internal sealed class UpdateCoordinator
         bool IsConflict(SettingError error) =>
             error.Code is "port-of-other-node" or "unusable-directory" || (guardsPassed && error.Code == "port-of-other-deployment");
 
-        foreach (var (platform, plan) in _request.InspectsHosts ? _source.Planned : [])
+        foreach (var deployment in _request.InspectsHosts ? _source.Planned : [])
         {
+            var (platform, plan) = (deployment.Platform, deployment.Plan);
             var path = _request.SettingsPath is { } parent ? $"{parent}.{plan.Deployment}" : plan.Deployment;
             foreach (var error in OwnershipRules.Validate(platform, plan).Concat(platform.CheckPorts(plan).Where(IsConflict)))
                 yield return error.Under(path);
@@ -176,7 +176,7 @@ internal sealed class UpdateCoordinator
     private async Task<Output<Member>> AnnounceAsync(Redis redis, Output<Member> member, VerificationRequest afterChange)
     {
         await OutputUtilities.GetValueAsync(redis.PartialError);
-        if (redis.Args.Checked is not { Update: { IsPartial: false } update } || EngineCommand.IsRefreshOrDestroy)
+        if (redis.Checked is not { Update: { IsPartial: false } update } || _source.Engine.IsRefreshOrDestroy)
             return member;
 
         // In a preview, the resources that will change have no outputs yet.
@@ -184,16 +184,16 @@ internal sealed class UpdateCoordinator
             ? (await OutputUtilities.GetValueAsync(member)).Drills
             : ScheduleOf(redis, revision: "", last: null, afterChange);
         var isChanged = schedule.Unchanged is null;
-        var inside = isChanged ? redis.Args.Platform.DrillsOf(redis.Args.Settings.Verification).Inside : [];
-        var fromHere = redis.Args.Verify ? schedule.Due : [];
-        var forecast = DrillForecast.Of(PlanOf(update.Name), redis.Args.Settings.Verification, [.. inside, .. fromHere], isOwed: !isChanged);
+        var inside = isChanged ? redis.Resolved.Platform.DrillsOf(redis.Resolved.Settings.Verification).Inside : [];
+        var fromHere = redis.Resolved.Verify ? schedule.Due : [];
+        var forecast = DrillForecast.Of(PlanOf(update.Name), redis.Resolved.Settings.Verification, [.. inside, .. fromHere], isOwed: !isChanged);
         _impactWriters[update.Name](forecast);
         return member;
     }
 
     private static DrillSchedule ScheduleOf(Redis redis, string revision, DrillHistory? last, VerificationRequest afterChange)
     {
-        var drills = redis.Args.Platform.DrillsOf(redis.Args.Settings.Verification).FromHere;
+        var drills = redis.Resolved.Platform.DrillsOf(redis.Resolved.Settings.Verification).FromHere;
         return new(redis.Plan.Deployment, revision, last, afterChange with { Drills = drills })
         {
             Skips = Environment.GetEnvironmentVariable(DrillRules.SkipVariable) is "true",
@@ -203,7 +203,7 @@ internal sealed class UpdateCoordinator
     private async Task<Member> ScheduleAsync(
         Redis redis, RunningDeployment running, string resources, VerificationRequest afterChange)
     {
-        var revision = new DeploymentRevision(redis.Args, running, resources, afterChange);
+        var revision = new DeploymentRevision(redis.Resolved, running, resources, afterChange);
         var last = redis.Record is null ? null : await redis.Record.ReadDrillsAsync();
         last ??= _source.FindDrills(running.Name, revision);
         last ??= redis.Record is null ? null : await redis.Record.ReadReleasedDrillsAsync(revision);
@@ -214,7 +214,7 @@ internal sealed class UpdateCoordinator
     private async Task<UpdateOutcome> FinishAsync(ImmutableArray<Member> members)
     {
         foreach (var member in members)
-            member.Redis.Args.Platform.RememberLocation(member.Redis.Args.Plan!);
+            member.Redis.Resolved.Platform.RememberLocation(member.Redis.Resolved.Plan);
 
         // Failing keeps the stack's previous outputs, and leaves the update pending in the records.
         var errors = await Task.WhenAll(members.Select(member => OutputUtilities.GetValueAsync(member.Redis.PartialError)));
@@ -238,12 +238,12 @@ internal sealed class UpdateCoordinator
 
     private static Task<AppliedDeployment> PrepareVerificationAsync(Member member)
     {
-        var args = member.Redis.Args;
+        var deployment = member.Redis.Resolved;
         var applied = member.Drills.ApplyTo(member.Running) with
         {
-            IsVerified = args.Verify && IsReachable(args.Platform, args.Plan!),
+            IsVerified = deployment.Verify && IsReachable(deployment.Platform, deployment.Plan),
         };
-        return args.Platform.PrepareVerificationAsync(member.Redis, applied, member.Drills);
+        return deployment.Platform.PrepareVerificationAsync(member.Redis, applied, member.Drills);
     }
 
     private static bool IsReachable(RedisPlatform platform, RedisPlan plan)

@@ -24,9 +24,9 @@ internal static class UpdateLock
 
     /// <summary>Holds the stack's lock until the update ends, unless the command that started Pulumi holds it already.</summary>
     /// <exception cref="CommandException">Another run holds the lock.</exception>
-    public static void Hold()
+    public static void Hold(ProgramEngine engine)
     {
-        if (!HostInspection.IsEnabled || Deployment.Instance.IsDryRun)
+        if (!engine.IsLive || Deployment.Instance.IsDryRun)
             return;
         var (directory, stack) = (StateDirectory, Deployment.Instance.StackName);
         if (Environment.GetEnvironmentVariable(StackLock.HolderVariable) is { } caller && caller == StackLock.HolderOf(directory, stack))

@@ -22,7 +22,7 @@ internal static class VerificationSummary
             parts.Add(string.Create(CultureInfo.InvariantCulture, $"{passed} checks passed"));
         }
 
-        var remarks = deployments.GroupBy(d => Remark(d.Args.Platform, report.Deployments.GetValueOrDefault(d.Plan.Deployment)), d => d.Plan.Deployment);
+        var remarks = deployments.GroupBy(d => Remark(d.Resolved.Platform, report.Deployments.GetValueOrDefault(d.Plan.Deployment)), d => d.Plan.Deployment);
         foreach (var names in remarks)
         {
             if (names.Key is var (state, reason))

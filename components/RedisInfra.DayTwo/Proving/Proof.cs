@@ -29,7 +29,7 @@ internal sealed record Proof
     /// <summary>The stack file's settings, by deployment and path. Secrets are replaced by keyed hashes.</summary>
     public required ImmutableSortedDictionary<string, ImmutableSortedDictionary<string, string>> Settings { get; init; }
 
-    /// <summary>The report, as <c>verify --json --json-schema 2</c> writes it.</summary>
+    /// <summary>The report, as <c>verify --json</c> writes it.</summary>
     public required JsonNode Report { get; init; }
 
     public bool Passed => (bool?)Report["passed"] ?? false;

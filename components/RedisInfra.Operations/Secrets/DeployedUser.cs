@@ -26,7 +26,7 @@ internal sealed record DeployedUser(AcceptedPasswords? Passwords, ImmutableArray
             from user in auth.ApplicationUsers.Union(accepted.Keys, StringComparer.Ordinal)
             let hashes = AclUsers.Hashes(accepted.GetValueOrDefault(user, []))
             select $"{user} {hashes} {(IsOfApplication(user) ? AclUsers.RulesOf(user, NodeKind.Data, auth) : "")}\n")
-        + string.Concat(auth.AllTeams.Select(team => $"{TeamLimits.AllUsersOf(team.Key)} {LimitsOf(team.Value, auth)}\n"));
+        + string.Concat(auth.Teams.Select(team => $"{TeamLimits.AllUsersOf(team.Key)} {LimitsOf(team.Value, auth)}\n"));
 
     /// <summary>Returns the rules of a user with everything that the team may get.</summary>
     public static string LimitsOf(TeamSettings team, AuthSettings auth) =>

@@ -2,7 +2,6 @@ using System.Buffers.Text;
 using System.Text.Json;
 using Azure.Core;
 using Azure.Identity;
-using RedisInfra.Backups;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Operations;

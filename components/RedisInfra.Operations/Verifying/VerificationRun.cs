@@ -64,7 +64,7 @@ internal sealed class VerificationRun(
             if (kind == DrillKind.Restore)
                 return await RestoreAsync(request, deployment, stop);
             var signedIn = await entra.ApplyAsync(deployment, stop);
-            return await new Verifier(time, journal: request.Journal).DrillAsync(request.ApplyTo(signedIn), kind, stop);
+            return await new Verifier(time) { Journal = request.Journal }.DrillAsync(request.ApplyTo(signedIn), kind, stop);
         }
 
         Task<DrillResult> RestoreAsync(VerificationRequest request, RunningDeployment deployment, CancellationToken stop)

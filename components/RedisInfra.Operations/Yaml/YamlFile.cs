@@ -44,7 +44,7 @@ internal static class YamlFile
         }
         catch (YamlException e)
         {
-            throw CommandException.Usage("invalid-yaml", $"{path}:{e.Start.Line}: not valid YAML: {e.Message}");
+            throw CommandException.Usage("invalid-yaml", $"{path}:{e.Start.Line}:{e.Start.Column}: not valid YAML: {e.Message.TrimEnd('.')}");
         }
     }
 

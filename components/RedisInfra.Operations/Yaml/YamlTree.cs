@@ -52,10 +52,15 @@ internal sealed class YamlTree
             _parser.MoveNext();
             return _parser.Current!;
         }
-        catch (Exception e) when (YamlSyntax.IsError(e))
+        catch (YamlException e) when (YamlMisreading.DescribeInvisible(_text.Split('\n').ElementAtOrDefault((int)e.Start.Line - 1) ?? "") is { } invisible)
         {
-            var (line, cause) = new YamlSyntax(_text).Diagnose(e, _parser.Current?.End.Line ?? 1);
-            throw new YamlException(new(0, line, 1), new(0, line, 1), cause, e);
+            throw new YamlException(e.Start, e.End, invisible, e);
+        }
+        catch (Exception e) when (e is InvalidOperationException or ArgumentException)
+        {
+            // The parser has no exception of its own for some errors.
+            var at = _parser.Current?.End ?? Mark.Empty;
+            throw new YamlException(at, at, "the text from here on cannot be parsed", e);
         }
     }
 
@@ -159,14 +164,14 @@ internal sealed class YamlTree
             throw Error(key, "a key must be a name [yaml-complex-key]");
         if (key is not Scalar scalar)
             return value?.ToString() ?? "";
-        if (_isStrict && scalar.Style == ScalarStyle.Plain && YamlSyntax.DescribeInvisible(scalar.Value) is { } invisible)
+        if (_isStrict && scalar.Style == ScalarStyle.Plain && YamlMisreading.DescribeInvisible(scalar.Value) is { } invisible)
             throw Error(key, invisible);
         return scalar.Value;
     }
 
     private JsonNode? ReadScalar(Scalar scalar)
     {
-        if (_isStrict && YamlSyntax.DescribeMisread(scalar.Value, isPlain: scalar.Style == ScalarStyle.Plain) is { } cause)
+        if (_isStrict && YamlMisreading.DescribeMisread(scalar.Value, isPlain: scalar.Style == ScalarStyle.Plain) is { } cause)
             throw Error(scalar, cause);
         return scalar is { Style: ScalarStyle.Plain, Tag.IsEmpty: true } ? Typed(scalar.Value) : JsonValue.Create(scalar.Value);
     }

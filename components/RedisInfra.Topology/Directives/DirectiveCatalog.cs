@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace RedisInfra.Topology;
 
 /// <summary>The directives of Redis 7.0, the oldest supported version. A server does not start with a directive that it does not know.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DirectiveCatalog
+internal static class DirectiveCatalog
 {
     /// <summary>All directives, by name.</summary>
     public static ImmutableSortedDictionary<string, KnownDirective> All { get; } = EmbeddedText.Lines("directives.txt")

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 
 namespace RedisInfra.Topology;
@@ -7,8 +6,7 @@ namespace RedisInfra.Topology;
 /// <summary>The values that a directive accepts.</summary>
 /// <param name="Allowed">A description that completes "must be".</param>
 /// <param name="Write">Normalizes a value to the form that <c>CONFIG GET</c> prints. Returns null for an invalid value.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DirectiveForm(string Allowed, Func<string, string?> Write)
+internal sealed record DirectiveForm(string Allowed, Func<string, string?> Write)
 {
     // The letters of `notify-keyspace-events`: those that `A` stands for, and all letters in the order in which Redis prints them.
     private const string EventsOfA = "g$lshzxetd";

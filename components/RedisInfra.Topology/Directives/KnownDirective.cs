@@ -1,13 +1,10 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>A Redis 7.0 directive: whether a stack file may set it, and how a change is applied.</summary>
 /// <param name="Name">The name in <c>redis.conf</c>.</param>
 /// <param name="TakesRestart">Whether a change requires a restart.</param>
 /// <param name="IsLive">Whether a change can be applied to a running node without affecting other nodes or clients.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record KnownDirective(string Name, bool TakesRestart, bool IsLive)
+internal sealed record KnownDirective(string Name, bool TakesRestart, bool IsLive)
 {
     /// <summary>The values allowed under <c>redis</c> in a stack file. Null if a stack file may not set the directive.</summary>
     public DirectiveForm? Form { get; init; }

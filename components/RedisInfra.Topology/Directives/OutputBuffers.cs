@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 
 namespace RedisInfra.Topology;
 
 /// <summary>How much unread output each class of client may have before it is disconnected: Redis' <c>client-output-buffer-limit</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record OutputBuffers
+internal sealed record OutputBuffers
 {
     internal const string Name = "client-output-buffer-limit";
 

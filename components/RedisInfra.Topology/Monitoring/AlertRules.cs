@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using static RedisInfra.Topology.AlertExpressions;
 using static RedisInfra.Topology.AlertSeverity;
 
@@ -9,8 +8,7 @@ namespace RedisInfra.Topology;
 /// The alert definitions. Except for <see cref="StorageAlerts"/> and <see cref="GatewayAlerts"/>, they use only metrics that redis_exporter can collect as the monitor user, which can read neither keys nor the
 /// configuration. If you change an expression, update its series in the promtool tests.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AlertRules
+internal static class AlertRules
 {
     /// <summary>The command that a data node's monitor loop sends every few seconds while it is armed, as the server's statistics name it.</summary>
     internal const string HeartbeatCommand = "client|getredir";

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>How urgently an alert needs attention.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum AlertSeverity
+internal enum AlertSeverity
 {
     /// <summary>For information only.</summary>
     Info,

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Nodes;
 
 namespace RedisInfra.Topology;
 
 /// <summary>A Grafana dashboard for any deployment. Panels that do not apply to its topology stay empty.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Dashboard
+internal static class Dashboard
 {
     private const int Columns = 24;
     private const string NodeLegend = "{{node}}";

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 
 namespace RedisInfra.Topology;
 
 /// <summary>Generates a deployment's Prometheus alerting rules.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PrometheusRules
+internal static class PrometheusRules
 {
     private static readonly TimeSpan s_step = TimeSpan.FromSeconds(15);
 

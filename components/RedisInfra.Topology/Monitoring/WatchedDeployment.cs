@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>A deployment as Prometheus knows it: every series has the labels <c>stack</c>, <c>deployment</c> and <c>node</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WatchedDeployment(string Stack, RedisPlan Plan, RedisSettings Settings)
+internal sealed record WatchedDeployment(string Stack, RedisPlan Plan, RedisSettings Settings)
 {
     /// <summary>When the deployment's first certificate expires. Null if it has no certificates, or they are managed elsewhere.</summary>
     public DateTimeOffset? CertificatesEnd { get; init; }

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Assigns addresses to nodes. Each platform provides its own addressing.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class Addressing
+internal abstract class Addressing
 {
     /// <summary>The addresses that a data node or a sentinel listens on, as Redis' <c>bind</c> takes them.</summary>
     public abstract string Bind { get; }

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>First ports of a topology's nodes where all of them share one host.</summary>
@@ -10,8 +8,7 @@ public sealed record HostPorts(int Data, int Sentinel, int Exporter)
 
     /// <summary>Returns the port of a data node.</summary>
     /// <param name="place">See <see cref="LayoutNode.Place"/>.</param>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public int OfDataNode(int place)
+    internal int OfDataNode(int place)
     {
         if (PerShard is not { } portsPerShard)
             return Data + place;
@@ -20,8 +17,7 @@ public sealed record HostPorts(int Data, int Sentinel, int Exporter)
     }
 
     /// <summary>Returns these defaults with the ports that the settings override.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public HostPorts With(RedisSettings settings) => this with
+    internal HostPorts With(RedisSettings settings) => this with
     {
         Data = settings.Networking.Port ?? Data,
         Sentinel = settings.Networking.SentinelPort ?? Sentinel,

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace RedisInfra.Topology;
 
@@ -21,8 +20,7 @@ public sealed record NodePlan
     public required int Place { get; init; }
 
     /// <summary>The directives of <c>redis.conf</c> or <c>sentinel.conf</c>, in order.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public required ImmutableArray<Directive> Directives { get; init; }
+    internal ImmutableArray<Directive> Directives { get; init; } = [];
 
     /// <summary>The node script's variables, as the text of <c>node.env</c>.</summary>
     public required string Facts { get; init; }

@@ -47,6 +47,7 @@ internal sealed class Planner(RedisTopology topology, string deployment, RedisSe
             Topology = topology.Kind,
             Shape = _shape,
             Nodes = nodes,
+            Memory = conf.Budget,
             Endpoints = Endpoints(nodes)
                 .GroupBy(e => e.Purpose, e => e.Address, StringComparer.Ordinal)
                 .ToImmutableSortedDictionary(g => g.Key, g => g.ToImmutableArray(), StringComparer.Ordinal),

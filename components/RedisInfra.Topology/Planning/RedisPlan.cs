@@ -36,6 +36,9 @@ public sealed record RedisPlan
 
     public IEnumerable<NodePlan> Sentinels => Nodes.Where(n => n.Kind == NodeKind.Sentinel);
 
+    /// <summary>How each data node's memory is divided. Null for a managed service.</summary>
+    internal MemoryBudget? Memory { get; init; }
+
     /// <inheritdoc cref="Addressing.SeedService"/>
     internal NodeAddress? SeedService { get; init; }
 

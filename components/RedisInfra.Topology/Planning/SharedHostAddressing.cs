@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Puts all nodes on one host, each with its own port.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SharedHostAddressing(string host, HostPorts ports) : Addressing
+internal sealed class SharedHostAddressing(string host, HostPorts ports) : Addressing
 {
     /// <summary>Uses the topology's default ports unless the settings override them.</summary>
     public SharedHostAddressing(string host, RedisTopology topology, RedisSettings settings)

@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace RedisInfra.Topology;
 
 /// <summary>The Redis ACL rules of an application's user on data nodes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AclRules
+internal sealed class AclRules
 {
     private const string Scripts = "+eval +evalsha +eval_ro +evalsha_ro +fcall +fcall_ro +script|load +script|exists";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -9,8 +8,7 @@ namespace RedisInfra.Topology;
 /// The built-in and application users of a deployment's nodes. Each user has the least privilege it needs, granted through ACL categories instead of
 /// renamed commands.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AclUsers
+internal static class AclUsers
 {
     /// <summary>The default user, for clients that send a password without a user name.</summary>
     public const string Application = "default";

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Runtime.CompilerServices;
 
 namespace RedisInfra.Topology;
@@ -7,8 +6,7 @@ namespace RedisInfra.Topology;
 /// <param name="Name">The directive.</param>
 /// <param name="Value">Its value, unquoted, in the form in which <c>CONFIG GET</c> prints it where it is verifiable.</param>
 /// <param name="Verifiable">Whether <c>CONFIG GET</c> must print exactly this value after it is applied.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Directive(string Name, string Value, bool Verifiable = true)
+internal sealed record Directive(string Name, string Value, bool Verifiable = true)
 {
     /// <summary>Whether white space is part of the value. Otherwise it separates several values.</summary>
     public bool IsOneWord { get; init; }

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Decides which changes apply to a running node, and which need a restart.</summary>
@@ -8,13 +6,8 @@ namespace RedisInfra.Topology;
 /// <c>start</c>. The port is such a directive, because the other nodes know a node by it. <c>apply.sh</c> gets the same list through <see cref="NodeScripts"/>.
 /// A directive that <c>directives.txt</c> lacks always needs a restart.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LiveSettings
+internal static class LiveSettings
 {
-    /// <summary>The earlier name of <see cref="RequiresRestart"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static bool TakeRestart(RunningNode now, NodePlan planned) => RequiresRestart(now, planned);
-
     /// <summary>Returns whether a node must restart to match its plan.</summary>
     public static bool RequiresRestart(RunningNode now, NodePlan planned)
     {

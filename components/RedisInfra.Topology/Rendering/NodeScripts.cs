@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using System.Reflection;
 
 namespace RedisInfra.Topology;
 
 /// <summary>The shell scripts that start and stop nodes and bootstrap a deployment, on every node platform.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NodeScripts
+internal static class NodeScripts
 {
     /// <summary>The entry point, which takes a verb. It loads the other scripts from its own directory.</summary>
     public const string Entry = "node.sh";

@@ -14,7 +14,7 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
 
     public const int DefaultMaxLagSeconds = 10;
 
-    private readonly MemoryBudget _budget = MemoryBudget.For(settings, shape);
+    public MemoryBudget Budget { get; } = MemoryBudget.For(settings, shape);
     private readonly ClientLimits _clientLimits = new(settings, shape);
 
     // These directives contain no node address, so they are built once for all nodes.
@@ -82,7 +82,7 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
 
     private IEnumerable<Directive> Memory() =>
     [
-        new("maxmemory", Text(_budget.MaxMemory.Bytes)),
+        new("maxmemory", Text(Budget.MaxMemory.Bytes)),
         new("maxmemory-policy", WireName.Of(settings.Memory.Policy)),
         new("lazyfree-lazy-eviction", "yes"),
         new("lazyfree-lazy-expire", "yes"),
@@ -103,7 +103,7 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
 
     private IEnumerable<Directive> Synchronization()
     {
-        yield return new("repl-backlog-size", Text(_budget.Backlog.Bytes));
+        yield return new("repl-backlog-size", Text(Budget.Backlog.Bytes));
         yield return new("repl-diskless-sync", "yes");
         // A delay lets replicas share one sync but slows the first. It pays off above two replicas, which would otherwise queue for separate syncs.
         yield return new("repl-diskless-sync-delay", shape.ReplicasPerPrimary > 2 ? "1" : "0");
@@ -124,7 +124,7 @@ internal sealed class RedisConf(RedisSettings settings, ExpectedShape shape, Add
                 ? OutputBuffers.Parse(configured.Text)!
                 : OutputBuffers.Default;
             if (MemoryBudget.SendsStream(settings, shape))
-                buffers = buffers.ForReplicas(_budget.ReplicaBuffer);
+                buffers = buffers.ForReplicas(Budget.ReplicaBuffer);
             yield return new(OutputBuffers.Name, buffers.ToString());
         }
 

@@ -105,7 +105,7 @@ internal sealed partial class TeamLimits
             yield return Excess("channels", channels, _team.Channels);
         foreach (var (i, entry) in user.Commands.Index())
         {
-            var laterRevocations = user.Commands[(i + 1)..].Where(rule => rule is ['-', '@', ..]);
+            var laterRevocations = user.Commands.Skip(i + 1).Where(rule => rule is ['-', '@', ..]);
             var isRevoked = entry is ['+', not '@', ..] && _revokedCommands.Any(rule => AclRules.Matches(rule, entry[1..]));
             if (isRevoked || ModuleAclRules.IsOfModule(entry) || !RulesOf([entry, .. laterRevocations]).All(AllowsRule))
                 yield return Excess("commands", entry, _team.Commands);

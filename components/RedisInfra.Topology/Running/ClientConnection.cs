@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>The connection string for StackExchange.Redis (docs/how-to/clients.md).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ClientConnection
+internal static class ClientConnection
 {
     /// <summary>Builds a connection string.</summary>
     /// <param name="addresses">The addresses of the sentinels, of all data nodes, or of a service.</param>

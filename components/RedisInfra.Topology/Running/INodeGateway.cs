@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>A tunnel to the nodes of a deployment that this machine cannot connect to directly, under the addresses that the nodes announce.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface INodeGateway
+internal interface INodeGateway
 {
     /// <summary>Names the route for reports, such as <c>the Kubernetes API server (port-forward)</c>.</summary>
     string Description { get; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
@@ -7,8 +6,7 @@ namespace RedisInfra.Topology;
 /// Commands that disrupt and recover one node, so that drills are independent of the platform. Each is a shell command, or a platform-specific
 /// command of the program that runs the drills.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeControl
+internal sealed record NodeControl
 {
     /// <summary>Kills the node's process (SIGKILL).</summary>
     public required string Crash { get; init; }

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Shell commands that isolate one node from the other nodes and its clients, and that run a client on the isolated side.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodePartition
+internal sealed record NodePartition
 {
     /// <summary>The mechanism's name for the report, such as <c>docker network disconnect</c>.</summary>
     public required string Means { get; init; }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -36,8 +35,7 @@ public sealed record RunningDeployment
 
     /// <summary>The tunnel for all connections and node commands. Null if this machine connects directly and runs node commands in a shell.</summary>
     [JsonIgnore]
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public INodeGateway? Gateway { get; init; }
+    internal INodeGateway? Gateway { get; init; }
 
     public required ExpectedShape Shape { get; init; }
 
@@ -103,8 +101,8 @@ public sealed record RunningDeployment
     /// A shell command that loads a snapshot from standard input into a temporary server and prints that server's <c>INFO</c>. Null if the
     /// platform has no such command.
     /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? Rehearsal { get; init; }
+    [JsonInclude]
+    internal string? Rehearsal { get; init; }
 
     /// <summary>The drill budgets at the time of deployment.</summary>
     public DrillBudgets Budgets { get; init; } = new();
@@ -121,8 +119,8 @@ public sealed record RunningDeployment
     public bool IsFastFailoverOff { get; init; }
 
     /// <summary>The directives that a node gets only when the user restarts it. Null if an update restarts the nodes itself.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ImmutableArray<string>? DeferredDirectives { get; init; }
+    [JsonInclude]
+    internal ImmutableArray<string>? DeferredDirectives { get; init; }
 
     [JsonIgnore]
     public IEnumerable<RunningNode> DataNodes => Nodes.Where(n => n.Kind == NodeKind.Data);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
@@ -22,8 +21,8 @@ public sealed record RunningNode
     public int? Shard { get; init; }
 
     /// <summary>Commands that disrupt and recover the node. Null if the platform cannot disrupt a single node.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public NodeControl? Control { get; init; }
+    [JsonInclude]
+    internal NodeControl? Control { get; init; }
 
     /// <summary>
     /// A shell command that makes a primary switch over and keep running. Set only if the node cannot be controlled in any other way. Otherwise it is
@@ -46,8 +45,7 @@ public sealed record RunningNode
     internal BothPorts? BothPorts { get; init; }
 
     /// <summary>Creates the running node for a planned node.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static RunningNode Of(NodePlan plan, NodeControl? control) => new()
+    internal static RunningNode Of(NodePlan plan, NodeControl? control) => new()
     {
         Name = plan.Name,
         Kind = plan.Kind,

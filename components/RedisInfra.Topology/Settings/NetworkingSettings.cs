@@ -30,5 +30,5 @@ public sealed record NetworkingSettings
     /// <para>On Kubernetes, use it for clients outside the cluster. With Cilium, a CIDR block matches no pod by default.</para>
     /// </remarks>
     /// <example>["10.20.0.0/16"]</example>
-    public ImmutableArray<string> Allow { get; init; } = [];
+    public SettingsList<string> Allow { get; init; } = [];
 }

@@ -46,8 +46,7 @@ public sealed record RedisSettings
     /// </remarks>
     /// <example>{ "maxclients": 5000, "notify-keyspace-events": "Ex" }</example>
     [JsonPropertyName("redis")]
-    public ImmutableSortedDictionary<string, DirectiveValue> Directives { get; init; } =
-        ImmutableSortedDictionary.Create<string, DirectiveValue>(StringComparer.Ordinal);
+    public SettingsMap<DirectiveValue> Directives { get; init; } = [];
 
     /// <summary>
     /// Directives for data nodes that <c>redis</c> does not know, such as those of a newer server or of a module. Only the server checks them.
@@ -62,7 +61,7 @@ public sealed record RedisSettings
     /// </remarks>
     /// <example>{ "max-new-connections-per-cycle": 20 }</example>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ImmutableSortedDictionary<string, DirectiveValue>? ExtraDirectives { get; init; }
+    public SettingsMap<DirectiveValue> ExtraDirectives { get; init; } = SettingsMap<DirectiveValue>.Default();
 
     /// <summary>
     /// Modules that data nodes load. Each entry is an absolute path on this machine or in the image, followed by the module's arguments. Delete a
@@ -75,7 +74,7 @@ public sealed record RedisSettings
     /// </para>
     /// </remarks>
     /// <example>["/usr/local/lib/redis/modules/redisbloom.so"]</example>
-    public ImmutableArray<string> Modules { get; init; } = [];
+    public SettingsList<string> Modules { get; init; } = [];
 
     /// <summary>
     /// Whether data nodes load the modules that come with Redis 8: JSON, search, Bloom and time series. With a <c>valkey-bundle</c> image they load its

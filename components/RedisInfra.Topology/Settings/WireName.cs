@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Globalization;
 using System.Reflection;
 using System.Text.Json;
@@ -8,8 +7,7 @@ using System.Text.Json.Serialization;
 namespace RedisInfra.Topology;
 
 /// <summary>How a setting's name or value is written in a stack file and in redis.conf.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WireName
+internal static class WireName
 {
     private static readonly ConcurrentDictionary<MemberInfo, string> s_names = new();
 

@@ -52,13 +52,13 @@ internal static class BackupRules
 
         if (to.AzureBlob is { } address && !IsContainerUrl(address, hasCredentials: to.Credentials is not null))
         {
-            var withoutToken = address.Split('?')[0];
+            var withoutToken = address.Value.Split('?')[0];
             yield return new(
                 "backup.to.azureBlob", withoutToken,
                 "must be a container URL without a SAS token, such as https://ACCOUNT.blob.core.windows.net/CONTAINER");
         }
 
-        if (to.S3 is { } bucket && (bucket.Contains(':', StringComparison.Ordinal) || bucket is [] or ['/', ..]))
+        if (to.S3?.Value is { } bucket && (bucket.Contains(':', StringComparison.Ordinal) || bucket is [] or ['/', ..]))
             yield return new("backup.to.s3", bucket, "must be a bucket name with an optional path, such as `backups/redis`");
         if (to.S3 is null && (to.Region ?? to.Endpoint) is { } found)
         {

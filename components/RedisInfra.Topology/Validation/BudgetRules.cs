@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Validates drill budgets.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class BudgetRules
+internal static class BudgetRules
 {
     private const string Root = "verification.budgets";
 

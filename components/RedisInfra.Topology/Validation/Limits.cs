@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Rejects settings outside the range of their <see cref="BetweenAttribute"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Limits
+internal static class Limits
 {
     /// <summary>Returns an error for each setting that is outside its range.</summary>
     /// <param name="path">The path of the settings. Empty for a deployment's top level.</param>

@@ -1,10 +1,9 @@
-using System.ComponentModel;
+using Fastenshtein;
 
 namespace RedisInfra.Topology;
 
 /// <summary>Suggests corrections for misspelled names.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NameSuggestions
+internal static class NameSuggestions
 {
     /// <summary>Returns an error message for an unknown word, with a suggestion and the allowed words.</summary>
     public static string Message(string what, string word, IEnumerable<string> known)
@@ -23,24 +22,5 @@ public static class NameSuggestions
         return known.Where(k => Distance(word, k) <= Math.Max(2, word.Length / 3) && !Opposites.Are(word, k, Distance)).MinBy(k => Distance(word, k));
     }
 
-    // Edit distance, ignoring case.
-    private static int Distance(string left, string right)
-    {
-        var previous = Enumerable.Range(0, right.Length + 1).ToArray();
-        for (var i = 1; i <= left.Length; i++)
-        {
-            var current = new int[right.Length + 1];
-            current[0] = i;
-            for (var j = 1; j <= right.Length; j++)
-            {
-                var same = char.ToUpperInvariant(left[i - 1]) == char.ToUpperInvariant(right[j - 1]);
-                current[j] = Math.Min(
-                    Math.Min(previous[j], current[j - 1]) + 1, previous[j - 1] + (same ? 0 : 1));
-            }
-
-            previous = current;
-        }
-
-        return previous[right.Length];
-    }
+    private static int Distance(string left, string right) => Levenshtein.Distance(left.ToUpperInvariant(), right.ToUpperInvariant());
 }

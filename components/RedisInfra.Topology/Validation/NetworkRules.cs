@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Net;
 
 namespace RedisInfra.Topology;
 
 /// <summary>Validates which clients can reach a deployment.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NetworkRules
+internal static class NetworkRules
 {
     internal const string ExposedCode = "exposed-without-password";
 

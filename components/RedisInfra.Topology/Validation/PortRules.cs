@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Globalization;
 
 namespace RedisInfra.Topology;
 
 /// <summary>Validates the ports derived from a port setting, including cluster bus ports.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PortRules
+internal static class PortRules
 {
     private const int HighestPort = 65535;
 

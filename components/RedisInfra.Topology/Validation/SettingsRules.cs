@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 
 namespace RedisInfra.Topology;
@@ -7,8 +6,7 @@ namespace RedisInfra.Topology;
 /// Validates the platform-independent rules for a deployment's settings, before planning. Error paths start at the deployment:
 /// <c>memory.maxmemory</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SettingsRules
+internal static class SettingsRules
 {
     /// <summary>The lowest port that does not need root.</summary>
     internal const int MinPort = 1024;

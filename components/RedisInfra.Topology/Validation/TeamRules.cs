@@ -11,16 +11,16 @@ internal static partial class TeamRules
 
     public static IEnumerable<SettingError> Validate(AuthSettings auth)
     {
-        if (!auth.Enabled && !auth.AllTeams.IsEmpty)
+        if (!auth.Enabled && !auth.Teams.IsEmpty)
         {
             yield return CommonRules.Error(
-                "auth.teams", string.Join(", ", auth.AllTeams.Keys),
+                "auth.teams", string.Join(", ", auth.Teams.Keys),
                 "users need authentication; set `enabled: true` under `auth`, or remove the teams",
                 code: "needs-auth");
         }
 
-        var users = auth.AllTeams.Values.Sum(team => (long)team.MaxUsers);
-        if (auth.AllTeams.Count > 1 && users > MaxUsers)
+        var users = auth.Teams.Values.Sum(team => (long)team.MaxUsers);
+        if (auth.Teams.Count > 1 && users > MaxUsers)
         {
             yield return CommonRules.Error(
                 "auth.teams", users.ToString(CultureInfo.InvariantCulture),
@@ -28,7 +28,7 @@ internal static partial class TeamRules
                 code: "invalid-value");
         }
 
-        foreach (var error in auth.AllTeams.SelectMany(team => ValidateTeam(team.Key, team.Value, auth)))
+        foreach (var error in auth.Teams.SelectMany(team => ValidateTeam(team.Key, team.Value, auth)))
             yield return error;
     }
 

@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace RedisInfra.Topology;
 
 /// <summary>Lists and validates the targets of each workload.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WorkloadRules
+internal static class WorkloadRules
 {
     /// <summary>The key that selects a workload's deployments. Every other key in its settings is a target.</summary>
     private const string DeploymentsKey = "deployments";

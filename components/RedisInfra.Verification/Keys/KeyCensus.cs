@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
 /// <summary>A deployment's key counts at one point in time.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record KeyCensus
+internal sealed record KeyCensus
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(150);
 
@@ -31,9 +29,9 @@ public sealed record KeyCensus
     [JsonIgnore]
     public ImmutableSortedSet<int> ShardsWithReplicaData { get; init; } = [];
 
-    /// <summary>The released name of <see cref="ShardsWithReplicaData"/>, which the JSON keeps.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ImmutableSortedSet<int> Copied { get => ShardsWithReplicaData; init => ShardsWithReplicaData = value; }
+    /// <summary>The stored name.</summary>
+    [JsonInclude]
+    private ImmutableSortedSet<int> Copied { get => ShardsWithReplicaData; init => ShardsWithReplicaData = value; }
 
     /// <summary>True if the count was taken before a change, and no verification has confirmed the keys since.</summary>
     public bool Unproven { get; init; }

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
 /// <summary>A node's key count from <c>INFO</c>, with the counters that can explain keys removed since it started.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record KeyCount
+internal sealed record KeyCount
 {
     /// <summary>A node that uses less than this fraction of <c>maxmemory</c> is assumed not to evict.</summary>
     private const double EvictionThreshold = 0.9;
@@ -19,9 +17,9 @@ public sealed record KeyCount
     [JsonIgnore]
     public bool IsPrimary { get; init; }
 
-    /// <summary>The released name of <see cref="IsPrimary"/>, which the JSON keeps.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool Leads { get => IsPrimary; init => IsPrimary = value; }
+    /// <summary>The stored name. The embedded state and the deployment record spell it in different cases, so an attribute cannot give it.</summary>
+    [JsonInclude]
+    private bool Leads { get => IsPrimary; init => IsPrimary = value; }
 
     public long Keys { get; init; }
 

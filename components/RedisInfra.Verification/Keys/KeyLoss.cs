@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using RedisInfra.Topology;
 
@@ -9,8 +8,7 @@ namespace RedisInfra.Verification;
 /// Distinguishes lost data from keys that clients, expiry and eviction removed. If the replication history is unbroken, nothing
 /// was lost. If it is broken, as after a restart, the counters of the old and the new process must explain the missing keys.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
+internal sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
 {
     public const string Name = "keys";
 

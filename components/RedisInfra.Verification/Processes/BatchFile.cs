@@ -12,14 +12,7 @@ internal static class BatchFile
     public static string CommandLineOf(string program, IEnumerable<string> arguments) =>
         $"/d /v:off /s /c \"{string.Join(' ', arguments.Prepend(program).Select(Quote))}\"";
 
-    // A doubled quote keeps cmd.exe inside the quoted text, and the program reads it as one quote. Backslashes before a quote are doubled for the program.
-    internal static string Quote(string word)
-    {
-        if (word.AsSpan().ContainsAny('%', '\r', '\n'))
-            throw new Win32Exception("an argument of a batch file cannot contain a percent sign or a line break");
-        if (word.Length > 0 && word.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.'))
-            return word;
-        var parts = word.Split('"').Select(part => part + part[part.TrimEnd('\\').Length..]);
-        return $"\"{string.Join("\"\"", parts)}\"";
-    }
+    internal static string Quote(string word) => word.AsSpan().ContainsAny('%', '\r', '\n')
+        ? throw new Win32Exception("an argument of a batch file cannot contain a percent sign or a line break")
+        : WindowsArgument.Quote(word);
 }

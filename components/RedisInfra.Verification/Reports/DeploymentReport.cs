@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace RedisInfra.Verification;
@@ -18,8 +17,7 @@ public sealed record DeploymentReport
 
     /// <summary>The key counts at the end; null if the nodes cannot be queried.</summary>
     [JsonIgnore]
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public KeyCensus? Census { get; init; }
+    internal KeyCensus? Census { get; init; }
 
     [JsonIgnore]
     public bool Passed => !Failures.Any();

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace RedisInfra.Verification;
 
@@ -8,8 +7,7 @@ namespace RedisInfra.Verification;
 /// <param name="Meaning">A one-line description.</param>
 /// <param name="IsTime">True for a time in milliseconds, false for a count.</param>
 /// <param name="Of">Reads the measurement from a result; returns null if the run did not measure it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DrillNumber(string Name, string Title, string Meaning, bool IsTime, Func<DrillResult, double?> Of)
+internal sealed record DrillNumber(string Name, string Title, string Meaning, bool IsTime, Func<DrillResult, double?> Of)
 {
     public static DrillNumber Detect { get; } =
         new("detectMs", "Detected", "Time from the fault until the primary is declared down", IsTime: true, d => d.DetectMs);

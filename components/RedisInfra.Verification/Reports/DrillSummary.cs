@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace RedisInfra.Verification;
 
 /// <summary>All runs of one drill on one deployment. Measurements of failed runs are included.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DrillSummary(string Name, ImmutableArray<DrillResult> Runs)
+internal sealed record DrillSummary(string Name, ImmutableArray<DrillResult> Runs)
 {
     public bool IsRepeated => Runs.Length > 1;
 
@@ -30,10 +28,6 @@ public sealed record DrillSummary(string Name, ImmutableArray<DrillResult> Runs)
             return numbered.Where(r => r.Number == worst || r.Run.Status == VerificationStatus.Failed);
         }
     }
-
-    /// <summary>The earlier name of <see cref="NotableRuns"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public IEnumerable<(int Number, DrillResult Run)> Telling => NotableRuns;
 
     public int Count(VerificationStatus status) => Runs.Count(r => r.Status == status);
 

@@ -1,11 +1,8 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Verification;
 
 /// <summary>The median and maximum of one measurement over several runs.</summary>
 /// <param name="Median">The median. For an even number of runs, the mean of the two middle values.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NumberSpread(double Median, double Max)
+internal sealed record NumberSpread(double Median, double Max)
 {
     /// <summary>Computes the median and maximum; returns null if no run has a value.</summary>
     public static NumberSpread? Of(IEnumerable<double?> numbers)

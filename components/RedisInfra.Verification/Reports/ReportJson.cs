@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace RedisInfra.Verification;
 
-/// <summary>Writes the report as JSON. Each schema version is a stable contract (docs/reference/formats.md#verification-report) that only gains fields.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ReportJson
+/// <summary>Writes the report as JSON. The format is a stable contract (docs/reference/formats.md#verification-report) that only gains fields.</summary>
+internal static class ReportJson
 {
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
     {
@@ -17,50 +15,9 @@ public static class ReportJson
         NewLine = "\n",
     };
 
-    public static ImmutableArray<int> Schemas { get; } = [1, 2];
+    public static string Write(VerificationReport report) => JsonSerializer.Serialize(Describe(report), s_json);
 
-    public static string Write(VerificationReport report, int schema) => JsonSerializer.Serialize(
-        schema switch
-        {
-            1 => ToSchema1(report),
-            2 => ToSchema2(report),
-            _ => throw new ArgumentOutOfRangeException(nameof(schema), schema, $"allowed: {string.Join(", ", Schemas)}"),
-        },
-        s_json);
-
-    private static object ToSchema1(VerificationReport report) => new
-    {
-        Schema = 1,
-        report.Passed,
-        report.Stack,
-        Deployments = MapDeployments(report, d => new
-        {
-            d.Checks,
-            Drills = d.Drills.Select(r => new
-            {
-                r.Name,
-                r.Status,
-                r.Detail,
-                r.DetectMs,
-                r.PromoteMs,
-                r.WriteGapMs,
-                r.TotalAcknowledged,
-                r.TotalLost,
-                r.Acknowledged,
-                r.AcknowledgedLost,
-                r.UnacknowledgedFound,
-                r.ApplicationGapMs,
-                r.ProbeGapMs,
-                r.HeldMs,
-                r.Applications,
-                r.Limits,
-                r.Inconclusive,
-                r.Warnings,
-            }),
-        }),
-    };
-
-    private static object ToSchema2(VerificationReport report) => new
+    private static object Describe(VerificationReport report) => new
     {
         Schema = 2,
         report.Passed,

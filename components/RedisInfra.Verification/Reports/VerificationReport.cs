@@ -19,7 +19,7 @@ public sealed record VerificationReport
     public ImmutableSortedDictionary<string, DeploymentReport> Deployments { get; init; } =
         ImmutableSortedDictionary<string, DeploymentReport>.Empty;
 
-    public string ToJson(int schema = 1) => ReportJson.Write(this, schema);
+    public string ToJson() => ReportJson.Write(this);
 
     /// <summary>Returns whether the verification connected to a deployment.</summary>
     internal bool Reached(string deployment) => Deployments.GetValueOrDefault(deployment) is { WhyNotReached: null };

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace RedisInfra.Verification;
 
@@ -7,8 +6,7 @@ namespace RedisInfra.Verification;
 /// <param name="Name">Its name in JSON.</param>
 /// <param name="Unit">The suffix printed after the value; empty for a count.</param>
 /// <param name="Of">Reads the measurement from a result; returns null if the workload does not measure it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WorkloadNumber(string Name, string Title, string Unit, Func<WorkloadResult, double?> Of)
+internal sealed record WorkloadNumber(string Name, string Title, string Unit, Func<WorkloadResult, double?> Of)
 {
     public static ImmutableArray<WorkloadNumber> All { get; } =
     [

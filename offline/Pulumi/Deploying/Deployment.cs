@@ -40,6 +40,9 @@ public sealed partial class Deployment
     /// <summary>The connection to the Pulumi engine, or null under mocks.</summary>
     internal EngineClient? Engine { get; }
 
+    // Has the official package's name, because the component reads it by reflection.
+    internal object Monitor => (object?)Engine ?? new MockMonitor();
+
     internal Runner Work => _runner;
 
     /// <summary>The errors that the program has logged under mocks.</summary>

@@ -30,10 +30,10 @@ internal sealed class AksBackupDefaults(ClusterConfig cluster)
     };
 
     /// <summary>Returns a deployment's settings with the defaults for backups.</summary>
-    public (RedisPlatform? Platform, DeploymentSettings Settings, AksBackupUse Use) ApplyTo(string name, RedisPlatform? platform, DeploymentSettings settings)
+    public (RedisPlatform Platform, RedisSettings Settings, AksBackupUse Use) ApplyTo(string name, RedisPlatform platform, RedisSettings settings)
     {
         var backup = settings.Backup;
-        var isWaived = !string.IsNullOrWhiteSpace(settings.ToRedisSettings().Waivers?.Backup + backup.Because) && backup.Schedule is null;
+        var isWaived = !string.IsNullOrWhiteSpace(settings.Waivers?.Backup + backup.Because) && backup.Schedule is null;
         var hasOwnPlan = backup.To is not null || isWaived;
         if (!_settings.Enabled || hasOwnPlan || platform is not KubernetesPlatform kubernetes)
             return (platform, settings, AksBackupUse.None);

@@ -16,5 +16,5 @@ internal static class AksZones
     }
 
     private static bool NeedsZones(DeploymentConfig deployment) =>
-        deployment.Platform is KubernetesPlatform && ZoneLabels.AreNeededBy(deployment.Plan().Shape);
+        deployment.Platform is KubernetesPlatform && ZoneLabels.AreNeededBy(deployment.Plan.Shape);
 }

@@ -66,7 +66,7 @@ internal sealed class ClusterDeletion(ClusterConfig cluster, string? consent)
             null => (Path, null),
             { Existing: true } => ($"{Path}.existing", "true"),
             var aks when aks.Name != previous.Name => ($"{Path}.name", aks.Name),
-            var aks => ($"{Path}.resourceGroup", aks.ResourceGroup),
+            var aks => ($"{Path}.resourceGroup", aks.ResourceGroup?.Value),
         };
         var message = $"this update would delete the AKS cluster {previous.Name}, {Loss}. Restore the previous value. To go on, {HowToConfirm}. {Procedure}";
         yield return new(path, found, message) { Code = Confirmation.Code };

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Reflection;
 using RedisInfra.Components;
 using RedisInfra.Topology;
@@ -9,8 +8,7 @@ namespace RedisInfra.Stacks;
 /// <summary>
 /// Loads custom topologies and platforms from the assemblies in <c>redisinfra:assemblies</c>. They stay loaded until the process exits.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ExtensionLoader
+internal static class ExtensionLoader
 {
     /// <summary>The configuration key, in a stack file or in <c>Pulumi.yaml</c>.</summary>
     public const string Key = "assemblies";

@@ -32,8 +32,10 @@ internal sealed class SettingsBinder
     public IReadOnlyDictionary<string, JsonElement> Canonical => _canonical;
 
     /// <summary>Binds a record. A property that is unset or invalid keeps its default.</summary>
-    public T Bind<T>(SettingNode node, params string[] extraKeys)
-        where T : new() => node.IsSet && BindRecord(new T(), node, extraKeys) is T bound ? bound : new T();
+    /// <param name="defaults">A new instance.</param>
+    /// <param name="extraKeys">Keys that the caller reads itself.</param>
+    public T Bind<T>(T defaults, SettingNode node, params string[] extraKeys)
+        where T : class => node.IsSet ? (T)BindRecord(defaults, node, extraKeys) : defaults;
 
     /// <summary>Binds a value that is not a record. Returns the fallback if the value is unset or invalid.</summary>
     public T BindScalar<T>(SettingNode node, T fallback)
@@ -117,12 +119,12 @@ internal sealed class SettingsBinder
 
     /// <summary>Sets each property of the record that the node has a valid value for.</summary>
     /// <param name="record">A new instance, which supplies the defaults.</param>
-    /// <param name="extraKeys">Keys that are not properties of the record, and that the caller reads itself.</param>
+    /// <param name="extraKeys">Keys that the caller reads itself.</param>
     private object BindRecord(object record, SettingNode node, params string[] extraKeys)
     {
         var model = SettingsModel.Of(record.GetType());
         RejectNonObjects(node, model, "must be an object of settings");
-        var settings = model.SortedSettings.ToList();
+        var settings = model.SortedSettings.Where(setting => !extraKeys.Contains(setting.Key, StringComparer.Ordinal) && !IsShared(record, setting)).ToList();
         RejectUnknownKeys(node, [.. settings.Select(setting => setting.Key), .. extraKeys]);
         foreach (var setting in settings)
         {
@@ -135,6 +137,8 @@ internal sealed class SettingsBinder
 
         return record;
     }
+
+    private static bool IsShared(object record, SettingProperty setting) => record is RedisSettings && setting.Key == DeploymentConfig.SharedKey;
 
     private void BindSetting(object record, SettingProperty setting, SettingNode node)
     {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Nodes;
 using RedisInfra.Topology;
 
@@ -7,8 +6,7 @@ namespace RedisInfra.Stacks;
 
 /// <summary>Describes one setting of a stack file: its meaning and its allowed values.</summary>
 /// <param name="Name">The key. For a group under <see cref="SettingType.Kinds"/>, the kind. <see cref="AnyName"/> if the user chooses the key.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Setting(string Name, SettingType Type)
+internal sealed record Setting(string Name, SettingType Type)
 {
     /// <summary>The placeholder for a name that the user chooses.</summary>
     public const string AnyName = "NAME";

@@ -48,7 +48,7 @@ internal static class SettingDescriber
             SettingType.Choice => setting with { Choices = ChoicesOf(type) },
             SettingType.Group => setting with
             {
-                Description = XmlDocumentationReader.Summary(type),
+                Description = XmlDocumentationReader.Summary(value?.GetType() ?? type),
                 Below = OfInstance(value ?? model.CreateDefault()),
             },
             _ => setting,
@@ -58,7 +58,7 @@ internal static class SettingDescriber
     private static ImmutableArray<(string Word, string Meaning)> ChoicesOf(Type enumType) =>
         [.. Enum.GetNames(enumType).Select(member => (WireName.Of(enumType, member), XmlDocumentationReader.Summary(enumType.GetField(member)!)))];
 
-    private static ImmutableArray<Setting> OfInstance(object record) =>
+    public static ImmutableArray<Setting> OfInstance(object record) =>
         [.. SettingsModel.Of(record.GetType()).SortedSettings.Select(property => OfProperty(property, property.GetValue(record)))];
 
     private static Setting OfProperty(SettingProperty property, object? value)

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>A setting and its position in a stack file.</summary>
 /// <param name="Keys">The path's keys, starting after <c>redisinfra:</c>, or after the deployment's name for a deployment setting.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SettingPlace(ImmutableArray<string> Keys, Setting Setting)
+internal sealed record SettingPlace(ImmutableArray<string> Keys, Setting Setting)
 {
     /// <summary>Whether this is a setting of a deployment, not of the whole stack.</summary>
     public bool OfDeployment { get; init; }

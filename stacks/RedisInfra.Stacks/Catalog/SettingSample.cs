@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Nodes;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>Builds example values for settings, and tests which platforms accept them.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SettingSample
+internal static class SettingSample
 {
     private const string Deployment = "example";
 

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Stacks;
 
 /// <summary>The type of a setting's value.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum SettingType
+internal enum SettingType
 {
     /// <summary>A fixed set of settings, each under its key.</summary>
     Group,

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Text.Json.Nodes;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>The JSON Schema of a stack file, which editors use for completion, hover text and validation.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class StackSchema
+internal static class StackSchema
 {
     /// <summary>Creates the schema for <c>Pulumi.STACK.yaml</c>, and for the configuration that <c>Pulumi.yaml</c> gives all stacks.</summary>
     public static JsonObject Create() => new()

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Topology;
@@ -7,8 +6,7 @@ using RedisInfra.Topology;
 namespace RedisInfra.Stacks;
 
 /// <summary>All settings of a stack file. They are discovered from the configuration records, so a new setting appears here automatically.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class StackSettings
+internal static class StackSettings
 {
     private static SettingPlace s_deployment = null!;
     private static SettingPlace s_stack = null!;
@@ -34,7 +32,7 @@ public static class StackSettings
     [
         SettingDescriber.OfKinds<RedisTopology>("topology", "Which nodes exist, and how a failed primary is replaced.", "sentinel"),
         SettingDescriber.OfKinds<RedisPlatform>("platform", "Where the deployment runs.", "docker"),
-        .. SettingDescriber.OfRecord(typeof(DeploymentSettings)),
+        .. SettingDescriber.OfInstance(DeploymentConfig.CreateDefaults()).Where(setting => setting.Name != DeploymentConfig.SharedKey),
     ];
 
     private static ImmutableArray<Setting> OfStack() =>
@@ -120,7 +118,7 @@ public static class StackSettings
 
     private static Setting Verification()
     {
-        var verification = SettingDescriber.Of("verification", typeof(VerificationConfig));
+        var verification = SettingDescriber.Of(DeploymentConfig.SharedKey, typeof(VerificationSettings));
         var budget = SettingDescriber.Of(BudgetSettingsReader.Key, typeof(DrillBudget));
         var drills = Enum.GetValues<DrillKind>().Select(kind => budget with
         {
@@ -132,7 +130,11 @@ public static class StackSettings
             Description = "Upper limits on what drills measure. A drill that exceeds one fails. Set them here for all drills, or under a drill's name for that drill.",
             Below = [.. budget.Below, .. drills],
         };
-        return verification with { Below = verification.Below.Add(budgets).Add(Workloads()) };
+        return verification with
+        {
+            Description = "The drills and workloads that run after an update that changed something. The checks always run.",
+            Below = verification.Below.RemoveAll(setting => setting.Name == budgets.Name).Add(budgets).Add(Workloads()),
+        };
     }
 
     private static Setting Workloads()

@@ -14,13 +14,12 @@ internal static class BudgetSettingsReader
     public static DrillBudgets Read(SettingsBinder binder, SettingNode node) => new()
     {
         All = ReadOne(binder, node, [.. s_drills.Keys]),
-        Own = s_drills.Where(drill => node[drill.Key].IsSet)
-            .ToImmutableDictionary(drill => drill.Value, drill => ReadOne(binder, node[drill.Key])),
+        Own = new(s_drills.Where(drill => node[drill.Key].IsSet).ToDictionary(drill => drill.Value, drill => ReadOne(binder, node[drill.Key]))),
     };
 
     private static DrillBudget ReadOne(SettingsBinder binder, SettingNode node, params string[] extraKeys)
     {
-        var budget = binder.Bind<DrillBudget>(node, extraKeys);
+        var budget = binder.Bind(new DrillBudget(), node, extraKeys);
         binder.AddUnder(node, BudgetRules.Validate(budget));
         return budget;
     }

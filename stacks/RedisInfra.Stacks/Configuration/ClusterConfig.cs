@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using RedisInfra.Components;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>The Kubernetes cluster to deploy to. You must specify it, because your kubeconfig's current context is never used implicitly.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterConfig
+internal sealed record ClusterConfig
 {
     private const string Path = "redisinfra:cluster";
 

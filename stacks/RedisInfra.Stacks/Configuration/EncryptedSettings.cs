@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 
 namespace RedisInfra.Stacks;
@@ -6,8 +5,7 @@ namespace RedisInfra.Stacks;
 /// <summary>
 /// The settings that are encrypted in the stack file. The embedded engine passes their paths. The Pulumi CLI passes the top-level keys that contain them.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class EncryptedSettings
+internal static class EncryptedSettings
 {
     /// <summary>The environment variable in which the embedded engine passes the paths, as a JSON array.</summary>
     public const string Variable = "REDISINFRA_SECRET_SETTINGS";

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>The bundled Prometheus, which runs beside a stack's deployments.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PrometheusConfig
+internal sealed record PrometheusConfig
 {
     /// <summary>Runs the bundled Prometheus and has it scrape this deployment. Off by default.</summary>
     public bool Enabled { get; init; }

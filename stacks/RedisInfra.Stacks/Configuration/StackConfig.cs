@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
+using RedisInfra.Components;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>The configuration of a stack: deployments with the defaults merged in, and how they are verified.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record StackConfig(
-    ImmutableArray<DeploymentConfig> Deployments, VerificationConfig Verification, ClusterConfig Cluster)
+internal sealed record StackConfig(
+    ImmutableArray<DeploymentConfig> Deployments, VerificationRequest Verification, ClusterConfig Cluster)
 {
     /// <summary>The stack's environment: development, staging or production.</summary>
     public StackEnvironment Environment { get; init; }
@@ -19,11 +18,9 @@ public sealed record StackConfig(
     /// <summary>The consent to a change that gives up data, by deployment. The error that refuses such a change prints the value.</summary>
     public ImmutableSortedDictionary<string, string> Confirm { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>Whether the stack file sets <see cref="Environment"/>. Otherwise the stack's name has decided.</summary>
-    internal bool StatesEnvironment { get; init; }
+    internal ProgramEngine Engine { get; init; } = ProgramEngine.None;
 
-    internal ProductionChoice Production =>
-        new(Environment == StackEnvironment.Production, StatesEnvironment ? ProductionChoice.Source.Environment : ProductionChoice.Source.Name);
+    internal required ProductionChoice Production { get; init; }
 
     /// <summary>The production rules that the stack breaks. Only <see cref="ReadDeployed"/> returns such a configuration.</summary>
     internal ImmutableArray<SettingError> Breaches { get; init; } = [];
@@ -66,10 +63,6 @@ public sealed record StackConfig(
     /// <summary>Checks that the data now in the deployments fits the configured memory limits and numbers of shards and databases.</summary>
     /// <exception cref="SettingsException">A limit is too small. The exception lists every such limit.</exception>
     public void ValidateCapacity(IReadOnlyDictionary<string, KeyCensus> counts) => ThrowIfAny(StackRules.Capacity(Deployments, counts));
-
-    /// <summary>The earlier name of <see cref="ValidateCapacity"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public void CheckRoom(IReadOnlyDictionary<string, KeyCensus> counts) => ValidateCapacity(counts);
 
     /// <summary>Returns warnings and notes about how this configuration would affect the data and clients of the running deployments.</summary>
     public ImmutableArray<SettingAdvice> AdviseChange(IEnumerable<RunningDeployment> running) => [.. StackRules.Advice(Deployments, running)];

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Stacks;
 
 /// <summary>A stack's environment, which decides the rules that its settings must meet.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum StackEnvironment
+internal enum StackEnvironment
 {
     Development,
     Staging,

@@ -19,7 +19,7 @@ internal static class WorkloadSettingsReader
 
     private static WorkloadSettings ReadOne(SettingsBinder binder, SettingNode node, WorkloadKind kind, IReadOnlyCollection<string> deployments)
     {
-        var settings = binder.Bind<WorkloadSettings>(node);
+        var settings = binder.Bind(new WorkloadSettings(), node);
         binder.AddUnder(node, WorkloadRules.Validate(kind, settings, deployments));
         return settings;
     }

@@ -11,7 +11,7 @@ internal static class OverriddenStackFile
     public static string Text(ProjectFile project, string stack, IReadOnlyList<ConfigOverride> overrides, StackConfig config)
     {
         var secrets = config.Deployments.SelectMany(d => d.Written.Values)
-            .Append(new(config.Verification.Probe ?? "", "redisinfra:verification.probe", IsSecret: true, IsText: true))
+            .Append(new(config.Verification.Settings?.Probe ?? "", "redisinfra:verification.probe", IsSecret: true, IsText: true))
             .Where(setting => setting.IsSecret && setting.Value.Length > 0);
         bool IsInOverride(WrittenSetting secret) => overrides.Any(each => each.Value.Contains(secret.Value, StringComparison.Ordinal));
 

@@ -18,13 +18,16 @@ internal sealed class ClusterMemory
     public const string OutputName = "clusterIdentifier";
 
     private readonly StackConfig _config;
-    private readonly StoredOutputs _stored = new(
-        "Cluster", "redisinfra", parent: null, ["identifier", "uids", "deployments"], "another cluster would not be noticed");
+    private readonly StoredOutputs _stored;
 
     private ClusterIdentity _before = ClusterIdentity.Unknown;
     private ClusterIdentity _now = ClusterIdentity.Unknown;
 
-    private ClusterMemory(StackConfig config) => _config = config;
+    private ClusterMemory(StackConfig config)
+    {
+        _config = config;
+        _stored = new(config.Engine, "Cluster", "redisinfra", parent: null, ["identifier", "uids", "deployments"], "another cluster would not be noticed");
+    }
 
     /// <summary>
     /// The provider's <c>clusterIdentifier</c>. It never changes, because Pulumi would then create each object again and delete
@@ -42,7 +45,7 @@ internal sealed class ClusterMemory
     /// <summary>Registers the memory, and reads it and the cluster. Returns null under mocks, and for a stack without Kubernetes.</summary>
     public static async Task<ClusterMemory?> ReadAsync(StackConfig config, PreviousUpdate previous, KubernetesCluster? cluster)
     {
-        if (!HostInspection.IsEnabled || !StackCluster.IsUsedBy(config.Deployments))
+        if (!config.Engine.IsLive || !StackCluster.IsUsedBy(config.Deployments))
             return null;
         var memory = new ClusterMemory(config);
         await memory.LoadAsync(previous, cluster);
@@ -83,7 +86,7 @@ internal sealed class ClusterMemory
             _before = new(JsonSerializer.Deserialize<ImmutableSortedDictionary<string, string>>(uids)!);
         var namespaces = from deployment in Deployments
                          where !deployment.References.PostponesGuards
-                         select ((KubernetesPlatform)deployment.Platform).Namespace;
+                         select ((KubernetesPlatform)deployment.Platform).Namespace.Value;
         _now = cluster is null ? ClusterIdentity.Unknown : await ClusterIdentity.ReadAsync(cluster, namespaces);
         Identifier = last.ElementAtOrDefault(0) ?? previous.ClusterIdentifier ?? _now.Identifier;
     }

@@ -17,13 +17,12 @@ internal sealed class ClusterResources
     /// <param name="shared">The options that the program gives to every component.</param>
     /// <param name="adoptsObjects">Whether the deployments' provider adopts objects that exist. The guards must have found them to be the stack's.</param>
     public ClusterResources(
-        ClusterConfig cluster,
-        IEnumerable<DeploymentConfig> deployments,
-        IEnumerable<SettingError> errorsOnNewCluster,
+        StackConfig config, IEnumerable<SettingError> errorsOnNewCluster,
         ComponentResourceOptions? shared,
         string? identifier,
         bool adoptsObjects)
     {
+        var (cluster, deployments) = (config.Cluster, config.Deployments);
         Identifier = identifier;
 
         // The stack file's reader has applied the production rules, and has the advice.
@@ -47,7 +46,7 @@ internal sealed class ClusterResources
 
         // A namespace that the program supplies belongs to another resource.
         var platforms = deployments.Where(d => !d.References.Has("platform.namespace")).Select(d => d.Platform).OfType<KubernetesPlatform>();
-        var names = platforms.Where(p => p.CreateNamespace).Select(p => p.Namespace).Distinct(StringComparer.Ordinal).ToList();
+        var names = platforms.Where(p => p.CreateNamespace).Select(p => p.Namespace.Value).Distinct(StringComparer.Ordinal).ToList();
         if (names.Count == 0)
         {
             return;
@@ -58,7 +57,7 @@ internal sealed class ClusterResources
         var adopting = ProviderFor("namespaces", cluster, new() { UpsertExistingObjects = true });
         foreach (var name in names)
         {
-            _namespaces[name] = SharedNamespace.Register(name, adopting, Kubeconfig, cluster.Context);
+            _namespaces[name] = SharedNamespace.Register(config.Engine, name, adopting, Kubeconfig, cluster.Context);
         }
     }
 
@@ -91,7 +90,7 @@ internal sealed class ClusterResources
     {
         if (deployment is not { AksBackups: AksBackupUse.NewAccount, Platform: KubernetesPlatform platform })
             return;
-        var args = new AksBackupAccountArgs { Cluster = _aks!, Namespace = deployment.References.Mark(platform.Namespace, [platform.Namespace]) };
+        var args = new AksBackupAccountArgs { Cluster = _aks!, Namespace = deployment.References.Mark(platform.Namespace.Value, [platform.Namespace]) };
         var ofAccount = ComponentResourceOptions.Merge(shared, OptionsFor(deployment));
         options.DependsOn.Add(new AksBackupAccount(AksBackupDefaults.AccountOf(deployment.Name), args, ofAccount));
     }

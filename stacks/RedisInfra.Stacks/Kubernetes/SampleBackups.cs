@@ -10,13 +10,13 @@ internal static class SampleBackups
     {
         foreach (var deployment in deployments)
         {
-            if (deployment.Platform is KubernetesPlatform { VerificationImage: StarterSettings.SampleImage })
+            if (deployment.Platform is KubernetesPlatform { VerificationImage.Value: StarterSettings.SampleImage })
             {
                 yield return Error($"{deployment.StackFilePath}.platform.verificationImage", StarterSettings.SampleImage,
                     "run `redisinfra image --repository REGISTRY/redis-verifier`, which pushes the image and replaces this value");
             }
 
-            if (deployment.Settings.Backup.To is { AzureBlob: StarterSettings.SampleContainer })
+            if (deployment.Settings.Backup.To is { AzureBlob.Value: StarterSettings.SampleContainer })
             {
                 yield return Error($"{deployment.StackFilePath}.backup.to.azureBlob", StarterSettings.SampleContainer,
                     "replace it with your own container, bucket or claim");

@@ -2,9 +2,8 @@ using System.Collections.Immutable;
 using k8s;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Components;
+using RedisInfra.Components.Kubernetes;
 using RedisInfra.Operations;
 
 namespace RedisInfra.Stacks;
@@ -12,26 +11,15 @@ namespace RedisInfra.Stacks;
 /// <summary>A namespace that a stack creates if it is missing, and never deletes.</summary>
 internal static class SharedNamespace
 {
-    private const string ManagedBy = "app.kubernetes.io/managed-by";
-
-    private static readonly ImmutableDictionary<string, string> s_labels = ImmutableDictionary<string, string>.Empty
-        .Add(ManagedBy, "redisinfra")
-        .Add("pod-security.kubernetes.io/enforce", "restricted")
-        .Add("pod-security.kubernetes.io/warn", "restricted");
-
     /// <param name="provider">A provider that adopts existing objects.</param>
     /// <param name="kubeconfig">Null for this machine's kubeconfig.</param>
-    public static Namespace Register(string name, ProviderResource provider, Output<string>? kubeconfig, string? context)
+    public static Namespace Register(ProgramEngine engine, string name, ProviderResource provider, Output<string>? kubeconfig, string? context)
     {
-        var labels = HostInspection.IsEnabled
+        var labels = engine.IsLive
             ? Output.Unsecret((kubeconfig ?? Output.Create("")).Apply(text => LabelsAsync(KubernetesCluster.FromProvider(text, context), name)))
-            : Output.Create(s_labels);
+            : Output.Create(KeptNamespace.Labels);
 
-        // Deleting the namespace would delete every volume in it, and the deployments of other stacks.
-        return new(
-            name,
-            new NamespaceArgs { Metadata = new ObjectMetaArgs { Name = name, Labels = labels } },
-            new() { Provider = provider, RetainOnDelete = true });
+        return KeptNamespace.Register(name, name, labels, new() { Provider = provider });
     }
 
     /// <summary>Returns the namespace's labels. One that RedisInfra did not create gets none, because a Pod Security Standard could block its pods.</summary>
@@ -44,16 +32,16 @@ internal static class SharedNamespace
                 (api, cancellation) => api.CoreV1.ReadNamespaceAsync(name, cancellationToken: cancellation));
             if (existing is null)
             {
-                return s_labels;
+                return KeptNamespace.Labels;
             }
 
-            var isManagedByRedisInfra = existing.Metadata.Labels?.Contains(new(ManagedBy, s_labels[ManagedBy])) is true;
-            return isManagedByRedisInfra ? s_labels : s_labels.Clear();
+            var isManagedByRedisInfra = existing.Metadata.Labels?.Contains(new(KubernetesLabels.ManagedBy, KubernetesLabels.ManagedByValue)) is true;
+            return isManagedByRedisInfra ? KeptNamespace.Labels : KeptNamespace.Labels.Clear();
         }
         catch (CommandException)
         {
             // Ignore the error. The provider needs the same permission on the same cluster, and reports the failure itself.
-            return s_labels;
+            return KeptNamespace.Labels;
         }
     }
 }

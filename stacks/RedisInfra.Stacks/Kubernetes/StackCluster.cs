@@ -53,7 +53,7 @@ internal sealed class StackCluster(KubernetesCluster? cluster)
 
     private static async Task<KubernetesCluster?> FindAsync(StackConfig config, PreviousUpdate previous)
     {
-        if (!HostInspection.IsEnabled || !IsUsedBy(config.Deployments))
+        if (!config.Engine.IsLive || !IsUsedBy(config.Deployments))
             return null;
         var settings = config.Cluster;
         if (settings is { Aks: null, Stack: null })

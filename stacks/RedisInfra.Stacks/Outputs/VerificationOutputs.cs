@@ -14,7 +14,7 @@ internal sealed class VerificationOutputs(StackConfig config, PreviousUpdate pre
 
     private bool HasDrillsOrWorkloads =>
         !config.Verification.Drills.IsEmpty || !config.Verification.Workloads.IsEmpty
-        || config.Deployments.Any(d => !d.Platform.DrillsOf(d.Verification).FromHere.IsEmpty);
+        || config.Deployments.Any(d => !d.Platform.DrillsOf(d.Settings.Verification).FromHere.IsEmpty);
 
     public void AddTo(IDictionary<string, object?> outputs)
     {
@@ -31,7 +31,7 @@ internal sealed class VerificationOutputs(StackConfig config, PreviousUpdate pre
     private Output<Result> ResultOf(UpdateOutcome update)
     {
         var asBefore = new Result(previous.Verification ?? "", previous.Records.ToImmutableSortedDictionary(StringComparer.Ordinal));
-        if (EngineCommand.IsRefreshOrDestroy)
+        if (config.Engine.IsRefreshOrDestroy)
             return Output.Create(asBefore);
 
         var records = RecordsOf(update);

@@ -9,16 +9,24 @@ namespace RedisInfra.Stacks;
 /// <summary>The stack's single bundled Prometheus, which scrapes every deployment that enables it.</summary>
 internal sealed class StackPrometheus(IEnumerable<DeploymentConfig> deployments)
 {
-    public const string AlertmanagersSetting = "monitoring.prometheus.alertmanagers";
+    private const string AlertmanagersSetting = "monitoring.prometheus.alertmanagers";
 
     private const string Name = "prometheus";
 
-    private readonly ImmutableArray<DeploymentConfig> _scraped = [.. deployments.Where(d => d.Settings.Monitoring.Prometheus.Enabled)];
+    private readonly ImmutableArray<DeploymentConfig> _scraped = [.. deployments.Where(d => d.Prometheus.Enabled)];
 
-    private int Port => _scraped[0].Settings.Monitoring.Prometheus.Port;
+    private int Port => _scraped[0].Prometheus.Port;
 
     /// <summary>The process that systemd must keep running. Null if there is no Prometheus, or if its platform restarts it.</summary>
     public HostProcess? Process => _scraped.IsEmpty ? null : _scraped[0].Platform.PrometheusProcess(Name);
+
+    /// <summary>Validates one deployment's settings for Prometheus.</summary>
+    public static IEnumerable<SettingError> Validate(RedisPlatform? platform, StackMonitoring monitoring) => platform is null || !monitoring.Prometheus.Enabled
+        ? []
+        : [
+            .. PrometheusValidation.Validate(platform, monitoring, monitoring.Prometheus.Port),
+            .. Alertmanagers.Validate(AlertmanagersSetting, monitoring.Prometheus.Alertmanagers ?? [], platform),
+        ];
 
     /// <summary>Finds deployments that disagree about Prometheus or conflict with it. Each error's path is relative to its deployment.</summary>
     public IEnumerable<(DeploymentConfig Deployment, SettingError Error)> Validate(DeploymentSet set)
@@ -32,7 +40,7 @@ internal sealed class StackPrometheus(IEnumerable<DeploymentConfig> deployments)
         var errors = new List<(DeploymentConfig Deployment, SettingError Error)>();
         foreach (var deployment in _scraped)
         {
-            var portErrors = ValidateSamePort(deployment.Settings.Monitoring.Prometheus.Port);
+            var portErrors = ValidateSamePort(deployment.Prometheus.Port);
             var platformErrors = PrometheusValidation.Validate(deployment.Platform, first.Name, first.Platform);
             errors.AddRange(portErrors.Concat(platformErrors).Concat(ValidateSameAlertmanagers(deployment)).Select(error => (deployment, error)));
         }
@@ -65,7 +73,7 @@ internal sealed class StackPrometheus(IEnumerable<DeploymentConfig> deployments)
     }
 
     private static ImmutableArray<string> AlertmanagersOf(DeploymentConfig deployment) =>
-        deployment.Settings.Monitoring.Prometheus.Alertmanagers ?? [];
+        deployment.Prometheus.Alertmanagers ?? [];
 
     private IEnumerable<SettingError> ValidateSameAlertmanagers(DeploymentConfig deployment)
     {

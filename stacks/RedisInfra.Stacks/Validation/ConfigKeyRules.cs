@@ -60,5 +60,5 @@ internal static class ConfigKeyRules
     private static string? Nearest(string name) => NameSuggestions.Of(name.Split('.')[0], StackConfig.Keys);
 
     private static bool IsDeploymentSetting(string name) =>
-        name.Split('.')[0] is var group && (group is "platform" or "topology" || SettingsModel.Of(typeof(DeploymentSettings)).Settings.Any(s => s.Key == group));
+        name.Split('.')[0] is var group && (group is "platform" or "topology" || (group != DeploymentConfig.SharedKey && SettingsModel.Of(typeof(RedisSettings)).Settings.Any(s => s.Key == group)));
 }

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using RedisInfra.Components;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
 /// <summary>The rules that a production stack must meet.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class EnvironmentRules
+internal static class EnvironmentRules
 {
     /// <summary>Infers the environment from the stack's name, for a stack file that does not set it.</summary>
     public static StackEnvironment Of(string stack)
@@ -22,32 +20,15 @@ public static class EnvironmentRules
     public static IEnumerable<DrillKind> Refused(StackEnvironment environment, IEnumerable<DrillKind> drills) =>
         environment == StackEnvironment.Production ? DrillRules.RefusedInProduction(drills) : [];
 
-    internal static IEnumerable<SettingError> Validate(
-        StackEnvironment environment,
-        IEnumerable<DeploymentConfig> deployments,
-        VerificationConfig verification,
-        IReadOnlyDictionary<string, string> confirmed)
-    {
-        if (environment != StackEnvironment.Production)
-            yield break;
-
-        foreach (var deployment in deployments)
-        {
-            var settings = deployment.Settings.ToRedisSettings();
-            var confirmation = confirmed.GetValueOrDefault(deployment.Name);
-
-            // `aks.backups` schedules the backups once its registry exists, and `AksBackupDefaults` insists on that.
-            var ofSettings = ProductionRules.Validate(deployment.Topology, deployment.Platform, settings, confirmation)
-                .Where(error => deployment.AksBackups == AksBackupUse.None || error.Path != "backup.schedule");
-            var ofPasswords = deployment.Settings.Auth.ListPasswords()
-                .SelectMany(given => ProductionRules.ValidatePassword(given.Path, given.Password, settings));
-            foreach (var error in ofSettings.Concat(ofPasswords))
-                yield return error.Under(deployment.StackFilePath);
-        }
-
-        foreach (var error in DrillRules.ValidateForProduction("redisinfra:verification.drills", verification.Drills))
-            yield return error;
-    }
+    /// <summary>Returns the production rules that the deployments break, with full paths.</summary>
+    internal static IEnumerable<SettingError> BreachesOf(IEnumerable<DeploymentConfig> deployments) => (
+        from deployment in deployments
+        from error in deployment.Breaches
+        // `aks.backups` schedules the backups once its registry exists, and `AksBackupDefaults` insists on that.
+        where deployment.AksBackups == AksBackupUse.None || error.Path != "backup.schedule"
+        let isShared = error.Path.StartsWith(DeploymentConfig.SharedKey, StringComparison.Ordinal)
+        orderby isShared
+        select isShared ? error with { Path = StackConfig.KeyPrefix + error.Path } : error.Under(deployment.StackFilePath)).Distinct();
 
     /// <summary>Says why the production rules apply to a stack that does not state its environment, unless its name leaves no doubt.</summary>
     internal static IEnumerable<SettingError> ExplainName(string stack)
@@ -57,13 +38,4 @@ public static class EnvironmentRules
         if (stack is not ("prod" or "production"))
             yield return ProductionRules.Error(ProductionChoice.EnvironmentKey, found: null, message);
     }
-
-    internal static IEnumerable<SettingAdvice> Advice(StackEnvironment environment, IEnumerable<DeploymentConfig> deployments) =>
-        from deployment in deployments
-        let settings = deployment.Settings.ToRedisSettings()
-        let passwords = deployment.Settings.Auth.ListPasswords()
-        from advice in environment == StackEnvironment.Production
-            ? ProductionRules.Advise(deployment.Platform, settings)
-            : passwords.SelectMany(given => ProductionRules.AdviseOnPassword(given.Path, given.Password, settings))
-        select advice with { Path = $"{deployment.StackFilePath}.{advice.Path}" };
 }

@@ -11,7 +11,7 @@ internal static class StackPreflight
 
     /// <summary>Describes all deployments for the preflight.</summary>
     public static ImmutableArray<PlannedDeployment> Describe(StackConfig config) =>
-        [.. config.Deployments.Select(deployment => AksCustomResources.WithInstalledKinds(deployment.Describe() with { Production = config.Production }, config))];
+        [.. config.Deployments.Select(deployment => AksCustomResources.WithInstalledKinds(deployment.Describe(), config))];
 
     /// <inheritdoc cref="KnownPlatforms.RetainsData"/>
     public static bool RetainsData(string platform) => KnownPlatforms.RetainsData(platform);

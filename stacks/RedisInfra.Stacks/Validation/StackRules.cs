@@ -16,7 +16,7 @@ internal static class StackRules
             .. from found in new StackPrometheus(deployments).Validate(set)
                select found.Error.Under(found.Deployment.StackFilePath),
             .. from deployment in deployments
-               from error in deployment.References.Checkable(set.Add(deployment.Platform, deployment.Plan()))
+               from error in deployment.References.Checkable(set.Add(deployment.Platform, deployment.Plan))
                select error.Under(deployment.StackFilePath),
         ];
     }
@@ -26,7 +26,7 @@ internal static class StackRules
     {
         foreach (var deployment in deployments)
         {
-            foreach (var error in deployment.Platform.CheckHost(deployment.Plan()))
+            foreach (var error in deployment.Platform.CheckHost(deployment.Plan))
                 yield return error.Under(deployment.StackFilePath);
         }
 
@@ -37,14 +37,14 @@ internal static class StackRules
     /// <summary>Finds the deployments that Pulumi manages, which the embedded engine must not change. Under Pulumi, the coordinator checks ownership.</summary>
     public static IEnumerable<SettingError> OwnedByPulumi(IEnumerable<DeploymentConfig> deployments) =>
         from deployment in deployments
-        from error in OwnershipRules.Validate(deployment.Platform with { Engine = DeploymentEngine.Embedded }, deployment.Plan())
+        from error in OwnershipRules.Validate(deployment.Platform with { Engine = new(DeploymentEngine.Embedded) }, deployment.Plan)
         select error.Under(deployment.StackFilePath);
 
     /// <summary>Finds the limits that are too small for the counted data. A deployment that changes its platform starts empty.</summary>
     public static IEnumerable<SettingError> Capacity(IEnumerable<DeploymentConfig> deployments, IReadOnlyDictionary<string, KeyCensus> counts) =>
         from deployment in deployments
         where counts.GetValueOrDefault(deployment.Name)?.Platform == deployment.Platform.Kind
-        from error in new CapacityRules(deployment.Topology, deployment.Settings.ToRedisSettings()).Validate(counts[deployment.Name])
+        from error in new CapacityRules(deployment.Topology, deployment.Settings).Validate(counts[deployment.Name])
         select error.Under(deployment.StackFilePath);
 
     /// <summary>Returns warnings and notes about how the changes affect the data and clients of the running deployments.</summary>
@@ -60,6 +60,6 @@ internal static class StackRules
     /// <summary>Returns warnings and notes about settings that are valid.</summary>
     public static IEnumerable<SettingAdvice> Advice(IEnumerable<DeploymentConfig> deployments) =>
         from deployment in deployments
-        from advice in deployment.References.Checkable(deployment.Platform.AllAdvice(deployment.Topology, deployment.ToArgs().Settings))
+        from advice in deployment.Advice
         select advice with { Path = $"{deployment.StackFilePath}.{advice.Path}" };
 }

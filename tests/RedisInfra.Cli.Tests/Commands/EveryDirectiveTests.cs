@@ -49,7 +49,7 @@ public sealed class EveryDirectiveTests : SourceServers
                 var changed = await ReadDirectivesAsync(port);
                 Assert.All(names, name => Assert.NotEqual(stock[name], changed[name]));
 
-                var node = (await InitAsync(port, stack: $"port{port}")).Plan().DataNodes.First();
+                var node = (await InitAsync(port, stack: $"port{port}")).Plan.DataNodes.First();
 
                 bool IsKept(string name) => node.Directives.Any(planned => planned.Name == name && planned.Value == changed[name]);
                 Assert.All(names.Concat(s_alwaysChanged), name => Assert.True(IsKept(name) || IsListed(name)));

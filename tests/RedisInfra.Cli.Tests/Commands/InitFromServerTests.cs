@@ -13,7 +13,7 @@ public sealed class InitFromServerTests : SourceServers
         var deployment = await InitAsync(await StartAsync(""));
 
         Assert.Equal("standalone", deployment.Topology.Kind);
-        Assert.Empty(deployment.Settings.ToRedisSettings().Directives.Remove("maxclients")); // the limit on open files can lower it
+        Assert.Empty(deployment.Settings.Directives.Entries.Remove("maxclients")); // the limit on open files can lower it
         Assert.DoesNotContain("left out", Rig.Error, StringComparison.Ordinal);
         Assert.DoesNotContain("[commands-denied]", Rig.Error, StringComparison.Ordinal);
     }
@@ -39,12 +39,12 @@ public sealed class InitFromServerTests : SourceServers
         await AskAsync(port, "KEYS", "*");
         await AskAsync(port, "SLOWLOG", "GET");
 
-        var settings = (await InitAsync(port, "kubernetes")).Settings.ToRedisSettings();
+        var settings = (await InitAsync(port, "kubernetes")).Settings;
 
         Assert.InRange(MemoryBudget.For(settings, new SentinelTopology().Shape(settings)).MaxMemory.Bytes, 6L << 30, 7L << 30);
         Assert.Equal(("allkeys-lfu", PersistenceMode.Aof), (WireName.Of(settings.Memory.Policy), settings.Persistence.Mode));
         Assert.Equal(
-            ["client-output-buffer-limit", "hash-max-listpack-entries", "notify-keyspace-events"], settings.Directives.Remove("maxclients").Keys);
+            ["client-output-buffer-limit", "hash-max-listpack-entries", "notify-keyspace-events"], settings.Directives.Entries.Remove("maxclients").Keys);
         Assert.Equal(["Legacy_App", "shop"], settings.Auth.Users.Keys);
         var shop = new AclRules(settings.Auth.Users["shop"], []);
         Assert.Equal(["shop:*"], shop.WritableKeyPatterns.ToArray());
@@ -80,7 +80,7 @@ public sealed class InitFromServerTests : SourceServers
 
         var deployment = await InitAsync(port, platform, "prod");
 
-        Assert.Equal((topology, "volatile-lru"), (deployment.Topology.Kind, WireName.Of(deployment.Settings.ToRedisSettings().Memory.Policy)));
+        Assert.Equal((topology, "volatile-lru"), (deployment.Topology.Kind, WireName.Of(deployment.Settings.Memory.Policy)));
         MessageAssert.Contains("CONFIG ... [not-carried-over]", Rig.Error);
         MessageAssert.Contains("ACL LIST ... [not-carried-over]", Rig.Error);
     }
@@ -94,8 +94,8 @@ public sealed class InitFromServerTests : SourceServers
         var deployment = await InitAsync(sentinel);
 
         Assert.Equal("shop", Assert.IsType<SentinelTopology>(deployment.Topology).Master);
-        Assert.Equal("300", deployment.Settings.ToRedisSettings().Directives["timeout"].Text);
-        Assert.True(deployment.Settings.ToRedisSettings().Auth.AnonymousDiscovery);
+        Assert.Equal("300", deployment.Settings.Directives["timeout"].Text);
+        Assert.True(deployment.Settings.Auth.AnonymousDiscovery);
         MessageAssert.Contains("down-after-milliseconds 30000 ... failover.downAfter", Rig.Error);
     }
 
@@ -116,7 +116,7 @@ public sealed class InitFromServerTests : SourceServers
         await AskAsync(port, "SETRANGE", "backlog", "90000000", "x");
         await AskAsync(port, "DEL", "backlog");
 
-        var node = (await InitAsync(port)).Plan().DataNodes.Single();
+        var node = (await InitAsync(port)).Plan.DataNodes.Single();
 
         Assert.InRange(long.Parse(node.Directives.Single(directive => directive.Name == "maxmemory").Value, provider: null), 90_000_000, 400_000_000);
         string[] unlimited = ["`maxmemory 0`", "`maxmemory-clients 0`", "`client-output-buffer-limit normal 0 0 0`"];

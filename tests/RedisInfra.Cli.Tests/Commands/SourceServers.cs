@@ -55,7 +55,7 @@ public abstract class SourceServers : IDisposable
         return port;
     }
 
-    protected async Task<DeploymentConfig> InitAsync(int port, string platform = "local", string stack = "local")
+    private protected async Task<DeploymentConfig> InitAsync(int port, string platform = "local", string stack = "local")
     {
         Rig["password"] = Password;
         var code = await Rig.RunAsync("init", "--stack", stack, "--platform", platform, "--from", $"127.0.0.1:{port}", "--password-file", "password");

@@ -91,7 +91,7 @@ public sealed class TypedInputTests : IDisposable
         Write($"topology: standalone, platform: {{ directory: {YamlFlow.Json(directory)} }}");
         var deployment = StackConfig.Read(Values, Project.Directory, "local").Deployments[0];
 
-        Assert.Equal(isRefused, deployment.Platform.CheckHost(deployment.Plan()).Any(error => error.Code == "unusable-directory"));
+        Assert.Equal(isRefused, deployment.Platform.CheckHost(deployment.Plan).Any(error => error.Code == "unusable-directory"));
     }
 
     [Theory]

@@ -41,8 +41,8 @@ internal static class ContractStacks
             "platform": { "kind": "docker", "host": "ssh://redis.example.com" }, "monitoring": { "ui": { "enabled": true } }
             """),
         ["kubernetes"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" } """, """ "platform": { "kind": "kubernetes" } """),
-        ["kubernetes-features"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" }, "verification": { "probe": "http://shop.example.com" } """, $$"""
-            "platform": { "kind": "kubernetes", "scrape": "podMonitor", "verificationImage": "registry.example.com/verifier:1.0.0", "drillHandover": true, "drillPods": true },
+        ["kubernetes-features"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" }, "verification": { "drills": ["graceful"], "probe": "http://shop.example.com" } """, $$"""
+            "platform": { "kind": "kubernetes", "scrape": "podMonitor", "verificationImage": "registry.example.com/verifier:1.0.0", "drillPods": true },
             {{NodeFeatures}}, "monitoring": { "enabled": true }, "backup": { "schedule": "0 3 * * *", "continuous": true, "to": { "pvc": "backups" } }
             """),
         ["kubernetes-teams"] = Of(""" "cluster": { "context": "test" }, "deployments": { "sentinel": { "topology": { "kind": "sentinel" } } } """, """

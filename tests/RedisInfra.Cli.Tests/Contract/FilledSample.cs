@@ -2,6 +2,8 @@ using System.Collections;
 using System.Collections.Immutable;
 using System.Reflection;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Tests.Contract;
 
@@ -30,6 +32,8 @@ internal sealed class FilledSample(int variant)
             _ when type == typeof(DateTimeOffset) => DateTimeOffset.UnixEpoch,
             _ when type == typeof(TimeSpan) => TimeSpan.FromSeconds(1),
             _ when type == typeof(JsonNode) => new JsonObject(),
+            _ when type.IsAssignableTo(typeof(ISettingValue)) => SettingsModel.Wrap(type, Create(SettingsModel.PlainTypeOf(type))),
+            _ when type == typeof(SortedDictionary<DrillKind, DrillBudget>) => new SortedDictionary<DrillKind, DrillBudget> { [(DrillKind)Create(typeof(DrillKind))] = (DrillBudget)Create(typeof(DrillBudget)) },
             _ when typeof(IEnumerable).IsAssignableFrom(type) => Collection(type),
             _ => Record(type),
         };
@@ -66,8 +70,10 @@ internal sealed class FilledSample(int variant)
     {
         var constructor = type.GetConstructors().MinBy(c => c.GetParameters().Length);
         var sample = constructor?.Invoke([.. constructor.GetParameters().Select(p => Create(p.ParameterType))]) ?? Activator.CreateInstance(type)!;
-        // A format's version keeps its real value, and a gateway is never serialized. A reference's output is recorded as its plain value.
-        var properties = type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.PropertyType.Namespace != nameof(Pulumi));
+        // A format's version keeps its real value, and a gateway is never serialized. A password is kept apart from the settings.
+        var properties = type.GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance)
+            .Where(p => p.GetMethod!.IsPublic || p.IsDefined(typeof(JsonIncludeAttribute)))
+            .Where(p => p.PropertyType != typeof(SettingsText) || p.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition != JsonIgnoreCondition.Always);
         foreach (var property in properties.Where(p => p.CanWrite && p.Name is not ("Schema" or "Gateway")))
             property.SetValue(sample, Create(property.PropertyType));
         return sample;

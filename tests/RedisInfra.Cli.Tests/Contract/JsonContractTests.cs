@@ -60,8 +60,7 @@ public sealed class JsonContractTests
     public void The_fields_of_reports_stay() => ContractSnapshot.Verify(
         "json-reports",
         from report in FilledSample.AllOf<VerificationReport>()
-        from schema in ReportJson.Schemas
-        from field in FieldsAndEnums($"schema {schema}", report.ToJson(schema))
+        from field in FieldsAndEnums("schema 2", report.ToJson())
         select field);
 
     [Fact]

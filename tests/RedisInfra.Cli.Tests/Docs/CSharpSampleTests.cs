@@ -3,7 +3,6 @@ using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using RedisInfra.Analyzers;
 
 namespace RedisInfra.Cli.Tests.Docs;
 
@@ -72,22 +71,21 @@ public sealed class CSharpSampleTests
         Assert.Contains("SentinelTopology", Assert.Single(ErrorsOf("using Pulumi;\nvar topology = new SentinelTopology();")), StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("""new KubernetesPlatform { Labels = { { "a", "b" } } }""", "`Labels = new SettingsMap<string> {")]
-    [InlineData("""new KubernetesPlatform { Labels = { ["a"] = "b" } }""", "`Labels = new SettingsMap<string> {")]
-    [InlineData("""new KubernetesPlatform { Labels = new() { ["a"] = "b" } }""", "`Labels = new SettingsMap<string> {")]
-    [InlineData("""new RedisSettings { Auth = { Users = { { "a", new() } } } }""", "`Users = new SettingsMap<UserSettings> {")]
-    [InlineData("""new RedisArgs { UserPasswords = { { "a", "b" } } }""", "`UserPasswords = new SettingsMap<Input<string>> {")]
-    [InlineData("""new UserSettings { Keys = new() { "a" } }""", "`Keys = [")]
-    [InlineData("""new UserSettings { Keys = { "a" } }""", "`Keys = [")]
-    [InlineData("""new AuthSettings { DefaultCommands = new() { "a" } }""", "`DefaultCommands = [")]
-    public void An_initializer_that_cannot_set_a_collection_is_refused_with_the_form_that_can(string value, string form) =>
-        Assert.Contains(ErrorsOf($"var value = {value};"), error => error.Contains(form, StringComparison.Ordinal));
+    [Fact]
+    public void The_samples_of_the_last_release_compile_unless_the_changelog_has_their_upgrade_step()
+    {
+        Requires.That(Release.IsInHistory, "this clone does not have the released commit: run `git fetch --unshallow`");
+        var commit = Repository.Read("build/released-commits.txt").Trim().Split('\n')[^1];
+        var pages = Release.Git("ls-tree", "-r", "--name-only", commit).Split('\n').Where(file => file.EndsWith(".md", StringComparison.Ordinal));
+        var samples = pages.SelectMany(page => Manual.SamplesIn(Release.Git("show", $"{commit}:{page}"), "csharp")).ToList();
+        var changelog = Repository.Read("CHANGELOG.md");
 
-    [Theory]
-    [InlineData("""new KubernetesPlatform { LabelsFrom = { { "a", "b" } }, ImagePullSecretsFrom = { "a" } }""")]
-    [InlineData("""new KubernetesPlatform { Labels = new SettingsMap<string> { { "a", "b" } }, Storage = new() { Size = "1Gi" } }""")]
-    public void An_initializer_that_works_is_accepted(string value) => Assert.Empty(ErrorsOf($"var value = {value};"));
+        // The compiler quotes the name that is gone last.
+        bool HasStep(string error) => error.Split('\'') is [.., var name, _] && changelog.Contains($"`{name}", StringComparison.Ordinal);
+
+        Assert.NotEmpty(samples);
+        Assert.All(samples.SelectMany(ErrorsOf), error => Assert.True(HasStep(error), error));
+    }
 
     private static IEnumerable<string> ErrorsOf(string sample)
     {
@@ -96,8 +94,7 @@ public sealed class CSharpSampleTests
         var context = CSharpSyntaxTree.ParseText(ImplicitUsings + (root.Usings.Count == 0 ? Surroundings : ""), s_language);
         var kind = root.Members.OfType<GlobalStatementSyntax>().Any() ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary;
         var compilation = CSharpCompilation.Create("Sample", [tree, context], s_assemblies, new(kind));
-        var checks = CSharpGeneratorDriver.Create(new ImmutableInitializerCheck()).RunGenerators(compilation).GetRunResult();
-        return compilation.GetDiagnostics().Concat(checks.Diagnostics)
+        return compilation.GetDiagnostics()
             .Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error)
             .Select(diagnostic => diagnostic.GetMessage(CultureInfo.InvariantCulture));
     }

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace RedisInfra.Cli.Tests.Docs;
 
-/// <summary>Every link in the documentation, and every path into it that the product prints or has printed, leads to a file and to a heading in it.</summary>
+/// <summary>Every link in the documentation, and every path into it that the product prints, leads to a file and to a heading in it.</summary>
 public sealed partial class LinkTests
 {
     private const string Index = "docs/README.md";
@@ -39,26 +39,6 @@ public sealed partial class LinkTests
         Assert.Contains("docs/how-to/aks.md#prepare-the-subscription", targets, StringComparer.Ordinal);
         Assert.DoesNotContain(targets, target => !Exists("README.md", target));
     }
-
-    // Released messages, help texts and pipelines name these. AlertTests covers the anchors in docs/runbooks.md.
-    [Theory]
-    [InlineData("docs/azure.md#change-the-system-pool")]
-    [InlineData("docs/azure.md#change-the-vm-size-of-the-redis-pool")]
-    [InlineData("docs/azure.md#delete-or-replace-the-cluster")]
-    [InlineData("docs/azure.md#managed-prometheus")]
-    [InlineData("docs/azure.md#prepare-the-subscription")]
-    [InlineData("docs/azure.md#rotate-the-access-keys")]
-    [InlineData("docs/backups.md")]
-    [InlineData("docs/extending.md")]
-    [InlineData("docs/kubernetes-verification.md")]
-    [InlineData("docs/kubernetes.md#from-outside-the-cluster")]
-    [InlineData("docs/monitoring.md")]
-    [InlineData("docs/outputs.md")]
-    [InlineData("docs/pipelines.md")]
-    [InlineData("docs/pulumi.md")]
-    [InlineData("docs/runbooks.md")]
-    [InlineData("docs/verification.md")]
-    public void A_path_that_a_release_prints_still_exists(string target) => Assert.True(Exists("README.md", target));
 
     private static string TargetOf(Match match) =>
         match.Groups["path"].Value + (match.Groups["heading"] is { Success: true } heading ? $"#{AnchorOf(heading.Value)}" : "");

@@ -18,8 +18,10 @@ internal static partial class Manual
             .Where(file => !file.Split('/').Any(name => name is "bin" or "obj"));
 
     /// <summary>Returns a page's code blocks in one language, without the indentation of a list item.</summary>
-    public static IEnumerable<string> Samples(string page, string language) =>
-        from block in CodeBlock().Matches(Repository.Read(page))
+    public static IEnumerable<string> Samples(string page, string language) => SamplesIn(Repository.Read(page), language);
+
+    public static IEnumerable<string> SamplesIn(string text, string language) =>
+        from block in CodeBlock().Matches(text)
         where block.Groups["language"].Value == language
         let indent = block.Groups["indent"].Length
         select string.Join('\n', block.Groups["code"].Value.Split('\n').Select(line => line[Math.Min(indent, line.Length)..]));

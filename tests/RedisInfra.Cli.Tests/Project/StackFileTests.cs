@@ -102,11 +102,11 @@ public sealed class StackFileTests : IDisposable
     }
 
     [Theory]
-    [InlineData("config: {\n  a: 1\n", ":1: ... [invalid-yaml]")]
-    [InlineData("config:\n  redisinfra:a: 1\n  redisinfra:a: 2\n", ":3: ... redisinfra:a ... [invalid-yaml]")]
+    [InlineData("config: {\n  a: 1\n", ":3:1: ... [invalid-yaml]")]
+    [InlineData("config:\n  redisinfra:a: 1\n  redisinfra:a: 2\n", ":3:3: ... redisinfra:a ... [invalid-yaml]")]
     [InlineData("config:\n  - a\n", ": config: ... [wrong-type]")]
     [InlineData("- a\n", ":1: ... [wrong-type]")]
-    [InlineData("config:\n\ta: 1\n", ":2: ... [invalid-yaml]")]
+    [InlineData("config:\n\ta: 1\n", ":2:1: ... [invalid-yaml]")]
     [InlineData("encryptionsalt: nonsense\nconfig: { redisinfra:p: { secure: \"v1:x:y\" } }", ": encryptionsalt: ... [invalid-salt]")]
     [InlineData("config: { redisinfra:p: { secure: \"v1:x:y\" } }", ": redisinfra:p: ... [missing-salt]")]
     [InlineData("secretsprovider: awskms://x\nconfig: { redisinfra:p: { secure: \"AAA\" } }", ": secretsprovider: awskms://x: ... [unsupported-secrets-provider]")]

@@ -42,12 +42,10 @@ public sealed class ApplicationReportTests
         Assert.All(markup, text => Assert.DoesNotContain("<b>|", text, StringComparison.Ordinal));
     }
 
-    [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    public void Both_JSON_schemas_have_the_applications(int schema)
+    [Fact]
+    public void The_JSON_has_the_applications()
     {
-        var drill = JsonNode.Parse(s_report.ToJson(schema))!["deployments"]!["cache"]!["drills"]![0]!;
+        var drill = JsonNode.Parse(s_report.ToJson())!["deployments"]!["cache"]!["drills"]![0]!;
 
         Assert.Equal(["stuck", "back"], drill["applications"]!.AsArray().Select(application => (string)application!["state"]!));
         Assert.Equal((6400, 4321), ((int)drill["applications"]![1]!["backMs"]!, (int)drill["probeGapMs"]!));

@@ -27,7 +27,7 @@ public sealed class DrillLimitReportTests
         string[] formats =
         [
             terminal.ToString(), HtmlReport.Write(report), MarkdownReport.Write(report), JUnitReport.Write(report),
-            .. ReportJson.Schemas.Select(report.ToJson),
+            report.ToJson(),
         ];
 
         Assert.All(formats, text => Assert.Matches("(?s)canary.*876.*limit.*987.*sluggish", text));

@@ -21,7 +21,7 @@ public sealed class AksClusterTests
     [
         new("K1", "name", s_valid with { Name = "-redis" }, s_valid),
         new("K1", "name", s_valid with { Name = new('a', 30) }, s_valid with { Name = new('a', 29) }),
-        new("K1", "name", s_valid with { ResourceGroup = new('g', 61) }, s_valid with { ResourceGroup = new('g', 61), Existing = true }),
+        new("K1", "name", s_valid with { ResourceGroup = new string('g', 61) }, s_valid with { ResourceGroup = new string('g', 61), Existing = true }),
         OfRanges(["10.0.0.0/8"], ["20.0.0.0/8"]),
         OfRanges(["172.20.1.1"], ["172.32.1.1"]),
         OfRanges(["100.64.0.0/16"], ["0.0.0.0/0"]),
@@ -121,7 +121,7 @@ public sealed class AksClusterTests
             {
                 Subnet = AzureSamples.Subnet,
                 Workspace = "/subscriptions/0000/workspaces/logs",
-                Tags = s_valid.Tags.Add("team", "platform"),
+                Tags = s_valid.Tags.Entries.Add("team", "platform"),
             },
             preview);
         if (preview)
@@ -155,9 +155,9 @@ public sealed class AksClusterTests
     public async Task All_invalid_settings_are_reported_in_one_error()
     {
         var error = await Assert.ThrowsAsync<RunException>(() => DeployAsync(new() { Name = "-", Version = "1" }, preview: false));
-        MessageAssert.Verify("aks.name: -: ... (K1)", error.Message);
-        MessageAssert.Verify("aks.location: ... (K2)", error.Message);
-        MessageAssert.Verify("aks.version: 1: ... (K3)", error.Message);
+        MessageAssert.Verify("aks.Settings.Name: -: ... (K1)", error.Message);
+        MessageAssert.Verify("aks.Settings.Location: ... (K2)", error.Message);
+        MessageAssert.Verify("aks.Settings.Version: 1: ... (K3)", error.Message);
     }
 
     private static Pair OfBackups(string rule, string path, AksBackups refused, AksBackups accepted) =>

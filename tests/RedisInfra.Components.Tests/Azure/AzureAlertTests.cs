@@ -56,7 +56,7 @@ public sealed class AzureAlertTests
         var alerts = new AlertSettings
         {
             Off = ["RedisMemoryFull"],
-            Thresholds = new AlertSettings().Thresholds.Add("RedisMemoryHigh", 70).Add("RedisCommandsSlow", 20),
+            Thresholds = new AlertSettings().Thresholds.Entries.Add("RedisMemoryHigh", 70).Add("RedisCommandsSlow", 20),
         };
         var thresholds = (await AlertsAsync(managed, alerts))
             .ToDictionary(a => a["ruleName"].ToString()!.Split('-')[^1], a => (double)Criterion(a)["threshold"], StringComparer.Ordinal);
@@ -73,7 +73,7 @@ public sealed class AzureAlertTests
     public async Task Memory_alerts_are_left_out_only_if_any_key_can_be_evicted_and_no_threshold_is_set(
         EvictionPolicy policy, string? withThreshold, string expected)
     {
-        var settings = withThreshold is null ? null : new AlertSettings { Thresholds = new AlertSettings().Thresholds.Add(withThreshold, 70) };
+        var settings = withThreshold is null ? null : new AlertSettings { Thresholds = new AlertSettings().Thresholds.Entries.Add(withThreshold, 70) };
         var names = (await AlertsAsync(managed: true, settings, policy)).Select(alert => (string)Criterion(alert)["name"]);
         var ofMemory = names.Where(name => name.StartsWith("memory", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
         Assert.Equal(expected, string.Join(' ', ofMemory));

@@ -23,14 +23,15 @@ internal sealed record AzureDeployed(Redis Redis, AzureMocks Mocks, ImmutableArr
         prepare?.Invoke(mocks);
         var options = new RecordedOptions();
         var args = new RedisArgs { Topology = topology, Platform = platform, Settings = settings };
+        CheckedUpdate? passed = null;
         if (previous is not null)
         {
-            var request = new PreflightRequest(new(RecordOwner.Pulumi, "project", "test"), [platform.Describe(topology, settings, platform.Plan("orders", args))])
+            var request = new PreflightRequest(new(RecordOwner.Pulumi, "project", "test"), [Planned.Of("orders", topology, platform, settings).Describe()])
             {
                 Memory = new([previous], ImmutableDictionary<string, ImmutableDictionary<string, string>>.Empty),
             };
             var update = (await new Preflight(request).RunAsync()).Updates.Single();
-            args = args.With(platform, passed: new(update, Task.CompletedTask, request, Source: null!));
+            passed = new(update, Task.CompletedTask, request, Source: null!);
         }
 
         var resources = await Deployment.TestAsync(
@@ -38,7 +39,10 @@ internal sealed record AzureDeployed(Redis Redis, AzureMocks Mocks, ImmutableArr
             new TestOptions { IsPreview = preview },
             () =>
             {
-                redis = new Redis("orders", args, options.ForComponent());
+                var resolver = new DeploymentResolver(Deployment.Instance.StackName, ProgramEngine.Detect(), ComponentEnvironment.Of(argument: null));
+                redis = passed is null
+                    ? new Redis("orders", args, options.ForComponent())
+                    : new Redis(new(resolver.Resolve("orders", args, ResolvedReferences.None), passed, secrets: null, options.ForComponent()));
             });
         return new AzureDeployed(redis!, mocks, resources, options);
     }

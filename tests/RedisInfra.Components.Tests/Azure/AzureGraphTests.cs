@@ -163,7 +163,7 @@ public sealed class AzureGraphTests
         var common = Platform(kind) with
         {
             Name = "redis-prod",
-            Tags = Managed.Tags.Add("team", "checkout"),
+            Tags = Managed.Tags.Entries.Add("team", "checkout"),
             Diagnostics = new() { Workspace = "/subscriptions/0000/workspaces/logs" },
             ActionGroups = ["/subscriptions/0000/actionGroups/oncall"],
             Access = new() { Entra = [.. s_apps] },

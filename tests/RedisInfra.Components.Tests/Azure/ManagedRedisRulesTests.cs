@@ -91,8 +91,8 @@ public sealed class ManagedRedisRulesTests
         new(
             "A10",
             "platform.tags",
-            ManagedPlan(platform: Managed with { Tags = Managed.Tags.Add("a/b", "c") }),
-            ManagedPlan(platform: Managed with { Tags = Managed.Tags.Add("a.b", "c") })),
+            ManagedPlan(platform: Managed with { Tags = Managed.Tags.Entries.Add("a/b", "c") }),
+            ManagedPlan(platform: Managed with { Tags = Managed.Tags.Entries.Add("a.b", "c") })),
         new(
             "A9",
             "platform.actionGroups",
@@ -111,7 +111,7 @@ public sealed class ManagedRedisRulesTests
         new(
             "A12",
             "auth.users",
-            ManagedPlan(settings: Small with { Auth = new() { Users = new AuthSettings().Users.Add("shop", new() { Keys = ["*"] }) } }),
+            ManagedPlan(settings: Small with { Auth = new() { Users = new AuthSettings().Users.Entries.Add("shop", new() { Keys = ["*"] }) } }),
             ManagedPlan()),
         new(
             "A13",
@@ -122,7 +122,7 @@ public sealed class ManagedRedisRulesTests
         new("A13", "platform.access.keyVault.name", Keyed(Exported("https://vault", "shop")), Keyed(Exported("vault", "shop"))),
         new("A13", "platform.access.keyVault.resourceGroup", Keyed(Exported("vault", "")), Keyed(Exported("vault", "shop"))),
         new("A13", "platform.access.keyVault.secret", Keyed(Exported("vault", "shop", "redis_key")), Keyed(Exported("vault", "shop", "redis-key"))),
-        new("A12", "extraDirectives", ManagedPlan(settings: Small with { ExtraDirectives = Small.Directives.Add("newer", 1) }), ManagedPlan()),
+        new("A12", "extraDirectives", ManagedPlan(settings: Small with { ExtraDirectives = Small.Directives.Entries.Add("newer", 1) }), ManagedPlan()),
         new("A12", "bundledModules", ManagedPlan(settings: Small with { BundledModules = true }), ManagedPlan()),
         new("A12", "networking.allow", ManagedPlan(settings: Small with { Networking = new() { Allow = ["10.0.0.0/8"] } }), ManagedPlan()),
         new("A12", "auth.rotation", ManagedPlan(settings: Small with { Auth = new() { Rotation = 1 } }), ManagedPlan()),
@@ -148,7 +148,7 @@ public sealed class ManagedRedisRulesTests
     ];
 
     private static MonitoringSettings WithThreshold(string alert) =>
-        new() { Enabled = true, Alerts = new() { Thresholds = new AlertSettings().Thresholds.Add(alert, 5) } };
+        new() { Enabled = true, Alerts = new() { Thresholds = new AlertSettings().Thresholds.Entries.Add(alert, 5) } };
 
     private static readonly Pair[] s_own =
     [
@@ -412,7 +412,7 @@ public sealed class ManagedRedisRulesTests
 
     private static ManagedRedisPlan Tagged(int count, string name = "tag", string? zone = null, AzureAccess? access = null) => ManagedPlan(platform: Managed with
     {
-        Tags = Managed.Tags.AddRange(Enumerable.Range(0, count).Select(number => KeyValuePair.Create($"{name}{number}", "value"))),
+        Tags = Managed.Tags.Entries.AddRange(Enumerable.Range(0, count).Select(number => KeyValuePair.Create($"{name}{number}", "value"))),
         Network = new() { Subnet = Subnet, DnsZone = zone },
         Access = access ?? new(),
     });

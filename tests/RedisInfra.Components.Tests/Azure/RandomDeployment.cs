@@ -137,7 +137,7 @@ internal sealed record RandomDeployment(RedisTopology Topology, RedisSettings Se
             Identities = id is null ? [] : [id],
             Diagnostics = new() { Workspace = id },
             ActionGroups = [.. groups],
-            Tags = platform.Tags.AddRange(tags.Select(t => KeyValuePair.Create(t.Item1, t.Item2))),
+            Tags = platform.Tags.Entries.AddRange(tags.Select(t => KeyValuePair.Create(t.Item1, t.Item2))),
             Lock = locked,
         };
 

@@ -75,7 +75,7 @@ public sealed class IdleUpdateTests
     }
 
     private static PlannedDeployment Describe(KubernetesPlatform platform, RedisSettings settings) =>
-        platform.Describe(s_topology, settings, platform.Plan("cache", new() { Topology = s_topology, Platform = platform, Settings = settings }));
+        Planned.Of("cache", s_topology, platform, settings).Describe();
 
     private static IEnumerable<string> EmptyValuesIn(JsonNode? node) => node switch
     {

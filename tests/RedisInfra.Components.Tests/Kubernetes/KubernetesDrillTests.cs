@@ -93,7 +93,7 @@ public sealed class KubernetesDrillTests
     [Fact]
     public async Task The_Job_runs_the_drills_that_are_asked_for_and_knows_how_to_disturb_each_node()
     {
-        var deployed = await Of("sentinel 2 3", WithDrills(DrillKind.Crash, DrillKind.Restart), s_granted with { DrillHandover = true });
+        var deployed = await Of("sentinel 2 3", WithDrills(DrillKind.Crash, DrillKind.Restart, DrillKind.Graceful), s_granted);
         Assert.Equal(
             ["/etc/redis-verification/targets.json", "--drill", "crash", "--drill", "restart", "--drill", "graceful", "--password", "/etc/redis-node-passwords/default"],
             Texts(Verification(deployed)["spec"]!["template"]!["spec"]!["containers"]![0]!["args"]));

@@ -15,7 +15,7 @@ public sealed class KubernetesExternalAccessTests
     private static readonly ServiceSettings s_balanced = new()
     {
         Type = ServiceAccess.LoadBalancer,
-        Annotations = new ServiceSettings().Annotations.Add("team", "shop"),
+        Annotations = new ServiceSettings().Annotations.Entries.Add("team", "shop"),
     };
 
     public static TheoryData<ServiceSettings, string> Impossible { get; } = new()
@@ -23,8 +23,8 @@ public sealed class KubernetesExternalAccessTests
         { s_balanced with { Type = ServiceAccess.NodePort }, "type: nodePort: " },
         { s_balanced with { Type = ServiceAccess.ClusterIp }, "annotations: team: " },
         { s_balanced with { Host = "example.com" }, "host: example.com: " },
-        { s_balanced with { Annotations = s_balanced.Annotations.Add(Name, "example.com") }, $"annotations.{Name}: example.com: " },
-        { s_balanced with { Annotations = s_balanced.Annotations.Add(CurrentName, "example.com") }, $"annotations.{CurrentName}: example.com: " },
+        { s_balanced with { Annotations = s_balanced.Annotations.Entries.Add(Name, "example.com") }, $"annotations.{Name}: example.com: " },
+        { s_balanced with { Annotations = s_balanced.Annotations.Entries.Add(CurrentName, "example.com") }, $"annotations.{CurrentName}: example.com: " },
     };
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class KubernetesExternalAccessTests
     [InlineData("standalone")]
     [InlineData("sentinel 2 3")]
     public async Task External_access_requires_allowed_networks(string size) => MessageAssert.Verify(
-        "networking.allow: ... platform.service.type ... [missing]",
+        "Settings.Networking.Allow: ... Platform.Service.Type ... [missing]",
         (await Assert.ThrowsAnyAsync<Exception>(() => Of(size, platform: new() { Service = s_balanced }))).Message);
 
     private static IEnumerable<string> Pods(JsonNode set) =>

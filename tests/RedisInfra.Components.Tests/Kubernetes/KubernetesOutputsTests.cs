@@ -73,7 +73,7 @@ public sealed class KubernetesOutputsTests
     {
         var redis = (await Deployed.Of(new StandaloneTopology())).Redis;
 
-        Assert.StartsWith("orders.platform.kind: local", Assert.Throws<InvalidOperationException>(redis.OnKubernetes).Message, StringComparison.Ordinal);
+        Assert.StartsWith("orders.Platform: local", Assert.Throws<InvalidOperationException>(redis.OnKubernetes).Message, StringComparison.Ordinal);
         Assert.Throws<InvalidOperationException>(redis.OnAzure);
     }
 

@@ -122,7 +122,7 @@ public sealed partial class KubernetesSettingsTests
             Assert.Equal(families.Select(f => f.ToString()), service["spec"]!["ipFamilies"]!.AsArray().Select(f => (string?)f));
         });
         MessageAssert.Contains(
-            $"platform.ipFamilies: {families[0]}, {families[0]}:",
+            $"Platform.IpFamilies: {families[0]}, {families[0]}:",
             (await Assert.ThrowsAnyAsync<Exception>(() => Of("standalone", platform: new() { IpFamilies = [families[0], families[0]] }))).Message);
     }
 
@@ -160,9 +160,9 @@ public sealed partial class KubernetesSettingsTests
         Assert.All(
             new[]
             {
-                "platform.cpu.limit: 0.2: ... platform.cpu.request ... 500m",
-                "platform.resources.sentinel.memory: 1Mi",
-                "platform.resources.jobs.cpu: half",
+                "Platform.Cpu.Limit: 0.2: ... Platform.Cpu.Request ... 500m",
+                "Platform.Resources.Sentinel.Memory: 1Mi",
+                "Platform.Resources.Jobs.Cpu: half",
             },
             refusal => MessageAssert.Verify(refusal, message));
     }
@@ -184,7 +184,7 @@ public sealed partial class KubernetesSettingsTests
             v => (string?)v!["name"] == "data" && (string?)v["persistentVolumeClaim"]!["claimName"] == "data-of-before");
         Assert.Empty(set["volumeClaimTemplates"]?.AsArray() ?? []);
         MessageAssert.Verify(
-            "platform.storage.existingClaim: data-of-before: ... [needs-other-setting]",
+            "Platform.Storage.ExistingClaim: data-of-before: ... [needs-other-setting]",
             (await Assert.ThrowsAnyAsync<Exception>(() => Of("replication 1", platform: platform))).Message);
     }
 
@@ -198,8 +198,8 @@ public sealed partial class KubernetesSettingsTests
         };
         var refused = (await Assert.ThrowsAnyAsync<Exception>(() => Of("standalone", platform: platform))).Message;
         Assert.All(
-            (string[])["sidecars[0].name", "sidecars[0].image", "volumes[0].name", "volumes[0].path", "volumes[0]: ", "volumes[1].path", "volumes[1]: "],
-            path => Assert.Contains($"platform.{path}", refused, StringComparison.Ordinal));
+            (string[])["Sidecars[0].Name", "Sidecars[0].Image", "Volumes[0].Name", "Volumes[0].Path", "Volumes[0]: ", "Volumes[1].Path", "Volumes[1]: "],
+            path => Assert.Contains($"Platform.{path}", refused, StringComparison.Ordinal));
     }
 
     [Theory]
@@ -244,7 +244,7 @@ public sealed partial class KubernetesSettingsTests
     [InlineData("redis:latest")]
     [InlineData("registry:5000/redis")]
     public async Task An_unpinned_image_is_refused(string image) => Assert.Contains(
-        "orders.platform.image",
+        "orders.Platform.Image",
         (await Assert.ThrowsAnyAsync<Exception>(() => Of("standalone", platform: new() { Image = image }))).Message);
 
     [Theory]
@@ -272,9 +272,9 @@ public sealed partial class KubernetesSettingsTests
         };
         var message = (await Assert.ThrowsAnyAsync<Exception>(() => Of("standalone", platform: platform))).Message;
         Assert.All(
-            new[] { "platform.namespace: a.b", "platform.alias: 1redis", "platform.labels.not a key", "platform.labels.stage" },
+            new[] { "Platform.Namespace: a.b", "Platform.Alias: 1redis", "Platform.Labels[\"Not a key\"]", "Platform.Labels[\"stage\"]" },
             path => Assert.Contains(path, message, StringComparison.Ordinal));
-        Assert.DoesNotContain("platform.storage.class", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("Platform.Storage.Class", message, StringComparison.Ordinal);
     }
 
     private static string Refusal(KubernetesPlatform platform) => Assert.Single(platform.Validate(new StandaloneTopology(), new())).Describe();

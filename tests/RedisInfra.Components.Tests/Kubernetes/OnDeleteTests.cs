@@ -17,7 +17,7 @@ public sealed class OnDeleteTests
     public async Task Exactly_the_directives_that_the_form_Job_leaves_out_are_deferred(string size)
     {
         var none = Monitored.Directives;
-        var settings = Monitored with { Directives = none.Add("io-threads", 2), ExtraDirectives = none.Add("newer", "1mb") };
+        var settings = Monitored with { Directives = none.Entries.Add("io-threads", 2), ExtraDirectives = none.Entries.Add("newer", "1mb") };
         var deployed = await Of(size, settings, s_onDelete);
         Dictionary<string, string> ConfigMap(string name) => Manifests(deployed, "ConfigMap")
             .Single(map => (string?)map["metadata"]!["name"] == name)["data"].Deserialize<Dictionary<string, string>>()!;
@@ -65,7 +65,7 @@ public sealed class OnDeleteTests
         {
             var settings = new RedisSettings { Networking = new() { Port = port } };
             var args = new RedisArgs { Topology = new SentinelTopology(), Platform = s_onDelete, Settings = settings };
-            return s_onDelete.Describe(args.Topology, settings, s_onDelete.Plan("orders", args));
+            return Tests.Planned.Of("orders", args.Topology, s_onDelete, settings).Describe();
         }
 
         Assert.Empty(ChangeAdvice.Of(Planned(6379).ToSpec(), Planned(6379)));

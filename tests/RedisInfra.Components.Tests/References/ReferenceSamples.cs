@@ -14,7 +14,7 @@ internal static class ReferenceSamples
 
     private static readonly ImmutableSortedDictionary<string, string> s_team = ImmutableSortedDictionary<string, string>.Empty.Add("team", "shop");
 
-    public static string[] Names { get; } = ["managed", "cache", "cache-geo", "kubernetes", "kubernetes-secrets", "kubernetes-blob", "docker", "aks"];
+    public static string[] Names { get; } = ["managed", "cache", "cache-geo", "kubernetes", "kubernetes-secrets", "kubernetes-blob", "docker", "docker-joined", "aks"];
 
     /// <summary>Returns <see cref="RedisArgs"/> or <see cref="AksClusterArgs"/>.</summary>
     public static object Of(string name) => name switch
@@ -90,6 +90,7 @@ internal static class ReferenceSamples
             new ReplicationTopology(),
             new() { Tls = new() { Enabled = true }, Monitoring = new() { Enabled = true, Ui = new() { Enabled = true } } },
             new DockerPlatform { Host = "ssh://deploy@redis.invalid", Image = "valkey/valkey:9.1.0" }),
+        "docker-joined" => Redis(new StandaloneTopology(), new(), new DockerPlatform { ExistingNetwork = "shop_default", Labels = { ["team"] = "shop" } }),
         _ => new AksClusterArgs
         {
             Settings = new()

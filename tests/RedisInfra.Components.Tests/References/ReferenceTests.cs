@@ -17,7 +17,7 @@ public sealed class ReferenceTests
     public static TheoryData<string> Samples { get; } = [.. ReferenceSamples.Names];
 
     [Fact]
-    public void Every_reference_has_a_public_input_and_a_sample()
+    public void Every_reference_takes_an_output_and_a_sample()
     {
         var sampled = ReferenceSamples.Names.SelectMany(name => ReferencesIn(ReferenceSamples.Of(name))).Select(each => NameOf(each.Setting.Property)).ToHashSet();
         var marked = new[] { typeof(RedisSettings), typeof(Redis) }.SelectMany(type => type.Assembly.GetTypes())
@@ -27,12 +27,7 @@ public sealed class ReferenceTests
         Assert.NotEmpty(marked);
         Assert.All(marked, property =>
         {
-            var expected = property.PropertyType == typeof(string) ? typeof(Input<string>)
-                : property.PropertyType == typeof(ImmutableArray<string>) ? typeof(InputList<string>)
-                : typeof(InputMap<string>);
-            var setter = property.DeclaringType!.GetProperty($"{property.Name}From")?.SetMethod
-                ?? typeof(SettingsInputs).GetMethod($"set_{property.Name}From", [property.DeclaringType, expected]);
-            Assert.True(setter is { IsPublic: true } && setter.GetParameters()[^1].ParameterType == expected, $"{NameOf(property)} cannot take an output");
+            Assert.StartsWith(nameof(SettingsText), property.PropertyType.Name, StringComparison.Ordinal);
             Assert.Contains(NameOf(property), sampled);
         });
     }
@@ -68,7 +63,7 @@ public sealed class ReferenceTests
         {
             source = new("source", new() { Length = 8 });
             var parent = new ComponentResource("test:index:Parent", "parent", new ComponentResourceOptions { ResourceTransformations = { Record } });
-            redis = new("orders", OnKubernetes(new() { NamespaceFrom = source.Result }), new() { Parent = parent });
+            redis = new("orders", OnKubernetes(new() { Namespace = source.Result }), new() { Parent = parent });
         });
 
         var set = children["kubernetes:apps/v1:StatefulSet"];
@@ -93,7 +88,7 @@ public sealed class ReferenceTests
         await Deployment.TestAsync(mocks, new TestOptions { IsPreview = false }, () =>
         {
             var name = new TaskCompletionSource<string>();
-            var redis = new Redis("orders", OnKubernetes(new() { NamespaceFrom = Output.Create(name.Task) }));
+            var redis = new Redis("orders", OnKubernetes(new() { Namespace = Output.Create(name.Task) }));
             _ = new RandomPassword("application", new() { Length = 8 }, new() { DependsOn = { redis } });
             name.SetResult("shop");
         });
@@ -103,8 +98,8 @@ public sealed class ReferenceTests
     }
 
     [Theory]
-    [InlineData("Not_A_Name", false, "orders.platform.namespace: Not_A_Name: ")]
-    [InlineData("Not_A_Name", true, "orders.platform.namespace: [secret]: ")]
+    [InlineData("Not_A_Name", false, "orders.Platform.Namespace: Not_A_Name: ")]
+    [InlineData("Not_A_Name", true, "orders.Platform.Namespace: [secret]: ")]
     [InlineData(null, false, "[null-argument]")]
     [InlineData("?", false, "[reference-unknown]")]
     public async Task A_bad_value_is_refused_once_and_before_any_child(string? value, bool isSecret, string expected)
@@ -113,7 +108,7 @@ public sealed class ReferenceTests
         var error = await Assert.ThrowsAsync<RunException>(() => Deployment.TestAsync(mocks, new TestOptions { IsPreview = false }, () =>
         {
             var output = value == "?" ? OutputUtilities.CreateUnknown("") : isSecret ? Output.CreateSecret(value!) : Output.Create(value!);
-            _ = new Redis("orders", OnKubernetes(new() { NamespaceFrom = output }));
+            _ = new Redis("orders", OnKubernetes(new() { Namespace = output }));
         }));
 
         Assert.Contains(expected, error.Message, StringComparison.Ordinal);
@@ -124,30 +119,29 @@ public sealed class ReferenceTests
     public async Task A_preview_still_refuses_what_does_not_depend_on_an_unknown_value()
     {
         var error = await Assert.ThrowsAsync<RunException>(() => Deployment.TestAsync(new RecordingMocks(preview: true), new TestOptions(), () =>
-            _ = new Redis("orders", OnKubernetes(new() { NamespaceFrom = OutputUtilities.CreateUnknown(""), Image = "redis:latest" }))));
+            _ = new Redis("orders", OnKubernetes(new() { Namespace = OutputUtilities.CreateUnknown(""), Image = "redis:latest" }))));
 
-        Assert.Contains("orders.platform.image: redis:latest: ", error.Message, StringComparison.Ordinal);
+        Assert.Contains("orders.Platform.Image: redis:latest: ", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_reference_to_another_setting_does_not_pin_the_image()
     {
-        var deployed = await Deployed.Of(new StandaloneTopology(), new(), platform: new KubernetesPlatform { LabelsFrom = { ["team"] = Output.Create("shop") } });
+        var deployed = await Deployed.Of(new StandaloneTopology(), new(), platform: new KubernetesPlatform { Labels = { ["team"] = Output.Create("shop") } });
 
-        Assert.NotNull(deployed.Redis.Args.Platform.ServerChoice);
+        Assert.NotNull(deployed.Redis.Resolved.Platform.ServerChoice);
     }
 
     [Fact]
-    public async Task Lists_and_maps_are_added_to_the_plain_ones_and_extension_properties_work_in_initializers()
+    public async Task A_list_has_plain_items_beside_outputs()
     {
         var deployed = await Deployed.Of(
             new StandaloneTopology(),
-            new() { Auth = new() { ExistingSecretFrom = Output.Create("generated-passwords") } },
+            new() { Auth = new() { ExistingSecret = Output.Create("generated-passwords") } },
             platform: new KubernetesPlatform
             {
-                ImagePullSecretsFrom = { Output.Create("second") },
-                ImagePullSecrets = ["first"],
-                LabelsFrom = { ["team"] = Output.Create("shop") },
+                ImagePullSecrets = ["first", Output.Create("second")],
+                Labels = { ["team"] = Output.Create("shop") },
             });
 
         var account = Describe(Assert.Single(deployed.Mocks.OfType("kubernetes:core/v1:ServiceAccount")));
@@ -167,7 +161,7 @@ public sealed class ReferenceTests
                 new Redis("orders", new()
                 {
                     Topology = new StandaloneTopology(),
-                    Platform = new DockerPlatform { PrometheusImageFrom = Output.Create("mirror/prometheus:v3.5.0") },
+                    Platform = new DockerPlatform { PrometheusImage = Output.Create("mirror/prometheus:v3.5.0") },
                     Settings = new() { Monitoring = new() { Enabled = true } },
                 }),
             ],
@@ -197,14 +191,12 @@ public sealed class ReferenceTests
     {
         foreach (var (group, setting) in ReferencesIn(args))
         {
-            (object Plain, object Input) moved = setting.GetValue(group) switch
+            setting.Property.SetValue(group, setting.GetValue(group) switch
             {
-                ImmutableArray<string> list => (list.Clear(), (InputList<string>)list.Select(output).ToArray()),
-                ImmutableSortedDictionary<string, string> map => (map.Clear(), new InputMap<string> { [map.Single().Key] = output(map.Single().Value) }),
-                var text => ("not used", (Input<string>)output((string)text!)),
-            };
-            setting.SetValue(group, moved.Plain);
-            setting.Input!.SetValue(group, moved.Input);
+                ImmutableArray<string> list => (SettingsTextList)(InputList<string>)list.Select(output).ToArray(),
+                ImmutableSortedDictionary<string, string> map => new SettingsTextMap { [map.Single().Key] = output(map.Single().Value) },
+                var text => (object)(SettingsText)output((string)text!),
+            });
         }
 
         return args;

@@ -30,7 +30,7 @@ public sealed class PartitionTests
         await project.Up();
 
         var report = Path.Combine(project.Root, "report.json");
-        await project.Succeeds("verify", "--drill", "partition", "--json", report, "--json-schema", "2");
+        await project.Succeeds("verify", "--drill", "partition", "--json", report);
 
         var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]!["sessions"]!["drills"]![0]!.AsObject();
         drill.Remove("timeline"); // too long for a failure message

@@ -69,7 +69,7 @@ public sealed class SafetyTests
     private static async Task AssertDrillPasses(TestProject project, string name)
     {
         var report = Path.Combine(project.Root, "report.json");
-        await project.Succeeds("verify", "--deployment", "data", "--drill", name, "--json", report, "--json-schema", "2");
+        await project.Succeeds("verify", "--deployment", "data", "--drill", name, "--json", report);
         var drill = JsonNode.Parse(await File.ReadAllTextAsync(report))!["deployments"]!["data"]!["drills"]![0]!;
         Assert.True((string?)drill["status"] == "passed", $"{name}: {drill["detail"]}");
         if (name != "partition")

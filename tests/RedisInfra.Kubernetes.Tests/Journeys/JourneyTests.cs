@@ -132,7 +132,7 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
     {
         foreach (var name in _variant.Drills)
         {
-            var command = $"./redisinfra verify --stack prod --drill {name} --disturb-production --json - --json-schema 2";
+            var command = $"./redisinfra verify --stack prod --drill {name} --disturb-production --json -";
             var report = "";
             var writes = await _application.WriteWhileAsync(async () => report = await _project.RunAsync(command));
 

@@ -47,8 +47,8 @@ public sealed class StrictClusterTests
     private static readonly string s_withJobs = Stacks.Of(
         Stacks.Sentinel,
         $"{Settings}, backup: {{ to: {{ pvc: backups }}, schedule: '0 3 29 2 *' }}",
-        $"{Platform}, {Stacks.VerifierImage}, drillHandover: true, backupServiceAccount: team-backups",
-        Stacks.Untimed);
+        $"{Platform}, {Stacks.VerifierImage}, backupServiceAccount: team-backups",
+        $"{{ drills: [graceful], {NoBudget.Setting} }}");
 
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_deployment_is_verified_drilled_backed_up_and_rotated_in_a_strict_namespace()

@@ -103,7 +103,7 @@ public sealed class MemoryLimitTests
         var own = new RedisSettings
         {
             Memory = new() { ReplicaBuffer = MemorySize.Mebibytes(16) },
-            Directives = new RedisSettings().Directives.Add(ClientLimits.Total, "1gb").Add(OutputBuffers.Name, "normal 1gb 0 0"),
+            Directives = new RedisSettings().Directives.Entries.Add(ClientLimits.Total, "1gb").Add(OutputBuffers.Name, "normal 1gb 0 0"),
         };
 
         Assert.Equal("\n", DerivedLimits(own));

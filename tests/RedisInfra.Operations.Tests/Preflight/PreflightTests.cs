@@ -47,7 +47,7 @@ public sealed class PreflightTests : IDisposable
     public async Task A_users_password_may_not_skip_a_generation(int all, int own, string? path)
     {
         PlannedDeployment Rotated(int ofAll, int ofUser) => _rig.Plan(
-            settings: new() { Auth = new() { Rotation = ofAll, Users = new AuthSettings().Users.Add("shop", new() { Keys = ["*"], Rotation = ofUser }) } });
+            settings: new() { Auth = new() { Rotation = ofAll, Users = new AuthSettings().Users.Entries.Add("shop", new() { Keys = ["*"], Rotation = ofUser }) } });
         await _rig.Deploy(Rotated(0, 0));
 
         var result = await _rig.Check(Rotated(all, own));
@@ -65,7 +65,7 @@ public sealed class PreflightTests : IDisposable
     {
         PlannedDeployment With(int? own) => _rig.Plan(settings: new()
         {
-            Auth = new() { Rotation = all, Users = own is { } number ? new AuthSettings().Users.Add("shop", new() { Keys = ["*"], Rotation = number }) : new AuthSettings().Users },
+            Auth = new() { Rotation = all, Users = own is { } number ? new AuthSettings().Users.Entries.Add("shop", new() { Keys = ["*"], Rotation = number }) : new AuthSettings().Users },
         });
         await _rig.Deploy(With(before));
         await _rig.Deploy(With(null));
@@ -337,7 +337,7 @@ public sealed class PreflightTests : IDisposable
         var settings = PreflightRig.Settings with
         {
             Modules = [$"/module.so {Secret}"],
-            Directives = PreflightRig.Settings.Directives.Add("syslog-ident", Secret),
+            Directives = PreflightRig.Settings.Directives.Entries.Add("syslog-ident", Secret),
         };
 
         await _rig.Deploy(_rig.Plan(settings: settings));

@@ -78,7 +78,7 @@ public sealed class RecordKeyTests : IDisposable
     private PlannedDeployment Plan(string secret, bool hasAuth = true, int replicas = 1, int rotation = 0)
     {
         var settings = new RedisSettings { Auth = new() { Enabled = hasAuth, Rotation = rotation } };
-        settings = settings with { Directives = settings.Directives.Add("notify-keyspace-events", secret) };
+        settings = settings with { Directives = settings.Directives.Entries.Add("notify-keyspace-events", secret) };
         return _rig.Plan(new ReplicationTopology { Replicas = replicas }, settings) with { RevisionOf = node => new(Digest.Of(node.Configuration)) };
     }
 

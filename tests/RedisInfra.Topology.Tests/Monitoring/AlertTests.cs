@@ -288,7 +288,7 @@ public sealed partial class AlertTests
     [InlineData(EvictionPolicy.NoEviction, "RedisNodeDown", 65, false)]
     public void A_stated_threshold_is_applied_or_causes_a_warning(EvictionPolicy policy, string alert, int threshold, bool isApplied)
     {
-        var monitoring = new MonitoringSettings { Enabled = true, Alerts = new() { Thresholds = new AlertSettings().Thresholds.Add(alert, threshold) } };
+        var monitoring = new MonitoringSettings { Enabled = true, Alerts = new() { Thresholds = new AlertSettings().Thresholds.Entries.Add(alert, threshold) } };
         var settings = s_store with { Memory = new() { Policy = policy }, Monitoring = monitoring };
         var deployment = new WatchedDeployment("dev", Samples.Plan(s_sentinel, settings), settings);
 
@@ -302,7 +302,7 @@ public sealed partial class AlertTests
     [Fact, Runs("promtool")]
     public void The_client_count_alert_scales_with_maxclients()
     {
-        var lowMaxClients = s_store with { Directives = s_store.Directives.Add("maxclients", "5000") };
+        var lowMaxClients = s_store with { Directives = s_store.Directives.Entries.Add("maxclients", "5000") };
         AssertAlertsFire(s_sentinel, lowMaxClients, [("RedisClientsMany", s => s.Set("redis_connected_clients", First, "20x40 4500"))]);
     }
 
@@ -335,7 +335,7 @@ public sealed partial class AlertTests
     {
         var settings = s_store with
         {
-            Monitoring = new() { Enabled = true, Alerts = new() { Off = ["RedisForkSlow"], Thresholds = new AlertSettings().Thresholds.Add("RedisMemoryHigh", 65) } },
+            Monitoring = new() { Enabled = true, Alerts = new() { Off = ["RedisForkSlow"], Thresholds = new AlertSettings().Thresholds.Entries.Add("RedisMemoryHigh", 65) } },
         };
         var rules = RulesOf(Samples.Plan(s_sentinel, settings), settings).ToJsonString();
         Assert.DoesNotContain("RedisForkSlow", rules, StringComparison.Ordinal);

@@ -21,7 +21,7 @@ public sealed class LibraryTests
     public void The_recommended_settings_are_valid_and_allow_the_recorded_commands(string library)
     {
         var user = Rows()[library];
-        Assert.Empty(UserRules.Validate(new() { Users = new AuthSettings().Users.Add("app", user) }));
+        Assert.Empty(UserRules.Validate(new() { Users = new AuthSettings().Users.Entries.Add("app", user) }));
         Assert.All(RecordedCommands(library), command => Assert.True(new AclRules(user, []).Allows(command), command));
     }
 

@@ -18,7 +18,7 @@ public sealed class PresetTests
     public async Task A_user_can_do_what_its_settings_say_and_no_more(string keys, string commands, string allowed, string denied)
     {
         var user = new UserSettings { Keys = [.. keys.Split(' ')], Channels = ["allchannels", "&news"], Commands = [.. commands.Split(' ')] };
-        Assert.Empty(UserRules.Validate(new() { Users = new AuthSettings().Users.Add("app", user) }));
+        Assert.Empty(UserRules.Validate(new() { Users = new AuthSettings().Users.Entries.Add("app", user) }));
         using var server = await PresetServer.StartAsync(user);
 
         foreach (var call in allowed.Split(", "))

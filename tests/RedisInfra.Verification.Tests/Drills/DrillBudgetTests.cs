@@ -49,7 +49,7 @@ public sealed class DrillBudgetTests
     public void A_budget_for_one_drill_does_not_apply_to_other_drills(DrillKind kind)
     {
         var budget = new DrillBudget { WriteGap = TimeSpan.FromSeconds(1), AcknowledgedLost = 7, TwoPrimaries = TimeSpan.FromSeconds(2) };
-        var budgets = new DrillBudgets { Own = ImmutableDictionary<DrillKind, DrillBudget>.Empty.Add(kind, budget) };
+        var budgets = new DrillBudgets { Own = { [kind] = budget } };
         Assert.Equal(budget, budgets.Of(kind).OrDefault(Deployments.Sentinel, kind));
         Assert.All(Enum.GetValues<DrillKind>().Where(k => k != kind), other =>
             Assert.NotEqual(budget, budgets.Of(other).OrDefault(Deployments.Sentinel, other)));
@@ -61,7 +61,7 @@ public sealed class DrillBudgetTests
         var budgets = new DrillBudgets
         {
             All = new DrillBudget { WriteGap = TimeSpan.FromSeconds(5), StaleReads = 3 },
-            Own = ImmutableDictionary<DrillKind, DrillBudget>.Empty.Add(DrillKind.Crash, new DrillBudget { WriteGap = TimeSpan.FromSeconds(9) }),
+            Own = { [DrillKind.Crash] = new DrillBudget { WriteGap = TimeSpan.FromSeconds(9) } },
         };
         Assert.Equal(new DrillBudget { WriteGap = TimeSpan.FromSeconds(9), StaleReads = 3 }, budgets.Of(DrillKind.Crash));
         Assert.Equal(new DrillBudget { WriteGap = TimeSpan.FromSeconds(5), StaleReads = 3 }, budgets.Of(DrillKind.Freeze));

@@ -151,7 +151,7 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
     private static RedisSettings Secured(RedisSettings settings) => settings with
     {
         Tls = new() { Enabled = true, ClientCertificates = ClientCertificates.Required },
-        Auth = new() { Users = settings.Auth.Users.Add(User, new() { Keys = ["*"], Channels = ["*"] }) },
+        Auth = new() { Users = settings.Auth.Users.Entries.Add(User, new() { Keys = ["*"], Channels = ["*"] }) },
     };
 
     public sealed class Fixture() : RealFixture(new SentinelTopology(), Secured(Quick), 21900);

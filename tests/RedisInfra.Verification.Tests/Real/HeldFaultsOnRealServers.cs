@@ -97,7 +97,7 @@ public sealed class HeldFaultsOnRealServers(HeldFaultsOnRealServers.Fixture fixt
     public void Dispose() => File.Delete(_journal);
 
     private static string JsonOf(DrillResult drill) =>
-        new VerificationReport { Deployments = new VerificationReport().Deployments.Add("d", new() { Drills = [drill] }) }.ToJson(schema: 2);
+        new VerificationReport { Deployments = new VerificationReport().Deployments.Add("d", new() { Drills = [drill] }) }.ToJson();
 
     // A sentinel lists the old primary as a replica from the failover on, and counts its silence from then.
     private static async Task<bool> HasBeenReplacedForAsync(RedisNodes nodes, RunningDeployment deployment, RunningNode old, int seconds)
@@ -124,7 +124,7 @@ public sealed class HeldFaultsOnRealServers(HeldFaultsOnRealServers.Fixture fixt
     }
 
     private Task<DrillResult> DrillAsync(RunningDeployment deployment, DrillKind kind, CancellationToken cancellation = default) =>
-        new Verifier(TimeProvider.System, journal: new FakeJournal(_journal)).DrillAsync(deployment, kind, cancellation);
+        new Verifier(TimeProvider.System) { Journal = new FakeJournal(_journal) }.DrillAsync(deployment, kind, cancellation);
 
     public sealed class Fixture() : RealFixture(new SentinelTopology { Replicas = 1 }, Quick with { Auth = ApplicationsOnRealServers.Auth }, 21650);
 }

@@ -32,10 +32,6 @@ public sealed class DrillSummaryReportTests
     }
 
     [Fact]
-    public void The_earlier_name_of_NotableRuns_still_works() =>
-        Assert.Equal([2], new DrillSummary("crash", [Run("crash", 100), Run("crash", 900)]).Telling.Select(t => t.Number));
-
-    [Fact]
     public void A_drill_that_was_never_tried_is_not_applicable() =>
         Assert.Equal(VerificationStatus.NotApplicable, new DrillSummary("crash", [Run("crash", null, VerificationStatus.NotApplicable)]).Status);
 

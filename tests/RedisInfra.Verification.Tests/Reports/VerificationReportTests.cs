@@ -52,63 +52,9 @@ public sealed class VerificationReportTests
     };
 
     [Fact]
-    public void Schema_1_has_the_main_measurements()
+    public void The_JSON_has_all_that_was_measured()
     {
-        Assert.Equal(
-            """
-            {
-              "schema": 1,
-              "passed": false,
-              "deployments": {
-                "cache": {
-                  "checks": [],
-                  "drills": [
-                    {
-                      "name": "graceful",
-                      "status": "notApplicable",
-                      "detail": "there is no replica to take over"
-                    }
-                  ]
-                },
-                "sessions": {
-                  "checks": [
-                    {
-                      "name": "ping",
-                      "status": "passed",
-                      "detail": "6 nodes answered"
-                    },
-                    {
-                      "name": "cluster",
-                      "status": "notApplicable",
-                      "detail": "no cluster"
-                    }
-                  ],
-                  "drills": [
-                    {
-                      "name": "crash",
-                      "status": "failed",
-                      "detail": "late",
-                      "detectMs": 5012.3,
-                      "promoteMs": 5400,
-                      "writeGapMs": 9000.5,
-                      "totalAcknowledged": 2900,
-                      "totalLost": 762,
-                      "acknowledged": 1000,
-                      "acknowledgedLost": 0,
-                      "unacknowledgedFound": 2
-                    }
-                  ]
-                }
-              }
-            }
-            """,
-            s_report.ToJson());
-    }
-
-    [Fact]
-    public void Schema_2_has_all_that_was_measured()
-    {
-        var report = JsonNode.Parse(s_report.ToJson(2))!;
+        var report = JsonNode.Parse(s_report.ToJson())!;
         Assert.Equal((2, "1.2.3"), ((int)report["schema"]!, (string)report["version"]!));
         var sessions = report["deployments"]!["sessions"]!;
         Assert.False((bool)sessions["passed"]!);
@@ -125,9 +71,6 @@ public sealed class VerificationReportTests
 
         (int, int, int) Runs(JsonNode summary) => ((int)summary["runs"]!, (int)summary["passed"]!, (int)summary["failed"]!);
     }
-
-    [Fact]
-    public void There_is_no_schema_3() => Assert.Throws<ArgumentOutOfRangeException>(() => s_report.ToJson(3));
 
     [Theory]
     [InlineData(VerificationStatus.Passed, true)]

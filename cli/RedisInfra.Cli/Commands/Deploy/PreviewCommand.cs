@@ -62,7 +62,7 @@ internal static class PreviewCommand
         EmbeddedPreflight.Enforce(session, verdict);
         foreach (var confirmation in verdict.Unconfirmed)
             session.Warn(confirmation.ToString());
-        var drills = new StackDrills(request, plan, state, config.Verification.ToRequest(), skips: false, wholeStack: false);
+        var drills = new StackDrills(request, plan, state, config.Verification, skips: false, wholeStack: false);
         var preview = new Preview(file, plan, await session.AnalyzeAsync(plan, file, config, state, drills), verdict.Advice);
         if (json)
         {

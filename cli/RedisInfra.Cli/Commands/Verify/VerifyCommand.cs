@@ -28,15 +28,13 @@ internal static class VerifyCommand
         var workload = new Option<WorkloadKind[]>("--workload") { Description = "Also run this workload, during any drills, and check its results", HelpName = string.Join('|', Enum.GetValues<WorkloadKind>().Select(WireName.Of)) };
         var duration = DurationOption.Create("--for", "The minimum time to run workloads (default 10s)", "1m");
         var json = new Option<string?>("--json") { Description = "Write the report as JSON (docs/reference/formats.md#verification-report). Use - for standard output", HelpName = "FILE" };
-        var schema = new Option<int>("--json-schema") { Description = "The JSON report's schema version. Version 2 adds all measurements, timelines and summaries", HelpName = "1|2", DefaultValueFactory = _ => 1 };
-        schema.AcceptOnlyFromAmong([.. ReportJson.Schemas.Select(s => s.ToString(CultureInfo.InvariantCulture))]);
         var reports = new ReportOptions();
         var deployment = new Option<string?>("--deployment") { Description = "Verify only this deployment", HelpName = "NAME" };
         var disturb = new Option<bool>("--disturb-production") { Description = "Allow drills that may lose writes on a production stack" };
         var leaveOut = new PartsOption(SkippedParts.Names, "private-endpoint or not-permitted");
         var command = new Command("verify", "Check the deployments, and optionally run failover drills and workloads")
         {
-            drill, repeat, workload, duration, json, schema, deployment, disturb, leaveOut,
+            drill, repeat, workload, duration, json, deployment, disturb, leaveOut,
         };
         var stored = AddStoredOption(command, drill);
         var proof = new ProofOption();
@@ -45,7 +43,7 @@ internal static class VerifyCommand
         common.AddTo(command);
         command.SetAction(async (parsed, stop) =>
         {
-            string Json(VerificationReport report) => report.ToJson(parsed.GetValue(schema)) + Environment.NewLine;
+            string Json(VerificationReport report) => report.ToJson() + Environment.NewLine;
 
             var printsJson = parsed.GetValue(json) is "-";
             var leftOut = leaveOut.Read(parsed);
@@ -116,7 +114,7 @@ internal static class VerifyCommand
             return request;
 
         var workloadSettings = configured.Workloads.Where(workload => request.Workloads.ContainsKey(workload.Key));
-        return request with { Settings = configured.ToSettings(), Workloads = request.Workloads.SetItems(workloadSettings) };
+        return request with { Settings = configured.Settings, Workloads = request.Workloads.SetItems(workloadSettings) };
     }
 
     /// <param name="print">Formats the report for standard output. Null prints the table.</param>
@@ -193,7 +191,7 @@ internal static class VerifyCommand
 
     private static bool IsProduction(DeployedStack stack, StackConfig? config)
     {
-        if (config is { StatesEnvironment: true } or { Environment: StackEnvironment.Production })
+        if (config is { Production.From: ProductionChoice.Source.Environment } or { Environment: StackEnvironment.Production })
             return config.Environment == StackEnvironment.Production;
 
         // Targets from an earlier release do not name their environment, so the stack's name decides for them.

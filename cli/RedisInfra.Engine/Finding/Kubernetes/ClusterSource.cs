@@ -61,15 +61,15 @@ internal sealed class ClusterSource(StackSession session, ClusterSelector select
         {
             var platform = (KubernetesPlatform)planned.Platform;
             var live = await lookup.Value.FindAsync(platform.Namespace, planned.Name, operatorPassword: null, stop);
-            var settings = planned.Settings.ToRedisSettings();
+            var settings = planned.Settings;
             return live with
             {
-                IsProduction = config.Production.IsProduction || (!config.StatesEnvironment && StackName.WasProduction(session.Stack)),
-                Budgets = planned.Verification.Budgets,
-                DrillHold = planned.Verification.Hold,
+                IsProduction = config.Production.IsProduction || (config.Production.From == ProductionChoice.Source.Name && StackName.WasProduction(session.Stack)),
+                Budgets = planned.Settings.Verification.Budgets,
+                DrillHold = planned.Settings.Verification.Hold,
                 Waivers = ProductionRules.WaiversOf(planned.Topology, platform, settings),
                 DefaultMayFlush = settings.Auth.DefaultMayFlush,
-                AlertsByMetric = AlertMetrics.Of(planned.Plan(), settings),
+                AlertsByMetric = AlertMetrics.Of(planned.Plan, settings),
             };
         }
 

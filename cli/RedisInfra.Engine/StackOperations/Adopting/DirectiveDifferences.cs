@@ -61,9 +61,9 @@ internal sealed class DirectiveDifferences(ServerProfile profile, DeploymentConf
 
     // A managed service's plan has no nodes.
     private static IEnumerable<Directive> DirectivesOf(DeploymentConfig deployment) =>
-        deployment.Plan().DataNodes.FirstOrDefault() is { } node
+        deployment.Plan.DataNodes.FirstOrDefault() is { } node
             ? node.Directives
-            : deployment.Settings.ToRedisSettings().Directives.Select(given => new Directive(given.Key, given.Value.Text));
+            : deployment.Settings.Directives.Select(given => new Directive(given.Key, given.Value.Text));
 
     private static bool IsOfHost(string name) =>
         Array.Exists(s_ofHost, start => name.StartsWith(start, StringComparison.Ordinal))

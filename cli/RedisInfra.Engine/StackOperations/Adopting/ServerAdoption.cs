@@ -45,13 +45,13 @@ internal sealed class ServerAdoption(string stack, string platform)
         var deployment = LeaveOutRefused(() => validate(file), settings);
         if (deployment.Platform.SharesHostPorts)
         {
-            PortAdoption.Add(deployment.Plan(), settings);
+            PortAdoption.Add(deployment.Plan, settings);
             deployment = LeaveOutRefused(() => validate(file), settings);
         }
 
         new DirectiveDifferences(profile, deployment, settings).List();
-        sentinels.ListDifferences(deployment.Plan());
-        new CommandDifferences(profile, deployment.Settings.ToRedisSettings().Auth, settings).List();
+        sentinels.ListDifferences(deployment.Plan);
+        new CommandDifferences(profile, deployment.Settings.Auth, settings).List();
         return file;
     }
 

@@ -43,7 +43,7 @@ internal static class AksRegistry
             return new();
 
         var binder = new SettingsBinder();
-        var settings = binder.Bind<AksBackups>(new SettingNode([(Key, JsonElement.Parse(json))])["aks"]["backups"]);
+        var settings = binder.Bind(new AksBackups(), new SettingNode([(Key, JsonElement.Parse(json))])["aks"]["backups"]);
         StackConfig.ThrowIfAny(binder.Errors);
         return settings;
     }

@@ -58,7 +58,7 @@ internal sealed record StackPromotion(Proof Proof, ImmutableSortedDictionary<str
     {
         if (!proof.Settings.ContainsKey(deployment.Name) || !proof.HasVerified(deployment.Name))
             yield return $"{deployment.Name}: the proof of stack '{proof.Stack}' does not cover this deployment [deployment-not-proven]";
-        else if (deployment.Plan().Shape is { ReplicasPerPrimary: > 0 } shape && !proof.HasFailedOver(deployment.Name, shape.Failover == FailoverMode.Service))
+        else if (deployment.Plan.Shape is { ReplicasPerPrimary: > 0 } shape && !proof.HasFailedOver(deployment.Name, shape.Failover == FailoverMode.Service))
             yield return $"{deployment.Name}: the proof has no passed failover drill: run one on '{proof.Stack}' (redisinfra:verification.drills, or verify --drill) [failover-not-proven]";
     }
 }

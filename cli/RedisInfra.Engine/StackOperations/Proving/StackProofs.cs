@@ -28,7 +28,7 @@ internal sealed class StackProofs(EngineSession session)
                 Version = report.Version ?? VerificationRun.Version,
                 At = report.At ?? session.Time.GetUtcNow(),
                 Settings = settings.RemoveRange(unverified),
-                Report = JsonNode.Parse(report.ToJson(schema: 2))!,
+                Report = JsonNode.Parse(report.ToJson())!,
             };
             return proof.Sign(_key);
         };

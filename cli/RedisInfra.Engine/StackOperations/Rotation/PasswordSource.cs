@@ -14,5 +14,5 @@ internal static class PasswordSource
         deployment.Settings.Auth.ExistingSecret is not null && DeployedUser.IsOfApplication(user);
 
     public static bool IsGenerated(DeploymentConfig deployment, string user) =>
-        !IsInSecret(deployment, user) && !deployment.Settings.Auth.ListUsers().Any(each => each.User == user && each.Password is not null);
+        !IsInSecret(deployment, user) && !deployment.Passwords.ContainsKey(user);
 }

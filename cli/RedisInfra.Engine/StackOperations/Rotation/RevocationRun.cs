@@ -60,7 +60,7 @@ internal sealed class RevocationRun(EngineSession session, SecretUpdate update, 
         var isInSecret = PasswordSource.IsInSecret(deployment, user);
         var deployed = before.Deployed.PasswordsOf(user)?.Accepted;
         var source = isInSecret ? $"the Secret {deployment.Settings.Auth.ExistingSecret}" : $"`{AuthSettings.PathOf(user)}.password`";
-        var current = isInSecret ? deployed?.Current : AcceptedPasswords.HashOf(deployment.Settings.Auth.ListUsers().First(each => each.User == user).Password!);
+        var current = isInSecret ? deployed?.Current : AcceptedPasswords.HashOf(deployment.Passwords[user].PlainText!);
         if (current is null || onNodes.Any(node => node.HasRevoked(current)) || onNodes.All(node => node.Hashes.All(hash => hash == current)))
         {
             throw CommandException.Failed(

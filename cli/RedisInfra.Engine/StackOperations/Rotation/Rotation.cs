@@ -75,11 +75,11 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
         else if (!settings.Auth.Enabled)
             reason = "has no passwords: `auth.enabled` is false [needs-auth]";
         else if (User is not null)
-            return CanRotateUser(settings.Auth, User, out reason);
+            return CanRotateUser(deployment, User, out reason);
         return reason is null;
     }
 
-    private static bool CanRotateCertificates(DeploymentSettings settings, [NotNullWhen(false)] out string? reason)
+    private static bool CanRotateCertificates(RedisSettings settings, [NotNullWhen(false)] out string? reason)
     {
         reason = null;
         if (!settings.Tls.Enabled)
@@ -89,10 +89,11 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
         return reason is null;
     }
 
-    private static bool CanRotateUser(AuthConfig auth, string name, [NotNullWhen(false)] out string? reason)
+    private static bool CanRotateUser(DeploymentConfig deployment, string name, [NotNullWhen(false)] out string? reason)
     {
+        var auth = deployment.Settings.Auth;
         reason = null;
-        if (auth.Users.GetValueOrDefault(name) is not { } user)
+        if (!auth.Users.ContainsKey(name))
         {
             var cause = auth.Users.IsEmpty ? "`auth.users` is empty" : NameSuggestions.Message("user", name, auth.Users.Keys);
             reason = $"--user {name}: {cause}; omit --user to rotate all passwords [unknown-user]";
@@ -101,7 +102,7 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
         {
             reason = $"--user {name}: its password is in the Secret {secret}: change it there [external-password]";
         }
-        else if (user.Password is not null)
+        else if (deployment.Passwords.ContainsKey(name))
         {
             reason = $"--user {name}: its password is set in the stack file: change it there [external-password]";
         }

@@ -59,7 +59,7 @@ internal sealed class StackUnits
 
     private void Add(DeploymentConfig deployment)
     {
-        var processes = new ProcessUnits(_context).Of(deployment.Platform.ProcessesOf(deployment.Plan()));
+        var processes = new ProcessUnits(_context).Of(deployment.Platform.ProcessesOf(deployment.Plan));
         Start(processes);
 
         var backup = deployment.Settings.Backup;

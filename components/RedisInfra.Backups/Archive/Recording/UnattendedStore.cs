@@ -82,7 +82,7 @@ internal sealed class UnattendedStore(IBackupStore opened, Func<Task<IBackupStor
             await ReopenAsync();
             throw;
         }
-        catch (Exception e) when (StoredFile.IsReadFailure(e) || e is AggregateException)
+        catch (Exception e) when (_store.IsReadFailure(e) || e is AggregateException)
         {
             throw new BackupException($"{Address}: {e.Message}", e);
         }

@@ -47,7 +47,7 @@ public sealed class AksBackupAccount : ComponentResource
         RegisterOutputs();
     }
 
-    /// <summary>The ServiceAccount's name, for <see cref="KubernetesPlatform.BackupServiceAccountFrom"/>.</summary>
+    /// <summary>The ServiceAccount's name, for <see cref="KubernetesPlatform.BackupServiceAccount"/>.</summary>
     [Output("name")]
     public Output<string> Name { get; private set; }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
@@ -68,7 +69,7 @@ public sealed record AksBackups
     public string? Identity { get; init; }
 
     /// <summary>Object ids of further Entra users, groups or identities that may read the backups, and so restore or test them. Default: none.</summary>
-    public ImmutableArray<string> Readers { get; init; } = [];
+    public SettingsList<string> Readers { get; init; } = [];
 
     /// <summary>Whether to create the role assignments. Turn it off if they exist, or if an administrator creates them. On by default.</summary>
     public bool AssignRoles { get; init; } = true;

@@ -26,7 +26,7 @@ internal sealed record BackupIdentity(Output<string> Group, Output<string> Name,
             Location = settings.Location,
             Tags = AksProfiles.Tags(settings),
         }, request.Child());
-        var (clientId, principalId) = AzurePreview.IdsOf(created, group, request.Parent);
+        var (clientId, principalId) = AzurePreview.IdsOf(request.Engine, created, group, request.Parent);
         return new(group, created.Name, clientId, principalId);
     }
 

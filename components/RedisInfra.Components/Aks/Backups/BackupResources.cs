@@ -92,7 +92,7 @@ internal sealed class BackupResources
         var deployer = await AksRoles.ReadDeployerAsync(_request.Parent);
 
         // Mocks do not know the subscription.
-        if (await HostInspection.HasEngine)
+        if (_request.Engine.IsLive)
             DeploymentRules.ThrowIfErrors(_request.Parent.GetResourceName(), Validate(deployer.SubscriptionId));
         return deployer;
     }

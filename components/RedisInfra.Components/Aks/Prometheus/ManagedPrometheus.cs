@@ -36,7 +36,7 @@ internal sealed class ManagedPrometheus
         _group = group;
         var prefix = AksProfiles.DnsPrefix(settings.Name);
         var name = $"{prefix[..Math.Min(prefix.Length, LongestPrefix)].TrimEnd('-')}-prometheus";
-        _workspace = settings.Prometheus.Workspace is { } existing ? Output.Create(existing) : Workspace(name).Id;
+        _workspace = settings.Prometheus.Workspace is { } existing ? Output.Create(existing.Value) : Workspace(name).Id;
         if (cluster is null)
             return;
         _ = new DataCollectionRuleAssociation($"{request.Name}-prometheus-association", new DataCollectionRuleAssociationArgs

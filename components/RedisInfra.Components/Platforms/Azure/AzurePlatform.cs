@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Pulumi;
 using RedisInfra.Components.Azure;
@@ -14,20 +13,12 @@ public abstract record AzurePlatform : ServicePlatform
     /// <summary>The region, such as <c>swedencentral</c>.</summary>
     /// <example>swedencentral</example>
     [Reference(IsGuarded = true)]
-    public string Location { get; init; } = "";
-
-    /// <summary><see cref="Location"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? LocationFrom { get; init; }
+    public SettingsText Location { get; init; } = "";
 
     /// <summary>An existing resource group. Default: a new group for the deployment.</summary>
     /// <example>shop</example>
     [Reference(IsGuarded = true)]
-    public string? ResourceGroup { get; init; }
-
-    /// <summary><see cref="ResourceGroup"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ResourceGroupFrom { get; init; }
+    public SettingsText? ResourceGroup { get; init; }
 
     /// <summary>The service's globally unique name. Default: the deployment's name, followed by a hash that differs per stack.</summary>
     /// <remarks>
@@ -43,11 +34,7 @@ public abstract record AzurePlatform : ServicePlatform
     /// <summary>Extra tags for all resources. Tags for the deployment, topology and stack are always set.</summary>
     /// <example>{ "team": "shop" }</example>
     [Reference]
-    public ImmutableSortedDictionary<string, string> Tags { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
-
-    /// <summary>More <see cref="Tags"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputMap<string> TagsFrom { get => field ??= []; init; }
+    public SettingsTextMap Tags { get; init; } = [];
 
     /// <summary>Network access to the service. Public access is off by default.</summary>
     public AzureNetwork Network { get; init; } = new();
@@ -57,22 +44,14 @@ public abstract record AzurePlatform : ServicePlatform
 
     /// <summary>Resource ids of user-assigned identities to attach to the service.</summary>
     [Reference]
-    public ImmutableArray<string> Identities { get; init; } = [];
-
-    /// <summary>More <see cref="Identities"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputList<string> IdentitiesFrom { get => field ??= []; init; }
+    public SettingsTextList Identities { get; init; } = [];
 
     /// <summary>Where logs and metrics are sent. Default: nowhere.</summary>
     public AzureDiagnostics Diagnostics { get; init; } = new();
 
     /// <summary>Resource ids of up to five action groups that the alerts of <c>monitoring.enabled</c> notify.</summary>
     [Reference]
-    public ImmutableArray<string> ActionGroups { get; init; } = [];
-
-    /// <summary>More <see cref="ActionGroups"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputList<string> ActionGroupsFrom { get => field ??= []; init; }
+    public SettingsTextList ActionGroups { get; init; } = [];
 
     /// <summary>Whether a management lock prevents deletion of the service and of its parts, such as Entra assignments. Default: off.</summary>
     public bool Lock { get; init; }
@@ -92,8 +71,7 @@ public abstract record AzurePlatform : ServicePlatform
     /// <summary>Selects the provider through which the update sequence reads Azure. Null until that is known.</summary>
     private InvokeOptions? Queries { get; init; }
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<HostNeed> Needs =>
+    internal override IEnumerable<HostNeed> Needs =>
     [
         HostNeed.Pulumi,
         HostNeed.Program(
@@ -114,8 +92,7 @@ public abstract record AzurePlatform : ServicePlatform
     /// Returns the service name, the Key Vault secret and the private DNS zone that the deployment needs for itself. A virtual network or resource group
     /// can have only one zone of a given name, so deployments in the same network or group must share a zone.
     /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<Claim> Claims(RedisPlan plan)
+    internal override IEnumerable<Claim> Claims(RedisPlan plan)
     {
         if (Name is { } name)
         {
@@ -131,19 +108,19 @@ public abstract record AzurePlatform : ServicePlatform
         }
 
         if (Network is { Subnet: { } subnet, DnsZone: null }
-            && subnet.LastIndexOf("/subnets/", StringComparison.OrdinalIgnoreCase) is > 0 and var end)
+            && subnet.Value.LastIndexOf("/subnets/", StringComparison.OrdinalIgnoreCase) is > 0 and var end)
         {
             if (ResourceGroup is { } group)
             {
                 yield return new Claim(
                     "platform.network.dnsZone",
-                    $"the private DNS zone of {Kind} in the resource group {group.ToLowerInvariant()}",
+                    $"the private DNS zone of {Kind} in the resource group {group.Value.ToLowerInvariant()}",
                     $"{plan.Deployment}'s private endpoint");
             }
 
             yield return new Claim(
                 "platform.network.dnsZone",
-                $"the private DNS zone of {Kind} in {subnet[..end].ToLowerInvariant()}",
+                $"the private DNS zone of {Kind} in {subnet.Value[..end].ToLowerInvariant()}",
                 $"{plan.Deployment}'s private endpoint");
         }
     }
@@ -159,16 +136,16 @@ public abstract record AzurePlatform : ServicePlatform
         return settings.Tls.IsTurnedOff && PlainTextSetting is null ? advice.Append(new("tls.enabled", Ignored, IsWarning: true)) : advice;
     }
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public override RedisPlan Plan(string name, RedisArgs args) =>
         PlanOf(name, args.Topology, args.Settings).Complete(base.Plan(name, args));
 
     internal override bool StatesSize => Sku is not null;
 
-    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan)
+    internal override PlannedDeployment Describe(ResolvedDeployment deployment)
     {
+        var (topology, settings, plan) = (deployment.Topology, deployment.Settings, deployment.Plan);
         var service = PlanOf(plan.Deployment, topology, settings);
-        return base.Describe(topology, settings, plan) with
+        return base.Describe(deployment) with
         {
             DataName = service.ServiceName,
             ServiceSize = $"{service.SkuName}, {service.SkuReason}",

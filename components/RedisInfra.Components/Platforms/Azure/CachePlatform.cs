@@ -29,7 +29,7 @@ public sealed record CachePlatform : AzurePlatform
 
     /// <summary>Availability zones, such as <c>[1, 2, 3]</c>. Default: chosen by Azure.</summary>
     /// <example>[1, 2]</example>
-    public ImmutableArray<int> Zones { get; init; } = [];
+    public SettingsList<int> Zones { get; init; } = [];
 
     /// <summary>The storage account for persistence. Required unless <c>persistence.mode</c> is <c>none</c>.</summary>
     public CacheStorage Storage { get; init; } = new();
@@ -41,10 +41,10 @@ public sealed record CachePlatform : AzurePlatform
     public CacheReserve Reserve { get; init; } = new();
 
     /// <summary>IP address ranges that may connect when public access is on. Default: all.</summary>
-    public ImmutableArray<CacheFirewallRule> Firewall { get; init; } = [];
+    public SettingsList<CacheFirewallRule> Firewall { get; init; } = [];
 
     /// <summary>Weekly windows in which Azure may patch the cache. Default: any time.</summary>
-    public ImmutableArray<MaintenanceWindow> Maintenance { get; init; } = [];
+    public SettingsList<MaintenanceWindow> Maintenance { get; init; } = [];
 
     /// <summary>Passive geo-replication to a secondary cache in another region. Default: none.</summary>
     public CacheGeo? Geo { get; init; }
@@ -60,7 +60,7 @@ public sealed record CachePlatform : AzurePlatform
         new(deployment, topology, settings, this);
 
     protected override ServiceEndpoint Order(PlatformRequest request) =>
-        new CacheResources(request, PlanOf(request.Name, request.Args.Topology, request.Args.Settings)).Register();
+        new CacheResources(request, PlanOf(request.Name, request.Deployment.Topology, request.Settings)).Register();
 
     internal override IServiceReader ReaderOf(AzurePlan plan, Pulumi.InvokeOptions queries) => new CacheReader((CachePlan)plan, queries);
 }

@@ -14,7 +14,7 @@ public sealed record ManagedRedisPlatform : AzurePlatform
     public ManagedClustering? ClusteringPolicy { get; init; }
 
     /// <summary>The Redis modules to enable. They cannot be changed later, because that would delete the data.</summary>
-    public ImmutableArray<ManagedModule> Modules { get; init; } = [];
+    public SettingsList<ManagedModule> Modules { get; init; } = [];
 
     /// <summary>How often snapshots are written with <c>persistence.mode: rdb</c>. Default: hourly.</summary>
     public ManagedSnapshots Snapshots { get; init; }
@@ -29,7 +29,7 @@ public sealed record ManagedRedisPlatform : AzurePlatform
     public CustomerManagedKey? CustomerManagedKey { get; init; }
 
     /// <summary>Maintenance windows. They are refused because the provider's API version does not support them (M17).</summary>
-    public ImmutableArray<MaintenanceWindow> Maintenance { get; init; } = [];
+    public SettingsList<MaintenanceWindow> Maintenance { get; init; } = [];
 
     public override string Kind => "azure-managed-redis";
 
@@ -43,7 +43,7 @@ public sealed record ManagedRedisPlatform : AzurePlatform
         new(deployment, topology, settings, this);
 
     protected override ServiceEndpoint Order(PlatformRequest request) =>
-        new ManagedRedisResources(request, PlanOf(request.Name, request.Args.Topology, request.Args.Settings)).Register();
+        new ManagedRedisResources(request, PlanOf(request.Name, request.Deployment.Topology, request.Settings)).Register();
 
     internal override bool OffersDrill(DrillKind drill) => false;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Pulumi;
 
 namespace RedisInfra.Components;
@@ -7,9 +6,10 @@ namespace RedisInfra.Components;
 /// <summary>The component under which child resources are registered.</summary>
 /// <param name="Name">The prefix of the child resources' names.</param>
 /// <param name="Parent">The component that the child resources belong to.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public record ChildRequest(string Name, Resource Parent)
 {
+    internal ProgramEngine Engine { get; init; } = ProgramEngine.None;
+
     /// <summary>The children's provider, if the platform has registered one. Otherwise they inherit the component's.</summary>
     internal ProviderResource? Provider { get; init; }
 

@@ -27,7 +27,7 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
     public Container Node(
         NodePlan node, RemoteImage image, DockerNetwork network, Volume data, Volume configuration, Resource after)
     {
-        var args = DockerSandbox.Args(platform, _names.Node(node.Name), request.Args.Settings.Memory.Limit, DockerSandbox.NodeUser);
+        var args = DockerSandbox.Args(platform, _names.Node(node.Name), request.Settings.Memory.Limit, DockerSandbox.NodeUser);
         args.Image = image.ImageId;
         args.Hostname = node.Name;
         args.Entrypoints = ["sh", DockerNames.Script];
@@ -38,8 +38,8 @@ internal sealed class DockerContainers(PlatformRequest request, RedisPlan plan, 
             $"DATA_DIR={DataDirectory}",
             $"DEPLOYMENT_HOME={DockerNames.FormHome}",
         ];
-        args.Labels = new DockerLabels(_names, platform).OfContainer(WireName.Of(node.Role), FingerprintOf(node, plan, request.Args.Settings));
-        if (node.Kind == NodeKind.Sentinel && request.Args.Settings.Tls.Enabled)
+        args.Labels = new DockerLabels(_names, platform).OfContainer(WireName.Of(node.Role), FingerprintOf(node, plan, request.Settings));
+        if (node.Kind == NodeKind.Sentinel && request.Settings.Tls.Enabled)
         {
             // A sentinel cannot reload its certificate, so this label replaces the container after a renewal.
             args.Labels.Add(new ContainerLabelArgs { Label = "redisinfra.certificate", Value = credentials.FingerprintOfCertificate(node.Name) });

@@ -25,7 +25,7 @@ internal sealed class DockerExporter(PlatformRequest request, RedisPlan plan, Cr
             args,
             new() { Ipv4Address = platform.SubnetOf(plan.Deployment).Exporter, Aliases = [$"{plan.Deployment}-exporter"] },
             own => own.Publish(platform, [plan.Exporter!.Value.Port]));
-        if (request.Args.Settings is { Auth.Enabled: false, Tls.Enabled: false })
+        if (request.Settings is { Auth.Enabled: false, Tls.Enabled: false })
         {
             return new Container($"{request.Name}-exporter", args, request.Replaced(after));
         }
@@ -58,7 +58,7 @@ internal sealed class DockerExporter(PlatformRequest request, RedisPlan plan, Cr
         yield return string.Create(CultureInfo.InvariantCulture, $"0.0.0.0:{plan.Exporter!.Value.Port}");
         yield return "-redis.addr=";
         yield return "-config-command=-";
-        if (request.Args.Settings.Auth.Enabled)
+        if (request.Settings.Auth.Enabled)
         {
             yield return "-redis.user";
             yield return AclUsers.Monitor;
@@ -66,7 +66,7 @@ internal sealed class DockerExporter(PlatformRequest request, RedisPlan plan, Cr
             yield return $"{DockerNames.Root}/{NodeFiles.ExporterPasswords}";
         }
 
-        foreach (var argument in request.Args.Settings.Tls.Enabled ? NodeFiles.ExporterCertificate($"{DockerNames.Root}/secrets") : [])
+        foreach (var argument in request.Settings.Tls.Enabled ? NodeFiles.ExporterCertificate($"{DockerNames.Root}/secrets") : [])
         {
             yield return argument;
         }

@@ -87,6 +87,6 @@ internal sealed class DockerFiles(PlatformRequest request, RedisPlan plan, Crede
 
     private NodeFile MemoryFile => new(
         $"conf/{MemoryBudget.NodeFileName}",
-        MemoryBudget.For(request.Args.Settings, plan.Shape).NodeFile + new ClientLimits(request.Args.Settings, plan.Shape).NodeFileLine(),
+        plan.Memory!.NodeFile + new ClientLimits(request.Settings, plan.Shape).NodeFileLine(),
         Secret: false);
 }

@@ -13,8 +13,8 @@ internal sealed class DockerFilesProbe(RedisPlan plan, DockerPlatform platform)
     /// <summary>Returns a variable for the container that uploads the files: the probe for the embedded engine, or a revision for the Pulumi engine.</summary>
     public Output<string> Variable(Output<NodeSecrets> secrets) => Output.Unsecret(secrets.Apply(Probe)).Apply(probe => VariableOf(probe));
 
-    private Output<string> VariableOf(string probe) => platform.Engine == DeploymentEngine.Pulumi
-        ? CommandRevision.Of(Output.Create(probe), ReadRevision, probe).Apply(revision => $"{CommandRevision.Variable}={revision}")
+    private Output<string> VariableOf(string probe) => !platform.Engine.IsEmbedded
+        ? CommandRevision.Of(platform.Engine, Output.Create(probe), ReadRevision, probe).Apply(revision => $"{CommandRevision.Variable}={revision}")
         : Output.Create($"{EngineHints.Probe}={probe}");
 
     private string ReadRevision =>

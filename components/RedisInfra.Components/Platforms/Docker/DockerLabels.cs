@@ -29,7 +29,7 @@ internal sealed class DockerLabels(DockerNames names, DockerPlatform platform)
 
     /// <summary>The labels that every container has.</summary>
     public IEnumerable<(string Name, string Value)> OfAnyContainer(string role) =>
-        platform.Engine == DeploymentEngine.Pulumi ? Of(role).Append((PulumiLabel, "true")) : Of(role);
+        !platform.Engine.IsEmbedded ? Of(role).Append((PulumiLabel, "true")) : Of(role);
 
     /// <summary>Returns the labels of a long-running container, including the user's.</summary>
     /// <param name="fingerprint">A hash of what the container reads at startup. When it changes, the container is replaced.</param>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
@@ -14,7 +15,7 @@ public sealed record DockerLogging
 
     /// <summary>The driver's options. Default: three files of 10 MB for <c>json-file</c> and <c>local</c>, and none for other drivers.</summary>
     /// <example>{ "max-size": "50m", "max-file": "5" }</example>
-    public ImmutableSortedDictionary<string, string> Options { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+    public SettingsMap<string> Options { get; init; } = [];
 
     internal ImmutableSortedDictionary<string, string> Effective => Options.IsEmpty && Driver is "json-file" or "local" ? s_rotated : Options;
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
@@ -27,41 +26,25 @@ public sealed record DockerPlatform : NodePlatform
     /// <para>The default is for new deployments. Without this setting, an existing deployment keeps its minor version of Redis, and gets that version's patches.</para>
     /// </remarks>
     [Reference]
-    public string Image
+    public SettingsText Image
     {
-        get => ServerChoice?.Image ?? field;
+        get => (SettingsText?)ServerChoice?.Image ?? field;
         init => (field, HasImage) = (value, true);
     } = DefaultImages.Server;
 
-    /// <summary><see cref="Image"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ImageFrom { get; init; }
-
     /// <summary>The metrics exporter's image, with the exporter as its entry point.</summary>
     [Reference]
-    public string ExporterImage { get; init; } = DefaultImages.Exporter;
-
-    /// <summary><see cref="ExporterImage"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ExporterImageFrom { get; init; }
+    public SettingsText ExporterImage { get; init; } = DefaultImages.Exporter;
 
     /// <summary>The Prometheus image. It must contain sh and promtool, as the official image does.</summary>
     [Reference]
-    public string PrometheusImage { get; init; } = DefaultImages.Prometheus;
-
-    /// <summary><see cref="PrometheusImage"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? PrometheusImageFrom { get; init; }
+    public SettingsText PrometheusImage { get; init; } = DefaultImages.Prometheus;
 
     /// <summary>
     /// The image of the web UI. It must contain node, and redis-commander in /redis-commander.
     /// </summary>
     [Reference]
-    public string UiImage { get; init; } = DefaultImages.Ui;
-
-    /// <summary><see cref="UiImage"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? UiImageFrom { get; init; }
+    public SettingsText UiImage { get; init; } = DefaultImages.Ui;
 
     /// <summary>The IPv4 range, /8 to /24. Each deployment gets a /24 from it, derived from the deployment's name. Default <c>10.192.0.0/10</c>.</summary>
     /// <remarks>
@@ -114,19 +97,16 @@ public sealed record DockerPlatform : NodePlatform
     /// </summary>
     /// <example>ssh://deploy@redis-1</example>
     [Reference(IsGuarded = true)]
-    public string? Host { get; init; }
-
-    /// <summary><see cref="Host"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? HostFrom { get; init; }
+    public SettingsText? Host { get; init; }
 
     /// <summary>
     /// An existing Docker network that a <c>standalone</c> deployment also joins, such as that of a Compose project. A change restarts the node.
     /// Default: none.
     /// </summary>
     /// <example>shop_default</example>
+    [Reference(IsGuarded = true)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public string? ExistingNetwork { get; init; }
+    public SettingsText? ExistingNetwork { get; init; }
 
     /// <summary>The node's host name in <see cref="ExistingNetwork"/>. Default: the deployment's name.</summary>
     /// <example>redis</example>
@@ -140,11 +120,12 @@ public sealed record DockerPlatform : NodePlatform
     /// <para>Volumes do not get them, because Docker would have to recreate the volumes.</para>
     /// </remarks>
     /// <example>{ "team": "shop" }</example>
-    public ImmutableSortedDictionary<string, string> Labels { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+    [Reference]
+    public SettingsTextMap Labels { get; init; } = [];
 
     /// <summary>Resource limits for every container, by Docker's ulimit names. Default: the daemon's limits.</summary>
     /// <example>{ "nofile": 65536 }</example>
-    public ImmutableSortedDictionary<string, int> Ulimits { get; init; } = ImmutableSortedDictionary<string, int>.Empty;
+    public SettingsMap<int> Ulimits { get; init; } = [];
 
     public override string Kind => "docker";
 
@@ -177,18 +158,15 @@ public sealed record DockerPlatform : NodePlatform
     public override IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings) =>
         DockerRules.Validate(this, topology, settings);
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<SettingError> CheckHost(RedisPlan plan) => new DockerHost(Host).Check(this);
+    internal override IEnumerable<SettingError> CheckHost(RedisPlan plan) => new DockerHost(Host).Check(this);
 
     internal override bool IsReplacedByUpdates(Resource child) => child is CustomResource and not Pulumi.Docker.Volume;
 
     internal override IEnumerable<SettingError> CheckOptions(ComponentResourceOptions? options) => DockerProviderChoice.Validate(this, options);
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<HostNeed> Needs => new DockerHost(Host).Needs;
+    internal override IEnumerable<HostNeed> Needs => new DockerHost(Host).Needs;
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override bool HasUi => true;
+    internal override bool HasUi => true;
 
     internal override IEnumerable<SettingAdvice> AllAdvice(RedisTopology topology, RedisSettings settings) =>
         base.AllAdvice(topology, settings)
@@ -203,11 +181,9 @@ public sealed record DockerPlatform : NodePlatform
 
     internal override bool UsesSystemd => true;
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override string? InsteadOfPrometheus => null;
+    internal override string? InsteadOfPrometheus => null;
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<Claim> Claims(RedisPlan plan)
+    internal override IEnumerable<Claim> Claims(RedisPlan plan)
     {
         var claims = new List<Claim>();
         if (SharesHostPorts)
@@ -229,8 +205,7 @@ public sealed record DockerPlatform : NodePlatform
     }
 
     // Prometheus has its own network namespace, so it reaches the exporter at the shared namespace's address in the network.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override JsonObject ScrapeJobOf(WatchedDeployment deployment)
+    internal override JsonObject ScrapeJobOf(WatchedDeployment deployment)
     {
         if (!UsesLoopback || deployment.Plan is not { Exporter: { } exporter } plan)
             return base.ScrapeJobOf(deployment);
@@ -255,7 +230,7 @@ public sealed record DockerPlatform : NodePlatform
 
     internal DockerNames NamesOf(string deployment) => new(StackName, deployment);
 
-    protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) => new DockerAddressing(
+    private protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) => new DockerAddressing(
         SubnetOf(deployment), UsesLoopback ? DockerLoopback.Address : HostAddress, SharesHostPorts ? topology.HostPorts.With(settings) : null, s_ownPorts.With(settings))
     {
         HasIpv6 = Ipv6Subnet is not null,
@@ -278,17 +253,17 @@ public sealed record DockerPlatform : NodePlatform
 
     internal override DeploymentEngine? OwnerOf(RedisPlan plan) => new DockerHost(Host).OwnerOf(NamesOf(plan.Deployment));
 
-    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        base.Describe(topology, settings, plan) with
+    internal override PlannedDeployment Describe(ResolvedDeployment deployment) =>
+        base.Describe(deployment) with
         {
-            Access = AccessTo(plan),
-            DataName = DeploymentOrigin.DataNameIn(StackName, plan.Deployment),
-            PlatformMayHoldSecret = !Logging.Options.IsEmpty || !Labels.IsEmpty,
-            Rules = new DockerChangeRules(PublishesPorts: SharesHostPorts) { MovesLoopback = MovesLoopback(plan) },
+            Access = AccessTo(deployment.Plan),
+            DataName = DeploymentOrigin.DataNameIn(StackName, deployment.Plan.Deployment),
+            PlatformMayHoldSecret = !Logging.Options.IsEmpty || !Labels.Entries.IsEmpty,
+            Rules = new DockerChangeRules(PublishesPorts: SharesHostPorts) { MovesLoopback = MovesLoopback(deployment.Plan) },
             RedisVersion = DeployedServer.VersionOf(Image),
             ServerChoice = ServerChoice,
-            PlatformSettings = $"{Image} {ContainerSettingsOf(plan)}",
-            RevisionOf = node => DockerContainers.RevisionOf(node, plan, settings, this),
+            PlatformSettings = $"{Image} {ContainerSettingsOf(deployment.Plan)}",
+            RevisionOf = node => DockerContainers.RevisionOf(node, deployment.Plan, deployment.Settings, this),
         };
 
     private bool MovesLoopback(RedisPlan plan) =>

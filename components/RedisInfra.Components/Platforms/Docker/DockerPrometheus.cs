@@ -44,7 +44,7 @@ internal sealed class DockerPrometheus(PrometheusRequest request, DockerPlatform
         args.Image = image.ImageId;
         args.Command = [.. PrometheusFiles.ArgumentsOf(DockerNames.Root, Data, $":{Port}")];
         // A change of subnet replaces a deployment's network, so this label replaces the container and it joins the new network.
-        var subnets = request.Deployments.Select(d => ((DockerPlatform)d.Args.Platform).NetworkTextOf(d.Plan));
+        var subnets = request.Deployments.Select(d => ((DockerPlatform)d.Resolved.Platform).NetworkTextOf(d.Plan));
         args.Labels = _labels.OfContainer("prometheus", Digest.Of(string.Join(' ', subnets)));
         args.NetworksAdvanced = request.Deployments.Select(EndpointIn).ToList();
         args.Ports = [new ContainerPortArgs { Internal = Port, External = request.Port, Ip = "127.0.0.1" }];
@@ -58,7 +58,7 @@ internal sealed class DockerPrometheus(PrometheusRequest request, DockerPlatform
 
     private static ContainerNetworksAdvancedArgs EndpointIn(Redis deployment)
     {
-        var subnet = ((DockerPlatform)deployment.Args.Platform).SubnetOf(deployment.Plan.Deployment);
+        var subnet = ((DockerPlatform)deployment.Resolved.Platform).SubnetOf(deployment.Plan.Deployment);
         return new() { Name = deployment.Registered.Apply(deployed => deployed.Network!), Ipv4Address = subnet.Prometheus };
     }
 

@@ -29,7 +29,7 @@ internal static class DockerProviderChoice
     // The default provider ignores `docker context use`. The embedded engine needs no provider, because it runs the docker command.
     public static Provider? RegisterForContext(DockerPlatform platform, ChildRequest request)
     {
-        if (platform is not { Engine: DeploymentEngine.Pulumi, Host: null, HasGivenProvider: false, Site: { FollowsContext: true, Endpoint: { } endpoint } })
+        if (platform is not { Engine.IsEmbedded: false, Host: null, HasGivenProvider: false, Site: { FollowsContext: true, Endpoint: { } endpoint } })
             return null;
         var configured = new Pulumi.Config("docker");
         if ((configured.Get("host") ?? configured.Get("context") ?? configured.Get("registryAuth")) is not null)

@@ -39,7 +39,7 @@ internal sealed class DockerReconciler(PlatformRequest request, RedisPlan plan, 
 
         // The stored revision need not be deleted first: a revert uploads the files again, with a container that has a new id.
         var inputs = Output.All(containers.Select(container => container.Id)).Apply(ids => $"{script} {string.Join(' ', ids)}");
-        var revision = CommandRevision.Of(inputs, Run(script, "revision"), $"{isPublished}{Run(script, "reconciled")} && {protection.Probe}");
+        var revision = CommandRevision.Of(platform.Engine, inputs, Run(script, "revision"), $"{isPublished}{Run(script, "reconciled")} && {protection.Probe}");
         form.Apply = $"{Run(script, "reconcile")} {onFailure}";
         form.Environment.Add(CommandRevision.Variable, revision);
         return revision;

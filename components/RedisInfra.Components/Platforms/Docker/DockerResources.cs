@@ -31,7 +31,7 @@ internal sealed class DockerResources
         _platform = platform;
         _names = platform.NamesOf(plan.Deployment);
         _labels = new(_names, platform);
-        _reconciler = platform.Engine == DeploymentEngine.Pulumi ? new(request, plan, platform) : null;
+        _reconciler = !platform.Engine.IsEmbedded ? new(request, plan, platform) : null;
         _checks = new(plan, platform, _names);
         _subnet = platform.SubnetOf(plan.Deployment);
         _loopback = platform.LoopbackOf(plan);
@@ -61,7 +61,7 @@ internal sealed class DockerResources
         }
 
         var (form, revision) = Form(nodes, files);
-        var lastCommand = _request.Args.Settings is { Auth.Enabled: false, Tls.Enabled: false } ? form : Secrets(form, revision);
+        var lastCommand = _request.Settings is { Auth.Enabled: false, Tls.Enabled: false } ? form : Secrets(form, revision);
         var helpers = new List<Container>();
         if (_plan.Exporter is not null)
         {
@@ -70,7 +70,7 @@ internal sealed class DockerResources
                     .Register(image, Image("exporter-image", _platform.ExporterImage), network, form));
         }
 
-        if (_request.Args.Settings.Monitoring.Ui.Enabled)
+        if (_request.Settings.Monitoring.Ui.Enabled)
         {
             helpers.Add(new DockerCommander(_request, _plan, _credentials, _platform).Register(image, network, form));
         }
@@ -128,7 +128,7 @@ internal sealed class DockerResources
     private Command RegisterPreflightChecks(RemoteImage image, Container files)
     {
         var sample = _plan.DataNodes.First();
-        var tls = _request.Args.Settings.Tls.Enabled;
+        var tls = _request.Settings.Tls.Enabled;
         var check = $"{_checks.Readable} && {(tls ? $"{_checks.Reachable} && " : "")}{_checks.Savable} && {_checks.Loadable}";
         if (_platform.JoinedNetworkOf(_plan) is { } joined)
             check = $"{joined.Probe(_platform)} && {check}";
@@ -155,7 +155,7 @@ internal sealed class DockerResources
     private Command Secrets(Command form, Output<string>? revision)
     {
         var verbs = _plan.Nodes.Select(n => _platform.Command($"exec {_names.Node(n.Name)} sh {DockerNames.Script} secrets")).ToList();
-        var auth = _request.Args.Settings.Auth;
+        var auth = _request.Settings.Auth;
         var args = new DockerCommand(string.Join(" && ", verbs))
         {
             Environment =

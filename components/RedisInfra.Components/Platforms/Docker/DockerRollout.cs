@@ -21,7 +21,7 @@ internal sealed class DockerRollout(PlatformRequest request, RedisPlan plan, Doc
             return after;
 
         // These inputs change whenever the container is replaced, and so run the Command again.
-        var revision = DockerContainers.RevisionOf(node, plan, request.Args.Settings, platform);
+        var revision = DockerContainers.RevisionOf(node, plan, request.Settings, platform);
         var args = new DockerCommand(Script(node, peers))
         {
             Environment = { ["REDISINFRA_IMAGE"] = image.ImageId, ["REDISINFRA_CONFIGURATION"] = revision.Replace! },

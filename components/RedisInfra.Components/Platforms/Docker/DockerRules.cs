@@ -39,7 +39,7 @@ internal static partial class DockerRules
                 yield return new($"platform.labels.{key}", value, "is reserved for redisinfra; remove this label");
         }
 
-        foreach (var error in Keys("platform.labels", platform.Labels.Keys).Concat(Keys("platform.logging.options", platform.Logging.Options.Keys)))
+        foreach (var error in Keys("platform.labels", platform.Labels.Entries.Keys).Concat(Keys("platform.logging.options", platform.Logging.Options.Keys)))
             yield return error;
 
         foreach (var (name, limit) in platform.Ulimits)

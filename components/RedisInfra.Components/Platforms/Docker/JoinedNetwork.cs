@@ -26,7 +26,7 @@ internal sealed partial record JoinedNetwork(string Name, string Alias)
             yield break;
         }
 
-        if (!NamePattern().IsMatch(name) || name is "bridge" or "host" or "none" or "default")
+        if (!NamePattern().IsMatch(name) || name.Value is "bridge" or "host" or "none" or "default")
         {
             yield return new(Setting, name, "must be a user-defined network as `docker network ls` names it, such as shop_default")
             { Code = "invalid-value" };

@@ -20,7 +20,7 @@ internal static class CommandRevision
     /// <param name="inputs">Everything that the Command applies. It may hold secrets only beside a generated password, because its hash is public.</param>
     /// <param name="readApplied">A shell command that prints the stored revision.</param>
     /// <param name="probe">A shell command that fails, and prints why, if the Command's result is no longer there.</param>
-    public static Output<string> Of(Output<string> inputs, string readApplied, string probe) => Output.Unsecret(inputs.Apply(text =>
+    public static Output<string> Of(ProgramEngine engine, Output<string> inputs, string readApplied, string probe) => Output.Unsecret(inputs.Apply(text =>
     {
         var digest = Digest.Of(text);
         if (Placeholder.IsIn(text) || Placeholder.IsIn(readApplied))
@@ -28,7 +28,7 @@ internal static class CommandRevision
             return New(digest);
         }
 
-        return HostInspection.IsEnabled
+        return engine.IsLive
             ? Output.Create(FindValidRevisionAsync(digest, readApplied, probe)).Apply(stored => stored is null ? New(digest) : Output.Create(stored))
             : Output.Create(digest);
     }));

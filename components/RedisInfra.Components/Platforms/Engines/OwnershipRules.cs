@@ -11,12 +11,12 @@ internal static class OwnershipRules
     /// <summary>Refuses a deployment whose nodes were created by another engine than the platform's.</summary>
     public static IEnumerable<SettingError> Validate(RedisPlatform platform, RedisPlan plan)
     {
-        if (platform.OwnerOf(plan) is not { } owner || owner == platform.Engine)
+        if (platform.OwnerOf(plan) is not { } owner || owner == platform.Engine.Kind)
         {
             yield break;
         }
 
-        var (theirs, ours) = (CommandOf(owner), CommandOf(platform.Engine));
+        var (theirs, ours) = (CommandOf(owner), CommandOf(platform.Engine.Kind));
         yield return new("platform.kind", platform.Kind,
             $"these nodes were deployed with `{theirs} up`, and `{ours} up` would replace their passwords. Use `{theirs} up --stack {platform.Stack}`. "
             + $"To change engines, back up the data and run `{theirs} destroy --stack {platform.Stack}` first")

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Pulumi;
@@ -13,19 +12,19 @@ namespace RedisInfra.Components;
 /// <remarks>The component takes the Kubernetes provider from its resource options.</remarks>
 public sealed record KubernetesPlatform : NodePlatform
 {
+    private readonly StatedFlag _createsNamespace = new(Value: true, IsStated: false);
+
     /// <summary>The namespace. Default <c>redis</c>.</summary>
     [Reference(IsGuarded = true)]
-    public string Namespace { get; init; } = "redis";
+    public SettingsText Namespace { get; init; } = "redis";
 
-    /// <summary><see cref="Namespace"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? NamespaceFrom { get; init; }
-
-    /// <summary>Whether the stack creates the namespace, with the restricted Pod Security Standard enforced. Default: yes.</summary>
+    /// <summary>
+    /// Whether the namespace is created, with the restricted Pod Security Standard enforced. It is never deleted. Default: yes in a stack file, and no in C#.
+    /// </summary>
     /// <remarks>
-    /// Only a stack file uses this setting. Deployments can share a namespace, so the <see cref="Redis"/> component never creates one. It warns if the namespace is missing.
+    /// <para>A stack file accepts a namespace that exists. In C#, that fails the update, so set this on only one of a namespace's deployments.</para>
     /// </remarks>
-    public bool CreateNamespace { get; init; } = true;
+    public bool CreateNamespace { get => _createsNamespace.Value; init => _createsNamespace = new(value, IsStated: true); }
 
     /// <summary>
     /// The cluster's DNS domain. It is part of the host names by which nodes know each other, so it cannot change once a node has started. Default
@@ -41,23 +40,15 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <para>The default is for new deployments. Without this setting, an existing deployment keeps its minor version of Redis, and gets that version's patches.</para>
     /// </remarks>
     [Reference]
-    public string Image
+    public SettingsText Image
     {
-        get => ServerChoice is { } choice ? $"docker.io/library/{choice.Image}" : field;
+        get => ServerChoice is { } choice ? new($"docker.io/library/{choice.Image}") : field;
         init => (field, HasImage) = (value, true);
     } = DefaultImages.Server;
 
-    /// <summary><see cref="Image"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ImageFrom { get; init; }
-
     /// <summary>The image of oliver006's redis_exporter.</summary>
     [Reference]
-    public string ExporterImage { get; init; } = $"docker.io/{DefaultImages.Exporter}";
-
-    /// <summary><see cref="ExporterImage"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ExporterImageFrom { get; init; }
+    public SettingsText ExporterImage { get; init; } = $"docker.io/{DefaultImages.Exporter}";
 
     /// <summary>
     /// The verifier image, which <c>redisinfra image</c> pushes and sets. With it, a Job runs the checks and drills inside the cluster. Scheduled
@@ -65,17 +56,11 @@ public sealed record KubernetesPlatform : NodePlatform
     /// </summary>
     /// <example>registry.example.com/redis-verifier:1.0.0</example>
     [Reference]
-    public string? VerificationImage { get; init; }
+    public SettingsText? VerificationImage { get; init; }
 
-    /// <summary><see cref="VerificationImage"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? VerificationImageFrom { get; init; }
-
-    /// <summary>
-    /// Whether verification also runs a switchover while a client writes, and fails if a write is lost or writes are interrupted for too long. Default:
-    /// no, because it disrupts clients.
-    /// </summary>
-    public bool DrillHandover { get; init; }
+    // Not a setting. The names of existing Jobs are a hash of this record's JSON, which has this entry.
+    [JsonInclude]
+    internal bool DrillHandover { get; }
 
     /// <summary>
     /// Whether the verification pod, and no other pod, may delete this deployment's pods. If the <c>crash</c>, <c>restart</c>, <c>freeze</c> or <c>zone</c> drill is
@@ -97,22 +82,18 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <summary>The names of the Secrets used to pull images.</summary>
     /// <example>["registry"]</example>
     [Reference]
-    public ImmutableArray<string> ImagePullSecrets { get; init; } = [];
-
-    /// <summary>More <see cref="ImagePullSecrets"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputList<string> ImagePullSecretsFrom { get => field ??= []; init; }
+    public SettingsTextList ImagePullSecrets { get; init; } = [];
 
     /// <summary>When Kubernetes pulls images. Default: only if the image is not already present.</summary>
     public PullPolicy ImagePullPolicy { get; init; } = PullPolicy.IfNotPresent;
 
     /// <summary>Additional containers in each data node's pod.</summary>
     /// <example>[{ "name": "logs", "image": "docker.io/fluent/fluent-bit:4.0.1" }]</example>
-    public ImmutableArray<Sidecar> Sidecars { get; init; } = [];
+    public SettingsList<Sidecar> Sidecars { get; init; } = [];
 
     /// <summary>Additional read-only volumes in each data node's pod.</summary>
     /// <example>[{ "name": "logs", "path": "/etc/logs", "configMap": "fluent-bit" }]</example>
-    public ImmutableArray<PodVolume> Volumes { get; init; } = [];
+    public SettingsList<PodVolume> Volumes { get; init; } = [];
 
     /// <summary>A Service that follows the primary of <c>sentinel</c> or <c>replication</c>. Default: none.</summary>
     public PrimaryServiceSettings PrimaryService { get; init; } = new();
@@ -143,7 +124,7 @@ public sealed record KubernetesPlatform : NodePlatform
     /// changed later. Default: the cluster's primary family.
     /// </summary>
     /// <example>["IPv6", "IPv4"]</example>
-    public ImmutableArray<IpFamily> IpFamilies { get; init; } = [];
+    public SettingsList<IpFamily> IpFamilies { get; init; } = [];
 
     /// <summary>How the deployment is exposed outside the cluster. Default: not exposed.</summary>
     public ServiceSettings Service { get; init; } = new();
@@ -184,11 +165,7 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <example>redis-pods</example>
     [Reference]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public string? ServiceAccount { get; init; }
-
-    /// <summary><see cref="ServiceAccount"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ServiceAccountFrom { get; init; }
+    public SettingsText? ServiceAccount { get; init; }
 
     /// <summary>
     /// An existing ServiceAccount for the pods of scheduled backups alone, such as one with a cloud identity that may write to the backup storage. Default:
@@ -197,16 +174,12 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <example>redis-backups</example>
     [Reference]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public string? BackupServiceAccount { get; init; }
-
-    /// <summary><see cref="BackupServiceAccount"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? BackupServiceAccountFrom { get; init; }
+    public SettingsText? BackupServiceAccount { get; init; }
 
     /// <summary>Changes to the generated objects, for fields that have no setting. They are applied in order.</summary>
     /// <example>[{ "role": "jobs", "kind": "Pod", "patch": "metadata: { annotations: { linkerd.io/inject: disabled } }" }]</example>
     [JsonIgnore] // JobRevision adds them, because an empty list in this record's JSON would run the Jobs of existing deployments again
-    public ImmutableArray<KubernetesPatch> Patches { get; init; } = [];
+    public SettingsList<KubernetesPatch> Patches { get; init; } = [];
 
     public NetworkPolicySettings NetworkPolicy { get; init; } = new();
 
@@ -222,37 +195,25 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <summary>The pods' priority class. Default: the cluster's.</summary>
     /// <example>high</example>
     [Reference]
-    public string? PriorityClass { get; init; }
-
-    /// <summary><see cref="PriorityClass"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? PriorityClassFrom { get; init; }
+    public SettingsText? PriorityClass { get; init; }
 
     /// <summary>Labels that a Kubernetes node must have to run the pods.</summary>
     /// <example>{ "pool": "redis" }</example>
-    public ImmutableSortedDictionary<string, string> NodeSelector { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+    public SettingsMap<string> NodeSelector { get; init; } = [];
 
     /// <summary>Taints of Kubernetes nodes that the pods tolerate.</summary>
     /// <example>[{ "key": "redis", "operator": "Exists" }]</example>
-    public ImmutableArray<Toleration> Tolerations { get; init; } = [];
+    public SettingsList<Toleration> Tolerations { get; init; } = [];
 
     /// <summary>Additional labels for every resource and pod, except volume claims and a C# program's connection Secrets.</summary>
     /// <example>{ "team": "shop" }</example>
     [Reference]
-    public ImmutableSortedDictionary<string, string> Labels { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
-
-    /// <summary>More <see cref="Labels"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputMap<string> LabelsFrom { get => field ??= []; init; }
+    public SettingsTextMap Labels { get; init; } = [];
 
     /// <summary>Additional annotations for every resource and pod.</summary>
     /// <example>{ "example.com/owner": "shop" }</example>
     [Reference]
-    public ImmutableSortedDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
-
-    /// <summary>More <see cref="Annotations"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputMap<string> AnnotationsFrom { get => field ??= []; init; }
+    public SettingsTextMap Annotations { get; init; } = [];
 
     /// <summary>
     /// The number of removed shards that keep running while their slots move to the remaining shards. It is needed only if the program cannot read the
@@ -278,11 +239,11 @@ public sealed record KubernetesPlatform : NodePlatform
         VolumeSize = new StorageSettings().Size,
     };
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override ImmutableArray<TlsIssuer> Issuers => [TlsIssuer.SelfSigned, TlsIssuer.ExistingSecret, TlsIssuer.CertManager];
+    [JsonInclude]
+    internal override ImmutableArray<TlsIssuer> Issuers => [TlsIssuer.SelfSigned, TlsIssuer.ExistingSecret, TlsIssuer.CertManager];
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override bool ReadsExistingSecrets => true;
+    [JsonInclude]
+    internal override bool ReadsExistingSecrets => true;
 
     public override bool ReachableFromHere => false;
 
@@ -292,13 +253,16 @@ public sealed record KubernetesPlatform : NodePlatform
 
     internal override bool IsReplacedByUpdates(Resource child) => child is Pulumi.Kubernetes.Batch.V1.Job;
 
-    internal override ResourceArgs? Patch(RedisArgs deployment, Resource child, ResourceArgs args)
+    internal override ResourceArgs? Patch(ResolvedDeployment deployment, Resource child, ResourceArgs args)
     {
         var patched = PatchedArgs.Of(Patches, deployment, child, args);
-        if (HostInspection.IsEnabled)
+        if (Engine.IsLive)
             ProviderForm.Apply(child.GetResourceType(), patched ?? args);
         return patched;
     }
+
+    internal override Resource? RegisterPrerequisite(string name, ComponentResourceOptions? options) =>
+        _createsNamespace is { IsStated: true, Value: true } ? KeptNamespace.RegisterBeside(name, Namespace, options) : null;
 
     internal override IChildReview CreateReview(CheckedUpdate passed, ComponentRecord record) => new ObjectReview(this, passed, record);
 
@@ -318,10 +282,7 @@ public sealed record KubernetesPlatform : NodePlatform
 
     internal override string LookupNamespace => Namespace;
 
-    // The Jobs run again when this record's JSON changes, so it must not depend on the programs that a machine has.
-    [JsonIgnore]
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<HostNeed> Needs =>
+    internal override IEnumerable<HostNeed> Needs =>
     [
         HostNeed.Pulumi,
         HostNeed.Program(
@@ -333,8 +294,7 @@ public sealed record KubernetesPlatform : NodePlatform
     public override IEnumerable<SettingError> Validate(RedisTopology topology, RedisSettings settings) =>
         new KubernetesRules(this, topology, settings).Errors();
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) =>
+    internal override IEnumerable<SettingError> Check(RedisPlan plan, RedisSettings settings) =>
         [.. base.Check(plan, settings), .. ServiceAccountRules.Errors(this, plan.Deployment), .. ServiceAliases.FindClashes(this, plan)];
 
     private protected override IEnumerable<SettingError> Validate(BackupSettings backup) => ScheduledBackupRules.Errors(this, backup);
@@ -345,18 +305,14 @@ public sealed record KubernetesPlatform : NodePlatform
             .. new ExternalAccessRules(this, topology.Shape(settings), settings).Advice(),
             .. ServiceAccountRules.Advise(this, settings.Backup),
             .. PatchRules.Advise(this, topology.Shape(settings), settings),
-            .. new BackupSecrets(this, settings.Tls).Advise(settings.Backup),
             .. ServerImage.Advise(Image),
         ];
 
-    [JsonIgnore]
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override string InsteadOfPrometheus =>
+    internal override string InsteadOfPrometheus =>
         "on Kubernetes, the cluster's own Prometheus scrapes the pods; remove this setting. With the Prometheus Operator, set `platform.scrape: podMonitor`. "
         + "Otherwise add the files from `redisinfra monitor` to your Prometheus";
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override JsonObject ScrapeJobOf(WatchedDeployment deployment) => ScrapeJob.OfPods(deployment, Namespace);
+    internal override JsonObject ScrapeJobOf(WatchedDeployment deployment) => ScrapeJob.OfPods(deployment, Namespace);
 
     internal override WatchedDeployment Watch(string stack, RedisPlan plan, RedisSettings settings)
     {
@@ -365,17 +321,17 @@ public sealed record KubernetesPlatform : NodePlatform
     }
 
     /// <summary>Returns the claims on the nodes' addresses and the aliases. They apply within one Kubernetes cluster.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<Claim> Claims(RedisPlan plan) => base.Claims(plan)
+    internal override IEnumerable<Claim> Claims(RedisPlan plan) => base.Claims(plan)
         .Concat(ServiceAliases.Of(this).Select(alias => new Claim(alias.Setting, $"Service {alias.Name} in namespace {Namespace}", plan.Deployment)))
         .Concat(GatewayRules.Claims(this, plan))
         .Select(claim => claim with { OfProvider = true });
 
-    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan)
+    internal override PlannedDeployment Describe(ResolvedDeployment deployment)
     {
+        var (settings, plan) = (deployment.Settings, deployment.Plan);
         var release = VerificationRun.Release;
         var revisions = new PodRevisions(this, plan, settings);
-        return base.Describe(topology, settings, plan) with
+        return base.Describe(deployment) with
         {
             Access = Cluster is null ? null : new KubernetesAccess(Cluster, Namespace, plan.Deployment),
             DataName = plan.Deployment,
@@ -409,9 +365,9 @@ public sealed record KubernetesPlatform : NodePlatform
     internal override async Task<RedisPlatform> LocateAsync(PlatformRequest request, ComponentResourceOptions? options)
     {
         var cluster = await ProviderCluster.OfComponentAsync(request, Namespace, options);
-        if (CreateNamespace && !request.Args.References!.Has("platform.namespace") && await MissingNamespace.AdviseAsync(request.Name, Namespace, cluster) is { } advice)
+        if (!_createsNamespace.IsStated && !request.Deployment.References.Has("platform.namespace") && await MissingNamespace.AdviseAsync(request.Name, Namespace, cluster) is { } advice)
             AdviceLog.Write(advice);
-        return request.Args.References!.PostponesGuards ? this with { Cluster = cluster } : await InClusterAsync(cluster, request.Name);
+        return request.Deployment.References.PostponesGuards ? this with { Cluster = cluster } : await InClusterAsync(cluster, request.Name);
     }
 
     /// <summary>Returns a copy whose guards read this cluster, and that knows the server which the deployment runs there.</summary>
@@ -434,7 +390,7 @@ public sealed record KubernetesPlatform : NodePlatform
         VerificationSettings verification)
     {
         // A verification Job may not start the pod of the restore drill.
-        var inJob = KubernetesDrills.Of(this, verification).ToLookup(drill => VerifiesInside && drill != DrillKind.Restore);
+        var inJob = verification.Drills.Distinct().ToLookup(drill => VerifiesInside && drill != DrillKind.Restore);
         return ([.. inJob[true]], [.. inJob[false]]);
     }
 
@@ -444,7 +400,7 @@ public sealed record KubernetesPlatform : NodePlatform
     internal override IEnumerable<SettingError> ValidateProduction(RedisSettings settings, string? consent) =>
         [.. KubernetesProductionRules.Validate(this, consent), .. GatewayRules.ProductionErrors(Service, settings)];
 
-    protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
+    private protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
         new KubernetesAddressing(new KubernetesNames(deployment, Namespace, ClusterDomain), settings, PrimaryService.Enabled);
 
     private protected override ExternalAccess? ExternalAccessOf(RedisPlan plan) => ExternalRoute.AccessOf(this, plan);

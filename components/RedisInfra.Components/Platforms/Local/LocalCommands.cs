@@ -11,7 +11,7 @@ namespace RedisInfra.Components.Local;
 /// also marks the whole deployment as Pulumi's.
 /// </remarks>
 /// <param name="root">The directory that holds <c>bin</c>.</param>
-internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engine, string root)
+internal sealed class LocalCommands(ChildRequest request, ProgramEngine engine, string root)
 {
     private const string InstanceFile = "instance";
     private const string RevisionFile = "revision";
@@ -49,7 +49,7 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
     /// <param name="bundle">The result of <see cref="BundleOf"/>.</param>
     public Command Scripts(string entry, string bundle)
     {
-        var hasOtherOwner = engine == DeploymentEngine.Pulumi ? $"[ -d {ShellWord.Of(_bin)} ] && {IsReplaced(_bin)}" : $"[ -f {Instance(_bin)} ]";
+        var hasOtherOwner = !engine.IsEmbedded ? $"[ -d {ShellWord.Of(_bin)} ] && {IsReplaced(_bin)}" : $"[ -f {Instance(_bin)} ]";
         var scripts = new LocalCommand($"{request.Name}-scripts", _bin, Output.Create(bundle))
         {
             UpdateVerb = "create",
@@ -66,7 +66,7 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
     /// <returns>The Command, and under Pulumi its <see cref="CommandRevision"/>.</returns>
     public (Command Resource, Output<string>? Revision) Register(LocalCommand command, params IEnumerable<Resource> after)
     {
-        var skip = engine == DeploymentEngine.Pulumi
+        var skip = !engine.IsEmbedded
             ? $"[ ! -s {Instance(_bin)} ] || {IsReplaced(command.Directory)}"
             : $"[ ! -d {ShellWord.Of(_bin)} ] || [ -f {Instance(_bin)} ]";
         return Create(command with { Delete = $"{skip} || {command.Delete}" }, after);
@@ -80,7 +80,7 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
             environment.Add(name, value);
         }
 
-        var revision = engine == DeploymentEngine.Pulumi ? RevisionOf(command) : null;
+        var revision = !engine.IsEmbedded ? RevisionOf(command) : null;
         if (revision is not null)
         {
             environment.Add(CommandRevision.Variable, revision);
@@ -109,7 +109,7 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
     /// </summary>
     private string FolderGuard()
     {
-        if (engine != DeploymentEngine.Pulumi || !HostInspection.IsEnabled || !new LocalAccess(root).IsInside(PulumiCli.ProjectDirectory()))
+        if (!engine.IsLive || !new LocalAccess(root).IsInside(PulumiCli.ProjectDirectory()))
         {
             return "";
         }
@@ -120,7 +120,8 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
         return $"[ . -ef {ShellWord.Of(Directory.GetCurrentDirectory())} ] || {{ {isGone}; }} || {{ printf '%s\\n' {ShellWord.Of(message)} >&2; exit 1; }}; ";
     }
 
-    private static Output<string> RevisionOf(LocalCommand command) => CommandRevision.Of(
+    private Output<string> RevisionOf(LocalCommand command) => CommandRevision.Of(
+        engine,
         command.RunsAgainAfter.IsEmpty ? command.Bundle : Output.All([command.Bundle, .. command.RunsAgainAfter]).Apply(texts => string.Join('\n', texts)),
         $"cat {ShellWord.Of(Path.Combine(command.Directory, RevisionFile))}",
         command.Probe);
@@ -130,7 +131,7 @@ internal sealed class LocalCommands(ChildRequest request, DeploymentEngine engin
     {
         var quoted = ShellWord.Of(directory);
         var enter = $"umask 077 && mkdir -p -m 700 {quoted} && cd {quoted}";
-        return engine == DeploymentEngine.Embedded
+        return engine.IsEmbedded
             ? $"{enter} && exec sh -s {verb}"
             : $"{enter} && rm -f {RevisionFile} && sh -s {verb} >&2 && echo \"${CommandRevision.Variable}\" >{RevisionFile} "
                 + $"&& echo \"${{PULUMI_COMMAND_STDOUT:-$(cat /proc/sys/kernel/random/uuid)}}\" | tee {InstanceFile}";

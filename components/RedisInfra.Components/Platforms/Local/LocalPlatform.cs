@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Pulumi;
 using RedisInfra.Components.Local;
 using RedisInfra.Topology;
@@ -48,30 +47,25 @@ public sealed record LocalPlatform : NodePlatform
     private static bool IsServerPath(string path) =>
         Path.GetFileName(path).EndsWith("-server", StringComparison.Ordinal) && path.IndexOfAny(['\'', '\n', '\0']) < 0;
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<SettingError> CheckHost(RedisPlan plan) =>
+    internal override IEnumerable<SettingError> CheckHost(RedisPlan plan) =>
         new LocalHost(LayoutOf(plan), Server).Check(plan);
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<HostNeed> Needs => LocalHost.Needs;
+    internal override IEnumerable<HostNeed> Needs => LocalHost.Needs;
 
     internal override bool SharesHostPorts => true;
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override string? InsteadOfPrometheus => null;
+    internal override string? InsteadOfPrometheus => null;
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override IEnumerable<SettingError> CheckPrometheus(string name, int port) => PrometheusNamed(name).Check(port);
+    internal override IEnumerable<SettingError> CheckPrometheus(string name, int port) => PrometheusNamed(name).Check(port);
 
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public override RedisPlatform In(string rootDirectory, string stack) =>
+    internal override RedisPlatform In(string rootDirectory, string stack) =>
         (LocalPlatform)base.In(rootDirectory, stack) with
         {
             Directory = Path.GetFullPath(UserPath.ExpandHomeOfData(Directory, rootDirectory), rootDirectory),
             Server = Server is null ? null : Path.GetFullPath(UserPath.ExpandHome(Server), rootDirectory),
         };
 
-    protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
+    private protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
         new SharedHostAddressing(LoopbackHost, topology, settings);
 
     private protected override ModuleBundle Bundle => LocalHost.BundleOf(Server);
@@ -101,14 +95,14 @@ public sealed record LocalPlatform : NodePlatform
 
     internal override DeploymentEngine? OwnerOf(RedisPlan plan) => LocalCommands.OwnerOf(LayoutOf(plan).Nodes);
 
-    internal override PlannedDeployment Describe(RedisTopology topology, RedisSettings settings, RedisPlan plan) =>
-        base.Describe(topology, settings, plan) with
+    internal override PlannedDeployment Describe(ResolvedDeployment deployment) =>
+        base.Describe(deployment) with
         {
-            Access = AccessTo(plan),
-            DataName = DeploymentOrigin.DataNameIn(Stack, plan.Deployment),
+            Access = AccessTo(deployment.Plan),
+            DataName = DeploymentOrigin.DataNameIn(Stack, deployment.Plan.Deployment),
             PlatformSettings = Server ?? "",
             Rules = new LocalChangeRules(),
-            RevisionOf = node => RevisionOf(node, settings),
+            RevisionOf = node => RevisionOf(node, deployment.Settings),
         };
 
     internal override IEnumerable<SettingError> CheckPorts(RedisPlan plan) => CheckHost(plan);

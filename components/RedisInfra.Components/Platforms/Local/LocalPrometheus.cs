@@ -12,7 +12,7 @@ internal sealed class LocalPrometheus(string home)
     private const string Entry = "prometheus.sh";
     private const string Arguments = "arguments";
 
-    public Command Register(PrometheusRequest request, DeploymentEngine engine)
+    public Command Register(PrometheusRequest request, ProgramEngine engine)
     {
         var arguments = string.Join('\n', PrometheusFiles.ArgumentsOf(Path.Combine(home, "conf"), Path.Combine(home, "data"), ListenOn(request.Port)));
         var bundle = request.Files.Apply(files => files.Add(Arguments, arguments)

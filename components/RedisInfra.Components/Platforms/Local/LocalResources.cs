@@ -12,7 +12,7 @@ internal sealed class LocalResources(
     // Built once, because the scripts are the same for every deployment and larger than all its other files.
     private static readonly string s_scripts = LocalCommands.BundleOf(LocalLayout.Entry, InstalledScripts.OfNodes.AddRange(InstalledScripts.Join(LocalLayout.Partition)));
 
-    private readonly LocalCommands _commands = new(request, request.Args.Platform.Engine, layout.Nodes);
+    private readonly LocalCommands _commands = new(request, request.Engine, layout.Nodes);
 
     /// <summary>Registers all resources. The result resolves once the deployment has been bootstrapped.</summary>
     public DeployedNodes Register()
@@ -41,8 +41,8 @@ internal sealed class LocalResources(
 
     private (Command Resource, Output<string>? Revision) Form(Command scripts, List<(Command Resource, Output<string>? Revision)> nodes)
     {
-        var (verb, probe) = request.Args.Platform.Engine == DeploymentEngine.Pulumi ? ("reconcile", "reconciled") : ("form", "formed");
-        var fingerprint = ReferenceEquals(plan, request.Args.Plan) ? request.Args.Fingerprint! : plan.Fingerprint;
+        var (verb, probe) = !request.Engine.IsEmbedded ? ("reconcile", "reconciled") : ("form", "formed");
+        Input<string> fingerprint = ReferenceEquals(plan, request.Deployment.Plan) ? request.Deployment.References.Mark(plan.Fingerprint) : Output.Create(plan.Fingerprint);
         var form = new LocalCommand($"{request.Name}-{LocalLayout.Form}", layout.Home(LocalLayout.Form), Bundle(LocalLayout.Form, secrets => NodeFiles.OfForm(plan, secrets)))
         {
             CreateVerb = verb,
@@ -61,7 +61,7 @@ internal sealed class LocalResources(
 
     private NodeFile Listener()
     {
-        var (auth, tls) = (request.Args.Settings.Auth.Enabled, request.Args.Settings.Tls.Enabled);
+        var (auth, tls) = (request.Settings.Auth.Enabled, request.Settings.Tls.Enabled);
         return new("conf/exporter.env", $"LISTEN='{plan.Exporter}'\nAUTH='{(auth ? "yes" : "no")}'\n{(tls ? "TLS='yes'\n" : "")}", Secret: false);
     }
 

@@ -67,7 +67,7 @@ internal sealed class CertificateAuthority
             ValidityPeriodHours = CertificateValidityHours,
             EarlyRenewalHours = (int)RunningCertificates.RenewalWindow.TotalHours,
         }, _request.Child());
-        return Output.CreateSecret(Output.Tuple(trusted, certificate.CertPem.UnknownIfLeftOut(), key.PrivateKeyPem)
+        return Output.CreateSecret(Output.Tuple(trusted, certificate.CertPem.UnknownIfLeftOut(_request.Engine), key.PrivateKeyPem)
             .Apply(t => new CertifiedKey(t.Item1, t.Item2, t.Item3)));
     }
 

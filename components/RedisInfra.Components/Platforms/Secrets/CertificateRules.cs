@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
 
 namespace RedisInfra.Components;
 
 /// <summary>Validates the certificate files in <c>tls.files</c>, so that errors are reported before a server fails to start.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CertificateRules
+internal static class CertificateRules
 {
     private const UnixFileMode GroupAndOtherAccess = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
 

@@ -13,7 +13,7 @@ internal static class Certificates
     public static Output<ImmutableSortedDictionary<string, CertifiedKey>> Of(
         PlatformRequest request, IReadOnlyDictionary<string, ImmutableArray<string>> hosts, Output<SecretReuse?> existing)
     {
-        var tls = request.Args.Settings.Tls;
+        var tls = request.Settings.Tls;
         switch (tls)
         {
             case { Enabled: true, Issuer: TlsIssuer.SelfSigned }:
@@ -30,7 +30,7 @@ internal static class Certificates
         PlatformRequest request, IReadOnlyDictionary<string, ImmutableArray<string>> hosts, Output<SecretReuse?> existing)
     {
         // The current CA issues the certificates, and their owners trust every valid generation.
-        var generations = Generations.Valid(request.Args.Settings.Tls.Rotation);
+        var generations = Generations.Valid(request.Settings.Tls.Rotation);
         var authorities = generations.Select(generation => new CertificateAuthority(request, generation)).ToList();
         var trusted = Output.All(authorities.Select(a => (Input<string>)a.Certificate)).Apply(pems => string.Concat(pems));
         var names = hosts.Keys.Order(StringComparer.Ordinal).ToList();
@@ -46,7 +46,7 @@ internal static class Certificates
     {
         var chosen = secrets?.Certificate(
             new() { Authority = generated.Authority, Certificate = generated.Certificate, Key = generated.Key },
-            request.Args.Settings.Tls.Rotation,
+            request.Settings.Tls.Rotation,
             hosts);
         return chosen is { } reused ? new(reused.Authority, reused.Certificate, reused.Key) : generated;
     }

@@ -17,14 +17,14 @@ internal sealed class Credentials
     /// <param name="hosts">The DNS names and IP addresses of each owner of a certificate. Empty without TLS.</param>
     public Credentials(PlatformRequest request, IReadOnlyDictionary<string, ImmutableArray<string>> hosts)
     {
-        var auth = request.Args.Settings.Auth;
+        var auth = request.Settings.Auth;
         var passwords = new GeneratedPasswords(request);
         var users = new List<(string Name, Output<ImmutableArray<string>> Accepted)>();
         if (auth.Enabled)
         {
             users.Add((AclUsers.Operator, passwords.Of(AclUsers.Operator, "operator-password", auth.Rotation)));
             users.Add((AclUsers.Replication, passwords.Of(AclUsers.Replication, "replication-password", auth.Rotation)));
-            if (request.Args.Settings.Monitoring.Enabled)
+            if (request.Settings.Monitoring.Enabled)
             {
                 _monitor = passwords.Of(AclUsers.Monitor, "monitor-password", auth.Rotation);
                 users.Add((AclUsers.Monitor, _monitor));
@@ -46,7 +46,7 @@ internal sealed class Credentials
         }
 
         var review = (request.Parent as Redis)?.Review;
-        var existing = Output.Create(review?.FindSecretsAsync() ?? Task.FromResult(request.Args.Secrets));
+        var existing = Output.Create(review?.FindSecretsAsync() ?? Task.FromResult(request.Secrets));
         var generated = Output.All(users.Select(u => (Input<ImmutableArray<string>>)u.Accepted));
         var logins = Output.CreateSecret(Output.Tuple(generated, existing).Apply(t => OutputGuard.RunAsync(() =>
             Task.FromResult(new LoginPlan(request, t.Item2).Resolve(users.Select(user => user.Name).Zip(t.Item1))))).Apply(resolved => resolved));
@@ -91,18 +91,23 @@ internal sealed class Credentials
     private static string Fingerprint(string key, string text) =>
         Placeholder.OrHash(text, known => Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(known)))[..16]);
 
-    // The password is validated only when it resolves, because it may be the output of another resource.
     private static Output<ImmutableArray<string>>? Supplied(PlatformRequest request, string user) =>
-        request.Args.SuppliedPasswordOf(user)?.Apply(supplied => OutputGuard.RunAsync(() =>
-        {
-            var args = request.Args;
-            var (path, text) = ($"{AuthSettings.PathOf(user)}.password", supplied.Current);
-            DeploymentRules.ThrowIfErrors(request.Name, DeploymentRules.Password(path, text));
-            if (args.IsProduction)
-                DeploymentRules.ThrowIfErrors(request.Name, ProductionRules.ValidatePassword(path, text, args.Settings));
-            var warnings = args.IsFromStackFile ? [] : ProductionRules.AdviseOnPassword($"{request.Name}.{path}", text, args.Settings);
-            foreach (var warning in warnings)
-                AdviceLog.Write(warning);
-            return Task.FromResult(supplied.ToAccepted());
-        }));
+        request.Deployment.Passwords.GetValueOrDefault(user) is { } given
+            ? given.ToOutput().Apply(supplied => OutputGuard.RunAsync(() =>
+            {
+                if (given.PlainText is null)
+                    ValidateOutput(request, GivenPassword.PathOf(user), supplied.Current);
+                return Task.FromResult(supplied.ToAccepted());
+            }))
+            : null;
+
+    private static void ValidateOutput(PlatformRequest request, string path, string password)
+    {
+        var names = new ArgumentNames(request.Name, request.Args);
+        names.ThrowIfErrors(DeploymentRules.Password(path, password));
+        if (request.Deployment.Production.IsProduction)
+            names.ThrowIfErrors(ProductionRules.ValidatePassword(path, password, request.Settings));
+        foreach (var warning in ProductionRules.AdviseOnPassword($"{request.Name}.{path}", password, request.Settings))
+            AdviceLog.Write(names.Spell(warning));
+    }
 }

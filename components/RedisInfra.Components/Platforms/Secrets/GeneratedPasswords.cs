@@ -24,7 +24,7 @@ internal sealed class GeneratedPasswords(PlatformRequest request)
         Output<string> PasswordIn(int generation) =>
             generation == 0 ? Random(resource, 32) : Generation(generation).Apply(secret => Derive(secret, user));
 
-        var generations = Generations.Valid(rotation, withFormer ?? request.Args.Settings.Auth.AcceptFormer);
+        var generations = Generations.Valid(rotation, withFormer ?? request.Settings.Auth.AcceptFormer);
         return Output.All(generations.Select(generation => (Input<string>)PasswordIn(generation)));
     }
 
@@ -44,5 +44,5 @@ internal sealed class GeneratedPasswords(PlatformRequest request)
 
     // Only letters and digits, because a StackExchange.Redis connection string cannot contain a comma. 32 of them give 190 bits.
     private Output<string> Random(string suffix, int length) => new RandomPassword(
-        $"{request.Name}-{suffix}", new RandomPasswordArgs { Length = length, Special = false }, request.Child()).Result.UnknownIfLeftOut();
+        $"{request.Name}-{suffix}", new RandomPasswordArgs { Length = length, Special = false }, request.Child()).Result.UnknownIfLeftOut(request.Engine);
 }

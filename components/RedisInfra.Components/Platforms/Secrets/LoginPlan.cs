@@ -9,8 +9,8 @@ namespace RedisInfra.Components;
 /// <param name="existing">Null if the generated secrets apply.</param>
 internal sealed class LoginPlan(PlatformRequest request, SecretReuse? existing)
 {
-    private readonly AuthSettings _auth = request.Args.Settings.Auth;
-    private readonly DeployedAccess? _deployed = request.Args.Checked?.Update.Deployed ?? existing?.Access;
+    private readonly AuthSettings _auth = request.Settings.Auth;
+    private readonly DeployedAccess? _deployed = request.Checked?.Update.Deployed ?? existing?.Access;
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow();
     private bool _startsOverlap;
 
@@ -32,7 +32,7 @@ internal sealed class LoginPlan(PlatformRequest request, SecretReuse? existing)
         ImmutableArray<ExternalPassword> external = _auth is { Enabled: true, ExistingSecret: not null } ? [.. _auth.ApplicationUsers.Select(External)] : [];
 
         // Rendering runs the program as a preview, and no update follows that would know more.
-        var isRendered = request.Args.Platform.NeedsPulumi && !HostInspection.IsEnabled;
+        var isRendered = request.Deployment.Platform.NeedsPulumi && !request.Engine.IsLive;
         return AtUpdate((accepted, external), _startsOverlap && !isRendered);
     }
 
@@ -64,9 +64,9 @@ internal sealed class LoginPlan(PlatformRequest request, SecretReuse? existing)
         return after;
     }
 
-    private bool IsUnreadable(string user) => request.Args.Checked?.Update.Previous is { IsMissing: false, Applied.Auth: true }
+    private bool IsUnreadable(string user) => request.Checked?.Update.Previous is { IsMissing: false, Applied.Auth: true }
         && (user is AclUsers.Operator or AclUsers.Replication || _deployed?.Versions.IsEmpty != false);
 
     private DateTimeOffset? OverlapEndOf(string user) =>
-        RevokedUsers.KeepsPrevious(request.Args.Plan!.Deployment, _auth, user) ? _now + _auth.Overlap : null;
+        RevokedUsers.KeepsPrevious(request.Deployment.Plan.Deployment, _auth, user) ? _now + _auth.Overlap : null;
 }

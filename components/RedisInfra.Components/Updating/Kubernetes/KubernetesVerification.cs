@@ -13,7 +13,7 @@ internal static class KubernetesVerification
     /// <summary>Returns the deployment with a gateway to its pods, and with the drills that run from this machine. Does nothing under mocks.</summary>
     public static async Task<AppliedDeployment> PrepareAsync(KubernetesPlatform platform, Redis redis, AppliedDeployment target, DrillSchedule drills)
     {
-        if (redis.Args.Checked?.Update is not { } update)
+        if (redis.Checked?.Update is not { } update)
             return target;
         if (redis.Review is ObjectReview review)
             await review.FinishAsync();
@@ -21,7 +21,7 @@ internal static class KubernetesVerification
         var cluster = platform.ClusterAfterUpdate is { } ofStack ? await ofStack() : await ProviderCluster.OfResourceAsync(redis.Deployed.LastResource!, platform.Cluster);
         var access = cluster is null ? null : new KubernetesAccess(cluster, platform.Namespace, name);
         update.Access = access;
-        if (!redis.Args.Verify)
+        if (!redis.Resolved.Verify)
             return target;
         if (access is null)
             return Skip("the cluster of its Kubernetes provider is not known. Pass the provider in the component's `Providers`");

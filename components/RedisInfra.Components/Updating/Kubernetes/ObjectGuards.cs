@@ -41,7 +41,7 @@ internal sealed class ObjectGuards(
                 Advice = [.. conflicts[true].Select(found => AdviceOnEdit(found.Conflict))],
             };
         }
-        catch (CommandException e) when (update.Adoption == Adoption.None || !EngineCommand.IsUpdate)
+        catch (CommandException e) when (update.Adoption == Adoption.None || !platform.Engine.IsUpdate)
         {
             return new() { Advice = [new("", $"the guards cannot look for fields that other tools own: {e.Message} [guards-not-run]", IsWarning: true)] };
         }

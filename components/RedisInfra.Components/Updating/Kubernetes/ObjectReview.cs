@@ -69,7 +69,7 @@ internal sealed class ObjectReview : IChildReview
     // A pod that restarts without its ConfigMaps and Secrets stays down.
     private async Task<ImmutableArray<Resource>> RequirePrerequisitesAsync()
     {
-        if (!EngineCommand.IsUpdate || await FindMissingAsync() is not { } missing)
+        if (!_platform.Engine.IsUpdate || await FindMissingAsync() is not { } missing)
             return [];
         await missing.RequireAsync(_objects.TakeWhile(planned => !planned.IsWorkload));
 
@@ -95,7 +95,7 @@ internal sealed class ObjectReview : IChildReview
     private async Task<ObjectGuards?> CheckAsync()
     {
         await OutputGuard.WaitAsync(_started.Task);
-        if (EngineCommand.IsRefreshOrDestroy)
+        if (_platform.Engine.IsRefreshOrDestroy)
             return null;
 
         // The secrets' errors are known only once the manifests have resolved.
@@ -113,7 +113,7 @@ internal sealed class ObjectReview : IChildReview
     private async Task<IReadOnlyList<ReviewedObject>> BeginOncePassedAsync(ObjectGuards? guards)
     {
         await _passed.AllGuardsPassed;
-        if (EngineCommand.IsUpdate)
+        if (_platform.Engine.IsUpdate)
             await BeginAsync(guards);
         return guards?.Reviewed ?? [];
     }
@@ -139,7 +139,7 @@ internal sealed class ObjectReview : IChildReview
     {
         if (_update is { OfPlatform: { } known })
             return known.IsReadable ? (KubernetesAccess)_update.Access! : null;
-        if (!EngineCommand.IsUpdate || _platform.ClusterAfterUpdate is not { } resolve)
+        if (!_platform.Engine.IsUpdate || _platform.ClusterAfterUpdate is not { } resolve)
             return null;
 
         // The guards did not know the cluster, as with an AKS cluster that is not in the stack's outputs yet.
@@ -169,7 +169,7 @@ internal sealed class ObjectReview : IChildReview
         {
             live = access is null ? null : await new LiveObjects(access).ReadSecretsAsync(CancellationToken.None);
         }
-        catch (CommandException) when (stored is not null || !EngineCommand.IsUpdate)
+        catch (CommandException) when (stored is not null || !_platform.Engine.IsUpdate)
         {
             // The stored copy has the same passwords, and a preview may lack the right to read Secrets.
         }

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Azure.Core;
 using Azure.Identity;
-using RedisInfra.Backups;
 
 namespace RedisInfra.Operations;
 

@@ -6,7 +6,6 @@ internal static class BackupOwnerInputs
     /// <summary>Kubernetes puts this ConfigMap into every namespace.</summary>
     public const string RootCa = "kube-root-ca.crt";
 
-    // The pods get variables instead of options, because an image from an earlier release refuses an unknown option.
     public const string ProjectVariable = "REDISINFRA_PROJECT";
     public const string SinceVariable = "REDISINFRA_DEPLOYED_AT";
     public const string MountPath = "/etc/redis-cluster-ca";

@@ -5,6 +5,7 @@ using k8s.Autorest;
 using k8s.Exceptions;
 using k8s.KubeConfigModels;
 using k8s.Models;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -120,21 +121,8 @@ internal sealed class KubernetesCluster
     private static string? NullIfEmpty(string? text) => string.IsNullOrEmpty(text) ? null : text;
 
     // An API server closes a new HTTP/2 connection if a busy client is slow to set it up, and a load balancer may close any. Only a read is safe to repeat.
-    private static async Task<T> RepeatReadAsync<T>(ApiRight right, Func<Task<T>> request)
-    {
-        var isRead = right is { Verb: "get" or "list" } or { Resource: AccessReviews };
-        for (var attempt = 1; ; attempt++)
-        {
-            try
-            {
-                return await request();
-            }
-            catch (Exception e) when (isRead && attempt < ReadAttempts && IsBrokenConnection(e))
-            {
-                // The next attempt opens a new connection.
-            }
-        }
-    }
+    private static Task<T> RepeatReadAsync<T>(ApiRight right, Func<Task<T>> request) =>
+        right is { Verb: "get" or "list" } or { Resource: AccessReviews } ? Retry.RunAsync(ReadAttempts, IsBrokenConnection, request) : request();
 
     private static bool IsBrokenConnection(Exception e) => e is IOException or HttpRequestException
     {

@@ -68,5 +68,5 @@ internal sealed record AccessChange
 
     private bool IsUnplanned(string user) =>
         PlannedUsers is { } auth && !AclUsers.Own.Contains(user, StringComparer.Ordinal) && !auth.Users.ContainsKey(user)
-        && !auth.AllTeams.ContainsKey(TeamLimits.TeamOf(user));
+        && !auth.Teams.ContainsKey(TeamLimits.TeamOf(user));
 }

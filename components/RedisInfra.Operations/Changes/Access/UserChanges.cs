@@ -69,7 +69,7 @@ internal sealed class UserChanges(
     private IEnumerable<string> CausesFor(string user, DeployedUser before)
     {
         var team = TeamLimits.TeamOf(user);
-        if (user == TeamLimits.AllUsersOf(team) && _auth.AllTeams.TryGetValue(team, out var limits))
+        if (user == TeamLimits.AllUsersOf(team) && _auth.Teams.TryGetValue(team, out var limits))
             return CausesForTeam(team, before, limits);
         if (IsRemoved(user))
             return [Removed];
@@ -110,7 +110,7 @@ internal sealed class UserChanges(
     }
 
     private bool IsRemoved(string user) =>
-        !_auth.ApplicationUsers.Contains(user, StringComparer.Ordinal) && !_auth.AllTeams.Keys.Any(team => user == TeamLimits.AllUsersOf(team));
+        !_auth.ApplicationUsers.Contains(user, StringComparer.Ordinal) && !_auth.Teams.Keys.Any(team => user == TeamLimits.AllUsersOf(team));
 
     private bool KeepsPrevious(string user) => RevokedUsers.KeepsPrevious(next.Name, _auth, user);
 

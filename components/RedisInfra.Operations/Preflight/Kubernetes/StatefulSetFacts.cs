@@ -86,7 +86,7 @@ internal sealed record StatefulSetFacts(string Name, string Namespace, string Cl
             HistoryLimit = Number(spec["revisionHistoryLimit"]),
             Image = server?["image"]?.ToString(),
             TemplateSize = templateSize,
-            Size = StorageQuantity.Parse(annotations?[SizeAnnotation]) ?? templateSize,
+            Size = MemorySize.TryParse($"{annotations?[SizeAnnotation]}", out var grown) ? grown : templateSize,
             StorageClass = template?["storageClassName"]?.ToString(),
             ExistingClaim = Named(pod?["volumes"], DataVolume)?["persistentVolumeClaim"]?["claimName"]?.ToString(),
             IsEphemeral = Named(pod?["volumes"], DataVolume)?["emptyDir"] is not null,

@@ -1,20 +1,13 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Operations;
 
-/// <summary>Parses a size in a Kubernetes object.</summary>
+/// <summary>Reads a size in a Kubernetes object.</summary>
 internal static class StorageQuantity
 {
-    /// <summary>Returns null if there is no size. The API server writes a fraction such as 1.1Gi in thousandths of a byte, and keeps an exponent.</summary>
-    public static MemorySize? Parse(JsonNode? quantity)
-    {
-        var text = quantity?.ToString() ?? "";
-        if (MemorySize.TryParse(text, out var size))
-            return size;
-        return decimal.TryParse(text.TrimEnd('m'), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? new MemorySize((long)Math.Ceiling(text.EndsWith('m') ? number / 1000 : number))
-            : null;
-    }
+    /// <summary>Returns null if there is no size. The API server writes a fraction such as 1.1Gi in thousandths of a byte.</summary>
+    public static MemorySize? Parse(JsonNode? quantity) =>
+        quantity is null ? null : new MemorySize((long)Math.Ceiling(new ResourceQuantity(quantity.ToString()).ToDecimal()));
 }

@@ -1,8 +1,8 @@
 namespace RedisInfra.Topology;
 
 /// <summary>
-/// Marks a setting that names something outside the deployment, and whose value does not decide which resources exist. The record has a second
-/// property that takes another resource's output (<see cref="SettingProperty.Input"/>).
+/// Marks a setting that names something outside the deployment, and whose value does not decide which resources exist. Its type also
+/// takes another resource's output (<see cref="ISettingValue.Input"/>).
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class ReferenceAttribute : Attribute

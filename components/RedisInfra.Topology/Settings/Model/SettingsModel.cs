@@ -51,28 +51,18 @@ internal sealed class SettingsModel
     /// <summary>Returns an instance that has the defaults.</summary>
     public object CreateDefault() => Activator.CreateInstance(Type)!;
 
-    // A setting is a public property with a public setter, other than the one that takes a reference as an output.
-    private static ImmutableArray<SettingProperty> SettingsOf(Type group)
-    {
-        var properties = group.GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance);
-        List<SettingProperty> included =
-        [
-            .. from holder in properties
-               let include = holder.GetCustomAttribute<IncludeSettingsAttribute>()
-               where include is not null
-               from setting in Of(holder.PropertyType).Settings
-               where setting.Property.Name != include.Except
-               select setting with { Holder = holder },
-        ];
-        List<SettingProperty> own =
-        [
-            .. from property in properties
-               where property is { GetMethod.IsPublic: true, SetMethod.IsPublic: true } && property.GetIndexParameters().Length == 0
-               let setting = new SettingProperty(property)
-               select setting with { Limits = setting.Limits ?? included.Find(hidden => hidden.Key == setting.Key)?.Limits },
-        ];
-        var inputs = own.Select(setting => setting.Input?.Name).ToHashSet(StringComparer.Ordinal);
-        own.RemoveAll(setting => inputs.Contains(setting.Property.Name));
-        return [.. own.UnionBy(included, setting => setting.Key, StringComparer.Ordinal)];
-    }
+    /// <summary>Returns the type inside an <see cref="ISettingValue"/>, or else the type itself.</summary>
+    public static Type PlainTypeOf(Type type) => type.GetInterface(typeof(ISettingValue<>).Name)?.GenericTypeArguments[0] ?? type;
+
+    /// <summary>Converts a value of <see cref="PlainTypeOf"/> to the type.</summary>
+    public static object Wrap(Type type, object plain) => type.IsAssignableTo(typeof(ISettingValue))
+        ? type.GetConstructor(BindingFlags.Instance | BindingFlags.NonPublic, [PlainTypeOf(type)])!.Invoke([plain])
+        : plain;
+
+    private static ImmutableArray<SettingProperty> SettingsOf(Type group) =>
+    [
+        .. from property in @group.GetProperties(BindingFlags.Public | BindingFlags.Instance)
+           where property is { GetMethod.IsPublic: true, SetMethod.IsPublic: true } && property.GetIndexParameters().Length == 0
+           select new SettingProperty(property),
+    ];
 }

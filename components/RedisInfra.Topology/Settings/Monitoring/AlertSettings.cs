@@ -10,7 +10,7 @@ public sealed record AlertSettings
 
     /// <summary>Names of alerts to turn off. Default: none.</summary>
     /// <example>["RedisMemoryHigh"]</example>
-    public ImmutableArray<string> Off { get; init; } = [];
+    public SettingsList<string> Off { get; init; } = [];
 
     /// <summary>Threshold overrides by alert name, in each alert's unit. Default: the thresholds in docs/reference/alerts.md.</summary>
     /// <remarks>
@@ -20,5 +20,5 @@ public sealed record AlertSettings
     /// </para>
     /// </remarks>
     /// <example>{ "RedisMemoryHigh": 70 }</example>
-    public ImmutableSortedDictionary<string, int> Thresholds { get; init; } = ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
+    public SettingsMap<int> Thresholds { get; init; } = [];
 }

@@ -3,11 +3,28 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>Authentication and ACL users. On by default. <see cref="AclUsers"/> lists the built-in users.</summary>
+/// <summary>Authentication: passwords and ACL users. On by default.</summary>
 public sealed record AuthSettings
 {
     /// <summary>Whether clients need a password. Turn this off only for experiments, because nodes then accept any client.</summary>
     public bool Enabled { get; init; } = true;
+
+    /// <summary>The application's password. Store it as a <c>secure:</c> value. Default: generated.</summary>
+    /// <remarks>
+    /// <para>It has up to 128 printable characters, without white space, commas, quotes or backslashes.</para>
+    /// <para>With fewer than 16 it gets a warning, and production needs <c>waivers.shortPassword</c>.</para>
+    /// </remarks>
+    [Secret]
+    [JsonIgnore]
+    public SettingsText? Password { get; init; }
+
+    /// <summary>
+    /// The password before <see cref="Password"/>, if your vault keeps both, as Pulumi ESC does. It works for <c>auth.overlapDays</c>,
+    /// like the password that <see cref="Password"/> last replaced, or until you remove it. <see cref="AcceptFormer"/> revokes both.
+    /// </summary>
+    [Secret]
+    [JsonIgnore]
+    public SettingsText? PreviousPassword { get; init; }
 
     /// <summary>
     /// An existing Kubernetes Secret that holds the default user's password under the key <c>redis-password</c>, and the password of each of
@@ -15,9 +32,7 @@ public sealed record AuthSettings
     /// </summary>
     /// <example>redis-passwords</example>
     [Reference]
-    public string? ExistingSecret { get; init; }
-
-    internal object? ExistingSecretInput { get; set; }
+    public SettingsText? ExistingSecret { get; init; }
 
     /// <summary>The key of the default user's password in <see cref="ExistingSecret"/>. Default <c>redis-password</c>.</summary>
     /// <example>password</example>
@@ -32,8 +47,7 @@ public sealed record AuthSettings
     /// </para>
     /// </remarks>
     /// <example>{ "shop": { "keys": ["shop:*"], "commands": "readwrite" } }</example>
-    public ImmutableSortedDictionary<string, UserSettings> Users { get; init; } =
-        ImmutableSortedDictionary.Create<string, UserSettings>(StringComparer.Ordinal);
+    public SettingsMap<UserSettings> Users { get; init; } = [];
 
     /// <summary>
     /// The teams whose own stacks may declare users with <c>RedisTeamUser</c>, and their limits, by name. Kubernetes only. Default: none.
@@ -46,9 +60,7 @@ public sealed record AuthSettings
     /// </remarks>
     /// <example>{ "orders": { "keys": ["orders:*"] } }</example>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ImmutableSortedDictionary<string, TeamSettings>? Teams { get; init; }
-
-    internal ImmutableSortedDictionary<string, TeamSettings> AllTeams => Teams ?? ImmutableSortedDictionary<string, TeamSettings>.Empty;
+    public SettingsMap<TeamSettings> Teams { get; init; } = SettingsMap<TeamSettings>.Default();
 
     /// <summary>
     /// The password rotation counter. Raise it by one to rotate all generated passwords, but only after the previous rotation has been applied. It
@@ -104,12 +116,12 @@ public sealed record AuthSettings
     /// </summary>
     /// <example>["+keys"]</example>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ImmutableArray<string>? DefaultCommands { get; init; }
+    public SettingsList<string> DefaultCommands { get; init; } = SettingsList<string>.Default();
 
-    internal IEnumerable<string> DefaultGrants => (DefaultCommands ?? []).Select(rule => rule.ToLowerInvariant());
+    internal IEnumerable<string> DefaultGrants => DefaultCommands.Select(rule => rule.ToLowerInvariant());
 
     /// <inheritdoc cref="RunningDeployment.DefaultMayFlush"/>
-    internal bool DefaultMayFlush => DefaultGrants.Concat(AllTeams.Values.SelectMany(team => team.Commands))
+    internal bool DefaultMayFlush => DefaultGrants.Concat(Teams.Values.SelectMany(team => team.Commands))
         .Any(rule => rule is "+flushdb" or "+flushall" && !DisabledCommands.Contains(rule[1..], StringComparer.Ordinal));
 
     /// <summary>Commands that no application may run, whatever its user's rules allow. Default: none.</summary>
@@ -120,5 +132,6 @@ public sealed record AuthSettings
     /// </para>
     /// </remarks>
     /// <example>["eval"]</example>
-    public ImmutableArray<string> DisabledCommands { get; init; } = [];
+    [LowerCase]
+    public SettingsList<string> DisabledCommands { get; init; } = [];
 }

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Existing certificates, as PEM files. All nodes use the same certificate, so it must include every node's host.</summary>
@@ -15,8 +13,7 @@ public sealed record TlsFiles
     public string Authority { get; init; } = "";
 
     /// <summary>Returns these files with their relative paths resolved against a directory.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public TlsFiles In(string directory)
+    internal TlsFiles In(string directory)
     {
         string PathOf(string file) => file.Length == 0 ? file : Path.Combine(directory, UserPath.ExpandHome(file));
         return new() { Certificate = PathOf(Certificate), Key = PathOf(Key), Authority = PathOf(Authority) };

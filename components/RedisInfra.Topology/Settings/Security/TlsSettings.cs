@@ -47,9 +47,7 @@ public sealed record TlsSettings
     /// </summary>
     /// <example>redis-tls</example>
     [Reference]
-    public string? Source { get; init; }
-
-    internal object? SourceInput { get; set; }
+    public SettingsText? Source { get; init; }
 
     /// <summary>For <see cref="TlsIssuer.CertManager"/>, the kind of <see cref="Source"/>. Default <c>ClusterIssuer</c>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -62,9 +60,7 @@ public sealed record TlsSettings
     /// <example>company-ca</example>
     [Reference]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public string? CaSecret { get; init; }
-
-    internal object? CaSecretInput { get; set; }
+    public SettingsText? CaSecret { get; init; }
 
     /// <summary>The key names in the Secrets of <see cref="Source"/> and <see cref="CaSecret"/>. Default: those that cert-manager writes.</summary>
     /// <example>{ "certificate": "cert.pem", "key": "key.pem", "authority": "ca.pem" }</example>

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>The permissions of an application's ACL user.</summary>
+/// <summary>An application's ACL user: its permissions and its password.</summary>
 public sealed record UserSettings
 {
     /// <summary>
@@ -18,14 +18,14 @@ public sealed record UserSettings
     /// </para>
     /// </remarks>
     /// <example>["shop:*"]</example>
-    public ImmutableArray<string> Keys { get; init; } = [];
+    public SettingsList<string> Keys { get; init; } = [];
 
     /// <summary>Patterns of the channels that the user may publish and subscribe to. Default: none.</summary>
     /// <remarks>
     /// <para><c>PSUBSCRIBE</c> works only with exactly these patterns, unless one is <c>*</c>.</para>
     /// </remarks>
     /// <example>["shop:*"]</example>
-    public ImmutableArray<string> Channels { get; init; } = [];
+    public SettingsList<string> Channels { get; init; } = [];
 
     /// <summary>
     /// The allowed commands: the presets <c>read</c>, <c>write</c>, <c>readwrite</c> (the default), <c>queue</c>, <c>bullmq</c> or <c>rq</c>, and Redis
@@ -62,7 +62,8 @@ public sealed record UserSettings
     /// </para>
     /// </remarks>
     /// <example>["read", "+@hash"]</example>
-    public ImmutableArray<string> Commands { get; init; } = ["readwrite"];
+    [LowerCase]
+    public SettingsList<string> Commands { get; init; } = SettingsList<string>.Default("readwrite");
 
     /// <summary>
     /// The rotation counter for this user's password alone. It works like <c>auth.rotation</c>, which also rotates this password. Default: 0.
@@ -80,4 +81,14 @@ public sealed record UserSettings
     /// <example>shop-password</example>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? PasswordKey { get; init; }
+
+    /// <summary>The user's password. Store it as a <c>secure:</c> value. Default: generated.</summary>
+    [Secret]
+    [JsonIgnore]
+    public SettingsText? Password { get; init; }
+
+    /// <summary>The password before <see cref="Password"/>. It works like <c>auth.previousPassword</c>.</summary>
+    [Secret]
+    [JsonIgnore]
+    public SettingsText? PreviousPassword { get; init; }
 }

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Where backups are stored. Set exactly one of <c>directory</c>, <c>pvc</c>, <c>s3</c> and <c>azureBlob</c>.</summary>
@@ -14,9 +12,7 @@ public sealed record BackupTarget
     /// <summary>A PersistentVolumeClaim in the deployment's namespace. Kubernetes only.</summary>
     /// <example>backups</example>
     [Reference]
-    public string? Pvc { get; init; }
-
-    internal object? PvcInput { get; set; }
+    public SettingsText? Pvc { get; init; }
 
     /// <summary>An S3 or S3-compatible bucket with an optional path: <c>bucket/path</c> or <c>s3://bucket/path</c>.</summary>
     /// <remarks>
@@ -26,30 +22,22 @@ public sealed record BackupTarget
     /// </remarks>
     /// <example>backups/redis</example>
     [Reference]
-    public string? S3 { get; init => field = value?.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) == true ? value[S3Scheme.Length..] : value; }
-
-    internal object? S3Input { get; set; }
+    public SettingsText? S3 { get; init => field = $"{value}".StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) ? new(value!.Value[S3Scheme.Length..]) : value; }
 
     /// <summary>The URL of an Azure Blob container with an optional path: <c>https://ACCOUNT.blob.core.windows.net/CONTAINER/path</c>.</summary>
     /// <example>https://shop.blob.core.windows.net/backups</example>
     [Reference(Placeholder = ReferenceAttribute.UnknownUrl)]
-    public string? AzureBlob { get; init; }
-
-    internal object? AzureBlobInput { get; set; }
+    public SettingsText? AzureBlob { get; init; }
 
     /// <summary>The bucket's region. Default: taken from the environment.</summary>
     /// <example>eu-central-1</example>
     [Reference]
-    public string? Region { get; init; }
-
-    internal object? RegionInput { get; set; }
+    public SettingsText? Region { get; init; }
 
     /// <summary>The endpoint URL of an S3-compatible service. Leave it unset for Amazon S3.</summary>
     /// <example>https://minio.example.com</example>
     [Reference(Placeholder = ReferenceAttribute.UnknownUrl)]
-    public string? Endpoint { get; init; }
-
-    internal object? EndpointInput { get; set; }
+    public SettingsText? Endpoint { get; init; }
 
     /// <summary>
     /// A file that holds an AWS <c>[default]</c> profile or a storage account's connection string. On Kubernetes, a Secret with that content under the
@@ -57,13 +45,10 @@ public sealed record BackupTarget
     /// </summary>
     /// <example>backup-credentials</example>
     [Reference]
-    public string? Credentials { get; init; }
-
-    internal object? CredentialsInput { get; set; }
+    public SettingsText? Credentials { get; init; }
 
     /// <summary>Returns this target with its relative paths resolved against a directory.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public BackupTarget In(string root) => this with
+    internal BackupTarget In(string root) => this with
     {
         Directory = Directory is null ? null : Path.Combine(root, UserPath.ExpandHomeOfData(Directory, root)),
         Credentials = Credentials is null ? null : Path.Combine(root, UserPath.ExpandHome(Credentials)),

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace RedisInfra.Topology;
 
 /// <summary>Upper limits on what drills measure. A drill that exceeds its budget fails.</summary>
@@ -9,8 +7,12 @@ public sealed record DrillBudgets
     public DrillBudget All { get; init; } = new();
 
     /// <summary>Overrides for individual drills.</summary>
-    public ImmutableDictionary<DrillKind, DrillBudget> Own { get; init; } = ImmutableDictionary<DrillKind, DrillBudget>.Empty;
+    public SortedDictionary<DrillKind, DrillBudget> Own { get; init; } = [];
 
     /// <summary>Returns a drill's budget: its own limits, with the rest taken from <see cref="All"/>.</summary>
     public DrillBudget Of(DrillKind kind) => Own.GetValueOrDefault(kind) is { } own ? own.OrElse(All) : All;
+
+    public bool Equals(DrillBudgets? other) => other is not null && All == other.All && Own.SequenceEqual(other.Own);
+
+    public override int GetHashCode() => All.GetHashCode();
 }

@@ -3,16 +3,13 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Topology;
 
-/// <summary>The drills that run in addition to the checks, and their budgets.</summary>
+/// <summary>The drills that run after an update that changed something. The checks always run.</summary>
 public sealed record VerificationSettings
 {
     internal static readonly TimeSpan DefaultHold = TimeSpan.FromSeconds(15);
 
-    /// <summary>
-    /// Drills that a Kubernetes Job runs after a change, because the nodes are reachable only inside the cluster. On other platforms, the deploying
-    /// process runs the drills. Default: none, because drills disturb clients.
-    /// </summary>
-    public ImmutableArray<DrillKind> Drills { get; init; } = [];
+    /// <summary>The failure drills to run. The default is none, because drills disturb clients.</summary>
+    public SettingsList<DrillKind> Drills { get; init; } = [];
 
     /// <summary>Upper limits on what drills measure. A drill that exceeds its budget fails.</summary>
     public DrillBudgets Budgets { get; init; } = new();

@@ -3,4 +3,4 @@ namespace RedisInfra.Verification;
 /// <summary>The result of repairing the nodes that an interrupted drill disturbed.</summary>
 /// <param name="Succeeded">Whether all of the nodes are running.</param>
 /// <param name="Detail">What was done to each node.</param>
-public sealed record Healing(bool Succeeded, string Detail);
+internal sealed record Healing(bool Succeeded, string Detail);

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
 /// <summary>Records which nodes a drill disturbs, so that they can be repaired if the process exits before it undoes the fault.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IDrillJournal
+internal interface IDrillJournal
 {
     /// <summary>Records the nodes before the fault is injected. The record must be stored when the task completes.</summary>
     Task BeginAsync(RunningDeployment deployment, IReadOnlyList<RunningNode> disturbed);

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification;
 
 /// <summary>Runs node commands in the shell, or through a deployment's tunnel.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ShellCommands(TimeProvider time) : INodeCommands
+internal sealed class ShellCommands(TimeProvider time) : INodeCommands
 {
     private INodeGateway? Tunnel { get; init; }
 

@@ -30,23 +30,14 @@ internal sealed record WriteTally(long Acknowledged, long AcknowledgedLost, long
     }
 
     // The client has an application's timeout of one second, which a busy machine or tunnel can exceed. Returns the request that succeeded.
-    private static async Task<TRequest> RepeatAsync<TRequest>(Func<TRequest> send, TimeProvider time)
-        where TRequest : Task
-    {
-        for (var attempt = 1; ; attempt++)
+    // Reading and deleting a key can both be repeated. A connection fails when the old primary is demoted.
+    private static Task<TRequest> RepeatAsync<TRequest>(Func<TRequest> send, TimeProvider time)
+        where TRequest : Task => Retry.RunAsync(Attempts, e => e is RedisTimeoutException or RedisConnectionException or ObjectDisposedException, async () =>
         {
-            try
-            {
-                var request = send();
-                await request.WaitAsync(s_timeout, time);
-                return request;
-            }
-            catch (Exception e) when (e is RedisTimeoutException or RedisConnectionException or ObjectDisposedException && attempt < Attempts)
-            {
-                // Reading and deleting a key can both be repeated. A connection fails when the old primary is demoted.
-            }
-        }
-    }
+            var request = send();
+            await request.WaitAsync(s_timeout, time);
+            return request;
+        });
 
     private WriteTally Add(bool acknowledged, bool found, bool excused)
     {

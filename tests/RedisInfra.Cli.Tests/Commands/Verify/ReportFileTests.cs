@@ -18,7 +18,7 @@ public sealed class ReportFileTests : IDisposable
     {
         await _rig.RunAsync("up", "--skip-drills");
         Assert.Equal(0, await _rig.RunAsync(["verify", "--drill", "crash", "--json", "r.json", .. s_all]));
-        Assert.Equal(1, (int)JsonNode.Parse(File.ReadAllText(_rig["r.json"]))!["schema"]!);
+        Assert.Equal(2, (int)JsonNode.Parse(File.ReadAllText(_rig["r.json"]))!["schema"]!);
         AssertAllReportsWritten();
         Assert.Matches("cache +crash +passed", _rig.Out);
     }
@@ -40,14 +40,13 @@ public sealed class ReportFileTests : IDisposable
     }
 
     [Fact]
-    public async Task Report_schema_2_is_opt_in()
+    public async Task The_report_has_the_deployments_facts()
     {
         await _rig.RunAsync("up", "--skip-drills");
-        Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "crash", "--json", "-", "--json-schema", "2"));
+        Assert.Equal(0, await _rig.RunAsync("verify", "--drill", "crash", "--json", "-"));
         var report = JsonNode.Parse(_rig.Out)!;
         Assert.Equal(2, (int)report["schema"]!);
         Assert.Equal("standalone", (string)report["deployments"]!["cache"]!["facts"]!["topology"]!);
-        Assert.Equal(2, await _rig.RunAsync("verify", "--json-schema", "3"));
     }
 
     [Theory]

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Reflection;
 using System.Xml.Linq;
 using RedisInfra.Components;
@@ -31,8 +30,7 @@ internal static class ApiReference
             AddType(page, type);
 
         page.Add("## References");
-        page.Add("Each property below has a counterpart, such as `NamespaceFrom` for `Namespace`, that [takes another resource's output](../how-to/csharp.md#references).\n"
-            + "The `From` properties of `RedisSettings` are extension properties, which need `using RedisInfra.Components` and C# 14.");
+        page.Add("Each property below also [takes another resource's output](../how-to/csharp.md#references), as do the passwords.");
         page.AddTable(["Type", "Properties"], s_settings.Select(type => new[] { $"`{type.Name}`", string.Join(", ", References(SettingsModel.Of(type)).Select(path => $"`{path}`")) }));
         return page;
     }
@@ -43,7 +41,7 @@ internal static class ApiReference
             .Where(member => member.Element("summary") is not null)
             .ToLookup(member => member.Attribute("name")!.Value[2..].Split('(')[0], member => Text(member.Element("summary")!, type), StringComparer.Ordinal);
         var members = type.GetMembers(BindingFlags.Public | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly)
-            .Where(member => member is PropertyInfo or MethodInfo && !member.IsDefined(typeof(EditorBrowsableAttribute)))
+            .Where(member => member is PropertyInfo or MethodInfo)
             .Select(member => member.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
 
         page.Add($"## `{type.Name}`");

@@ -200,7 +200,7 @@ public sealed class AksBackupTests
         var settings = new AksSettings
         {
             Existing = true,
-            ResourceGroupFrom = Output.Create("shared"),
+            ResourceGroup = Output.Create("shared"),
             Location = "westeurope",
             Backups = new() { Enabled = true, Name = "shopredis" },
             Prometheus = new() { Enabled = true, Workspace = $"{Shared}/Microsoft.Monitor/accounts/metrics" },
@@ -211,8 +211,8 @@ public sealed class AksBackupTests
         aks.AddAlerts(new("cache", new()
         {
             Topology = new StandaloneTopology(),
-            Platform = new KubernetesPlatform { NamespaceFrom = ns, BackupServiceAccountFrom = account.Name, VerificationImage = "verifier:1" },
-            Settings = new() { Monitoring = new() { Enabled = true }, Backup = new() { Schedule = "0 3 * * *", To = new() { AzureBlobFrom = aks.BackupUrl } } },
+            Platform = new KubernetesPlatform { Namespace = ns, BackupServiceAccount = account.Name, VerificationImage = "verifier:1" },
+            Settings = new() { Monitoring = new() { Enabled = true }, Backup = new() { Schedule = "0 3 * * *", To = new() { AzureBlob = aks.BackupUrl } } },
         }, new() { Providers = { aks.Provider } }));
     }
 

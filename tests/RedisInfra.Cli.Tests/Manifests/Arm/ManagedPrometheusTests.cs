@@ -85,7 +85,8 @@ public sealed class ManagedPrometheusTests : IDisposable
     public void The_rule_file_is_split_into_groups_that_Azure_accepts(ScrapeBy scrape, int count)
     {
         var platform = new KubernetesPlatform { Scrape = scrape };
-        var watched = new DeploymentConfig("cache", new SentinelTopology(), platform, new() { Monitoring = new() { Enabled = true } }).Watch("prod");
+        var args = new RedisArgs { Topology = new SentinelTopology(), Platform = platform, Settings = new() { Monitoring = new() { Enabled = true } } };
+        var watched = platform.Watch("prod", platform.Plan("cache", args), args.Settings);
 
         var groups = PrometheusFiles.AlertsOf([watched])["groups"]!.AsArray();
 

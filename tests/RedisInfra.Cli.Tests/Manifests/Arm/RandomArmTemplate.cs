@@ -42,7 +42,7 @@ internal static class RandomArmTemplate
         if (platform.Network is not { Subnet: { } subnet } network)
             return platform;
         var ownNetwork = string.Create(CultureInfo.InvariantCulture, $"/virtualNetworks/hub{i}/");
-        var ownSubnet = subnet.Replace("/virtualNetworks/hub/", ownNetwork, StringComparison.OrdinalIgnoreCase);
+        var ownSubnet = subnet.Value.Replace("/virtualNetworks/hub/", ownNetwork, StringComparison.OrdinalIgnoreCase);
         return platform with { Network = network with { Subnet = ownSubnet } };
     }
 

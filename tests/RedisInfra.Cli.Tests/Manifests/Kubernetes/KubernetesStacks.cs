@@ -28,7 +28,7 @@ internal static class KubernetesStacks
         ["", "storage: { size: 64Gi, sentinelSize: 2Gi, class: fast }"],
         ["", "cpu: { request: 250m, limit: \"2\" }"],
         ["", "networkPolicy: { enabled: false }", "networkPolicy: { clientNamespaces: [shop, web] }"],
-        ["", "verificationImage: \"registry.example.com/verifier:1.0.0\", drillHandover: true", "verificationImage: \"registry.example.com/verifier:1.0.0\", drillHandover: true, drillPods: true"],
+        ["", "verificationImage: \"registry.example.com/verifier:1.0.0\"", "verificationImage: \"registry.example.com/verifier:1.0.0\", drillPods: true"],
         ["", "labels: { team: checkout, example.com/cost-centre: \"0815\" }, annotations: { example.com/on-call: \"a: b\", note: \"yes\" }"],
         ["", "priorityClass: high, nodeSelector: { pool: redis }, tolerations: [{ key: dedicated, value: redis, effect: NoSchedule }, { operator: Exists }]"],
         ["", "imagePullSecrets: [pull]"],

@@ -14,7 +14,7 @@ internal static class GuardRig
     public static PlannedDeployment Plan(RedisTopology topology, KubernetesPlatform? platform = null, RedisSettings? settings = null)
     {
         (platform, settings) = (platform ?? new(), settings ?? new());
-        return platform.Describe(topology, settings, platform.Plan("cache", new() { Topology = topology, Platform = platform, Settings = settings }));
+        return Planned.Of("cache", topology, platform, settings).Describe();
     }
 
     public static KubernetesNeeds Needs(this PlannedDeployment planned) => (KubernetesNeeds)planned.Rules;

@@ -12,7 +12,7 @@ internal static class AllPods
     public static RedisSettings Settings => Monitored with
     {
         Tls = new() { Enabled = true },
-        Auth = new() { Users = new AuthSettings().Users.Add("shop", new() { Keys = ["shop:*"] }) },
+        Auth = new() { Users = new AuthSettings().Users.Entries.Add("shop", new() { Keys = ["shop:*"] }) },
         Backup = new() { To = new() { Pvc = "backups" }, Schedule = "0 3 * * *" },
     };
 

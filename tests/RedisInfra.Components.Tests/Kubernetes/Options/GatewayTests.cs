@@ -74,7 +74,7 @@ public sealed class GatewayTests
     public async Task Every_version_of_external_dns_finds_the_names_and_the_user_keeps_theirs(string? own, string kept)
     {
         const string Current = "external-dns.kubernetes.io/hostname";
-        var service = own is null ? s_service : s_service with { Annotations = s_service.Annotations.Add(Current, own) };
+        var service = own is null ? s_service : s_service with { Annotations = s_service.Annotations.Entries.Add(Current, own) };
 
         var deployed = await Of("sentinel 2 3", s_settings, s_on with { Service = service });
 
@@ -189,7 +189,7 @@ public sealed class GatewayTests
         Assert.Equal("needs-other-setting", CodeOf(s_service with { CertificateSecret = "public" }, s_settings with { Tls = new() }));
 
         var waived = s_settings with { Tls = new(), Waivers = new() { Tls = "the mesh encrypts", Backup = "a cache" } };
-        var errors = ProductionRules.Validate(new SentinelTopology(), s_on, waived, consent: null);
+        var errors = ProductionRules.Validate(new("cache", new SentinelTopology(), s_on, waived));
         Assert.Equal("platform.service.domain", Assert.Single(errors).Path);
     }
 
@@ -201,7 +201,7 @@ public sealed class GatewayTests
             var platform = new KubernetesPlatform { Service = service };
             var topology = new ClusterTopology { Shards = shards };
             var plan = platform.Plan("orders", new() { Topology = topology, Platform = platform, Settings = s_settings });
-            return platform.Describe(topology, s_settings, plan).ToSpec();
+            return Planned.Of(plan.Deployment, topology, platform, s_settings).Describe().ToSpec();
         }
 
         var (closed, open) = (SpecOf(new()), SpecOf(s_service));

@@ -30,13 +30,12 @@ public sealed class MountedSecretsTests
     }
 
     [Theory]
-    [InlineData(ClientCertificates.Optional, "verifier:0.7.0-0123456789ab", "ca.crt")]
-    [InlineData(ClientCertificates.Required, "verifier:0.7.0-0123456789ab", "tls.crt tls.key ca.crt")]
-    [InlineData(ClientCertificates.None, "verifier:1.0.0-0123456789ab", "tls.crt tls.key ca.crt")]
-    [InlineData(ClientCertificates.None, "verifier:0.1.0-alpha.0.1105-0123456789ab", "tls.crt tls.key ca.crt")]
-    public async Task The_backup_pod_gets_the_key_for_client_certificates_or_an_old_image(ClientCertificates clients, string image, string files)
+    [InlineData(ClientCertificates.Optional, "ca.crt")]
+    [InlineData(ClientCertificates.Required, "tls.crt tls.key ca.crt")]
+    [InlineData(ClientCertificates.None, "ca.crt")]
+    public async Task The_backup_pod_gets_the_key_only_for_client_certificates(ClientCertificates clients, string files)
     {
-        var platform = AllPods.Platform with { VerificationImage = image };
+        var platform = AllPods.Platform;
         var settings = AllPods.Settings with { Tls = s_external with { ClientCertificates = clients } };
 
         var pods = AllPods.TemplatesOf(await AllPods.DeployAsync(platform, settings));
@@ -44,9 +43,6 @@ public sealed class MountedSecretsTests
         Assert.Equal($"operator replication {files}", FilesOf(pods["backup"], "passwords"));
         Assert.Contains("--certificates", ArgumentsOf(pods["backup"], "backup"), StringComparison.Ordinal);
         Assert.Equal(clients == ClientCertificates.Required, ArgumentsOf(pods["data"], "exporter").Contains("tls.key", StringComparison.Ordinal));
-        Assert.Equal(
-            clients == ClientCertificates.None,
-            platform.Advise(new SentinelTopology(), settings).Any(advice => advice.Message.EndsWith("[verifier-needs-key]", StringComparison.Ordinal)));
     }
 
     private static string ArgumentsOf(JsonNode pod, string container) => string.Join(' ', pod.Named("containers", container).List("args"));

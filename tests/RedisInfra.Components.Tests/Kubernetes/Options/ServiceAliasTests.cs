@@ -27,11 +27,11 @@ public sealed class ServiceAliasTests
     }
 
     [Theory]
-    [InlineData("cluster 3 1", null, "old", "platform.sentinelAlias: old: ... [needs-other-setting]")]
-    [InlineData("cluster 3 1", "orders-seed", null, "platform.alias: orders-seed: ... [conflicting-settings]")]
-    [InlineData("sentinel 2 3", null, "orders-sentinel", "platform.sentinelAlias: orders-sentinel: ... [conflicting-settings]")]
-    [InlineData("sentinel 2 3", null, "Old", "platform.sentinelAlias: Old: must be a Kubernetes name")]
-    [InlineData("sentinel 2 3", "old", null, "platform.alias: old: ... platform.sentinelAlias")]
+    [InlineData("cluster 3 1", null, "old", "Platform.SentinelAlias: old: ... [needs-other-setting]")]
+    [InlineData("cluster 3 1", "orders-seed", null, "Platform.Alias: orders-seed: ... [conflicting-settings]")]
+    [InlineData("sentinel 2 3", null, "orders-sentinel", "Platform.SentinelAlias: orders-sentinel: ... [conflicting-settings]")]
+    [InlineData("sentinel 2 3", null, "Old", "Platform.SentinelAlias: Old: must be a Kubernetes name")]
+    [InlineData("sentinel 2 3", "old", null, "Platform.Alias: old: ... Platform.SentinelAlias")]
     public async Task An_alias_that_cannot_work_is_refused(string size, string? alias, string? sentinelAlias, string error)
     {
         var platform = new KubernetesPlatform { Alias = alias, SentinelAlias = sentinelAlias };

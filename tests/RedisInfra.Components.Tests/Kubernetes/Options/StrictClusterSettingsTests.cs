@@ -32,7 +32,7 @@ public sealed class StrictClusterSettingsTests
     {
         var settings = AllPods.Settings with
         {
-            Auth = new() { ExistingSecret = "vault", PasswordKey = "main", Users = new AuthSettings().Users.Add("shop", new() { Keys = ["*"], PasswordKey = "web" }) },
+            Auth = new() { ExistingSecret = "vault", PasswordKey = "main", Users = new AuthSettings().Users.Entries.Add("shop", new() { Keys = ["*"], PasswordKey = "web" }) },
             Tls = s_existing with { CaSecret = "trust", SecretKeys = new() { Certificate = "all.pem", Key = "all.pem", Authority = "root.pem" } },
         };
         string[] certificate = ["server/all.pem tls.crt", "server/all.pem tls.key", "trust/root.pem ca.crt"];
@@ -93,7 +93,7 @@ public sealed class StrictClusterSettingsTests
             Tls = new() { Enabled = true, SourceKind = CertManagerIssuerKind.Issuer, CaSecret = "trust", SecretKeys = new() { Key = "key.pem", Authority = "a/b" } },
         };
 
-        var errors = DeploymentRules.Validate("orders", new StandaloneTopology(), platform, settings, hasPassword: false, []);
+        var errors = DeploymentRules.Validate("orders", new StandaloneTopology(), platform, settings);
 
         Assert.Equal(
             [

@@ -201,7 +201,7 @@ public sealed class RedisTeamUserTests
     public void The_owner_cannot_give_a_team_another_users_name_or_unsafe_commands(string team, string commands, string code)
     {
         var auth = new AuthSettings { Teams = Teams(team, new() { Keys = ["a:*"], Commands = [commands] }) };
-        auth = auth with { Users = auth.Users.Add("shop.eu", new() { Keys = ["*"] }) };
+        auth = auth with { Users = auth.Users.Entries.Add("shop.eu", new() { Keys = ["*"] }) };
 
         Assert.Equal(code, Assert.Single(TeamRules.Validate(auth)).Code);
     }

@@ -135,7 +135,7 @@ public sealed class TeamScriptTests
 
         var run = await pod.RunAsync("sync; grep '^user orders ' users.acl | cut -d ' ' -f 6-");
 
-        var central = new AclRules(user with { Commands = user.Commands.Remove("-flushdb") }, ["getdel"]);
+        var central = new AclRules(user with { Commands = user.Commands.Items.Remove("-flushdb") }, ["getdel"]);
         Assert.Equal($"{central}\n", run.Output);
         Assert.Contains($"pod: entry user-1 of team orders: applied revision {Revision} ", run.Error);
     }

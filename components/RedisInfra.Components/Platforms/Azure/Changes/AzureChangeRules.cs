@@ -17,7 +17,7 @@ internal sealed record AzureChangeRules(AzurePlan Plan, InvokeOptions Queries) :
     /// <exception cref="RunException">A guard refuses the update, or Azure cannot be read.</exception>
     public async Task GuardAsync(DeploymentUpdate? update)
     {
-        if (await HostInspection.HasEngine)
+        if (Plan.Platform.Engine.IsLive)
             DeploymentRules.ThrowIfErrors(Plan.Deployment, SampleValues.Errors("platform", Plan.Platform));
         if (Plan.Platform.Network.Subnet is { } subnet)
             await new EndpointNetwork(Plan, subnet, Queries).GuardAsync();

@@ -9,7 +9,7 @@ namespace RedisInfra.Components.Azure;
 /// <summary>Reads one cache from Azure's management API.</summary>
 internal sealed class CacheReader(CachePlan plan, InvokeOptions options) : IServiceReader
 {
-    private readonly bool _preview = !EngineCommand.IsUpdate;
+    private readonly bool _preview = !plan.Platform.Engine.IsUpdate;
 
     public async Task<string?> CheckChangeAndFindIdAsync()
     {

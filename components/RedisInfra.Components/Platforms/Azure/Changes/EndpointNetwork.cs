@@ -18,7 +18,7 @@ internal sealed class EndpointNetwork(AzurePlan plan, string subnet, InvokeOptio
     /// <exception cref="RunException">The network is in another subscription.</exception>
     public async Task GuardAsync()
     {
-        if (Placeholder.IsIn(subnet) || !await HostInspection.HasEngine)
+        if (Placeholder.IsIn(subnet) || !plan.Platform.Engine.IsLive)
             return;
         var own = await AzureChanges.QueryAsync("the stack's subscription", () => GetClientConfig.InvokeAsync(queries));
         if (own.SubscriptionId.Equals(_segments[2], StringComparison.OrdinalIgnoreCase))
@@ -33,7 +33,7 @@ internal sealed class EndpointNetwork(AzurePlan plan, string subnet, InvokeOptio
     {
         if (plan.Platform.Network.Location is { } given)
             return given;
-        if (!await HostInspection.HasEngine)
+        if (!plan.Platform.Engine.IsLive)
             return plan.Platform.Location;
         if (Placeholder.IsIn(subnet))
             return Placeholder.Text;

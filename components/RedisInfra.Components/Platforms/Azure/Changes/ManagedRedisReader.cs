@@ -8,7 +8,7 @@ namespace RedisInfra.Components.Azure;
 /// <summary>Reads one Managed Redis service from Azure's management API.</summary>
 internal sealed class ManagedRedisReader(ManagedRedisPlan plan, InvokeOptions options) : IServiceReader
 {
-    private readonly bool _preview = !EngineCommand.IsUpdate;
+    private readonly bool _preview = !plan.Platform.Engine.IsUpdate;
 
     public async Task<string?> CheckChangeAndFindIdAsync()
     {

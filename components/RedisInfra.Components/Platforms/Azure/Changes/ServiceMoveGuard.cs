@@ -34,7 +34,7 @@ internal static class ServiceMoveGuard
     /// <exception cref="RunException">The group has this deployment's tag.</exception>
     public static async Task CheckOwnGroupAsync(AzurePlan plan, InvokeOptions queries)
     {
-        if (plan.Platform.ResourceGroup is not { } name || !name.Equals(AzurePlan.DefaultGroupOf(plan.ServiceName), StringComparison.OrdinalIgnoreCase))
+        if (plan.Platform.ResourceGroup is not { } name || !name.Value.Equals(AzurePlan.DefaultGroupOf(plan.ServiceName), StringComparison.OrdinalIgnoreCase))
         {
             return;
         }

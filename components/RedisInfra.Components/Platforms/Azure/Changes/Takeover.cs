@@ -84,9 +84,9 @@ internal static class Takeover
             Compare("platform.snapshots", was.Persistence == PersistenceMode.Rdb ? was.Snapshots : null, plan.Service.Snapshots),
             Compare("platform.access.keys", was.AccessKeys, plan.Service.Access.Keys),
             Compare("platform.network.publicAccess", was.PublicAccess, plan.Service.Network.PublicAccess),
-            Compare("platform.customerManagedKey.keyUrl", was.KeyUrl ?? None, key?.KeyUrl ?? None),
-            Compare("platform.customerManagedKey.identity", was.KeyIdentity, key?.Identity ?? None),
-            CompareIdentities(was.Identities, key is null ? plan.Service.Identities : plan.Service.Identities.Add(key.Identity)),
+            Compare("platform.customerManagedKey.keyUrl", was.KeyUrl ?? None, key?.KeyUrl.Value ?? None),
+            Compare("platform.customerManagedKey.identity", was.KeyIdentity, key?.Identity.Value ?? None),
+            CompareIdentities(was.Identities, key is null ? plan.Service.Identities.Items : plan.Service.Identities.Items.Add(key.Identity)),
             RefuseSystemIdentity(was.IdentityType),
             .. RefuseNewAssignments(plan),
             ExistingEndpoints.RefuseSecond(plan, was.Endpoints),
@@ -107,7 +107,7 @@ internal static class Takeover
     {
         var lostTags =
             from key in tags.Keys.Order(StringComparer.Ordinal)
-            where !key.StartsWith("redisinfra-", StringComparison.Ordinal) && !plan.Platform.Tags.ContainsKey(key)
+            where !key.StartsWith("redisinfra-", StringComparison.Ordinal) && !plan.Platform.Tags.Entries.ContainsKey(key)
             select Error($"platform.tags.{key}", planned: null, $"the takeover would remove this tag; set it to {tags[key]}");
         DeploymentRules.ThrowIfErrors(plan.Deployment, errors.OfType<SettingError>().Concat(lostTags));
     }

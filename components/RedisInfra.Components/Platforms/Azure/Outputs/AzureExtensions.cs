@@ -8,6 +8,6 @@ public static class AzureExtensions
     public static AzureOutputs OnAzure(this Redis redis)
     {
         ArgumentNullException.ThrowIfNull(redis);
-        return redis.Args.Platform is AzurePlatform ? new(redis) : throw redis.NotOn("Azure");
+        return redis.Resolved.Platform is AzurePlatform ? new(redis) : throw redis.NotOn("Azure");
     }
 }

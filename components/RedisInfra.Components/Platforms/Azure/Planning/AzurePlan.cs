@@ -68,7 +68,7 @@ internal abstract record AzurePlan(string Deployment, RedisTopology Topology, Re
     public ImmutableArray<string>? Writers => Platform.Access.Keys
         ? null
         : Platform.Access.Entra.Where(e => e.Policy is null or "default" or "Data Owner" or "Data Contributor")
-            .Select(e => e.ObjectId)
+            .Select(e => e.ObjectId.Value)
             .ToImmutableArray();
 
     /// <summary>Azure's name for the SKU, or null if no SKU fits.</summary>

@@ -54,7 +54,7 @@ internal sealed record CachePlan(string Deployment, RedisTopology Topology, Redi
         .. base.LockedParts,
         .. Service.Firewall.Select(rule => $"firewall-{rule.Name}"),
         .. Service.Maintenance.IsEmpty ? Array.Empty<string>() : ["patches"],
-        .. Service.Geo is { } geo ? [$"link-{geo.Secondary.Split('/')[^1]}"] : Array.Empty<string>(),
+        .. Service.Geo is { } geo ? [$"link-{geo.Secondary.Value.Split('/')[^1]}"] : Array.Empty<string>(),
     ];
 
     public override string? ExistingId => Service.Existing;

@@ -29,7 +29,7 @@ internal sealed record ManagedRedisPlan(
     public override string? ExistingId => Service.Existing;
 
     // The region counts towards the limit.
-    public override int LongestName => base.LongestName - Service.Location.Length;
+    public override int LongestName => base.LongestName - Service.Location.Value.Length;
 
     /// <summary>The memory that the data needs, summed over all shards.</summary>
     public double NeededBytes => (double)Settings.Memory.Limit.Bytes * RequestedShape.Primaries;

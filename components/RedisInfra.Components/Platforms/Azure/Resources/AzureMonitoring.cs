@@ -62,7 +62,7 @@ internal sealed class AzureMonitoring(PlatformRequest request, AzurePlan plan, O
             return alert;
         }
 
-        if (!AlertRules.Has(new(plan.Platform.Stack!, request.Args.Plan!, plan.Settings), rule))
+        if (!AlertRules.Has(new(plan.Platform.Stack!, request.Deployment.Plan, plan.Settings), rule))
         {
             return null;
         }

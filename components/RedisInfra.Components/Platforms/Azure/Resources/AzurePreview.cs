@@ -10,9 +10,9 @@ namespace RedisInfra.Components.Azure;
 internal static class AzurePreview
 {
     /// <summary>Reads a resource in a preview, unless it is new or replaced. Null in an update and under mocks.</summary>
-    public static Output<T?>? Read<T>(CustomResource resource, Func<Task<T?>> find)
+    public static Output<T?>? Read<T>(ProgramEngine engine, CustomResource resource, Func<Task<T?>> find)
         where T : class =>
-        Deployment.Instance.IsDryRun && HostInspection.IsEnabled ? resource.Id.Apply(_ => OutputGuard.RunAsync(find)) : null;
+        Deployment.Instance.IsDryRun && engine.IsLive ? resource.Id.Apply(_ => OutputGuard.RunAsync(find)) : null;
 
     /// <summary>Returns the value that <see cref="Read"/> has found, or else the resource's output.</summary>
     public static Output<TValue> Keep<TFound, TValue>(Output<TValue> output, Output<TFound?>? found, Func<TFound, TValue?> select)
@@ -21,9 +21,9 @@ internal static class AzurePreview
 
     /// <summary>Returns the ids of a managed identity that the program creates.</summary>
     public static (Output<string> ClientId, Output<string> PrincipalId) IdsOf(
-        UserAssignedIdentity identity, Output<string> group, Resource parent)
+        ProgramEngine engine, UserAssignedIdentity identity, Output<string> group, Resource parent)
     {
-        if (!Deployment.Instance.IsDryRun || !HostInspection.IsEnabled)
+        if (!Deployment.Instance.IsDryRun || !engine.IsLive)
             return (identity.ClientId, identity.PrincipalId);
         var found = Output.Tuple(group, identity.Name, identity.Id).Apply(t => OutputGuard.RunAsync(() => FindAsync(t.Item1, t.Item2, parent)));
         return (Keep(identity.ClientId, found, live => live.ClientId), Keep(identity.PrincipalId, found, live => live.PrincipalId));

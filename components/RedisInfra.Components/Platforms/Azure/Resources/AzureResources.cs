@@ -41,11 +41,11 @@ internal abstract class AzureResources(PlatformRequest request, AzurePlan plan)
     }
 
     /// <summary>Returns the service's id and name, which in an update resolve once the service can take its parts.</summary>
-    protected static (Output<string> Id, Output<string> Name) OnceReady(CustomResource service, Output<string> name, Func<Task> wait)
+    protected (Output<string> Id, Output<string> Name) OnceReady(CustomResource service, Output<string> name, Func<Task> wait)
     {
-        if (!EngineCommand.IsUpdate)
+        if (!request.Engine.IsUpdate)
             return (service.Id, name);
-        AwaitedId.WarnIfMissing(service);
+        AwaitedId.WarnIfMissing(request.Engine, service);
         var ready = service.Id.Apply(id => OutputGuard.RunAsync(async () =>
         {
             await wait();
@@ -66,7 +66,7 @@ internal abstract class AzureResources(PlatformRequest request, AzurePlan plan)
         var options = request.Child();
         options.IgnoreChanges = ["location"];
         Group = plan.Platform.ResourceGroup is { } existing
-            ? GuardedName.Apply(_ => existing)
+            ? GuardedName.Apply(_ => existing.Value)
             : new ResourceGroup(NameOf("group"), new ResourceGroupArgs
             {
                 ResourceGroupName = GuardedName.Apply(_ => plan.GroupName),
@@ -78,8 +78,8 @@ internal abstract class AzureResources(PlatformRequest request, AzurePlan plan)
     private async Task<string> GuardAsync()
     {
         // Mocks run no update sequence, and a stack file's guards run before a provider in its options is known.
-        var update = request.Args.Checked?.Update;
-        if (update?.Rules is not AzureChangeRules && !request.Args.References!.PostponesGuards)
+        var update = request.Checked?.Update;
+        if (update?.Rules is not AzureChangeRules && !request.Deployment.References.PostponesGuards)
         {
             await new AzureChangeRules(plan, new() { Parent = request.Parent }).GuardAsync(update);
         }

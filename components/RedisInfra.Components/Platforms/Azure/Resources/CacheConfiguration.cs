@@ -43,7 +43,7 @@ internal static class CacheConfiguration
             return;
         }
 
-        var account = Output.CreateSecret(plan.Service.Storage.ConnectionString!);
+        var account = Output.CreateSecret(plan.Service.Storage.ConnectionString!.Value);
         if (persistence.AppendOnly)
         {
             args.AofBackupEnabled = "true";

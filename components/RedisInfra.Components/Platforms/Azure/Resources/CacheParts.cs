@@ -79,7 +79,7 @@ internal sealed class CacheParts(PlatformRequest request, CachePlan plan, Output
         {
             yield return new LinkedServer(Name("link"), new LinkedServerArgs
             {
-                LinkedServerName = geo.Secondary.Split('/')[^1],
+                LinkedServerName = geo.Secondary.Value.Split('/')[^1],
                 LinkedRedisCacheId = geo.Secondary,
                 LinkedRedisCacheLocation = geo.Location,
                 Name = cacheName,

@@ -35,7 +35,7 @@ internal sealed class VaultSecret(PlatformRequest request, AzurePlan plan, KeyVa
     /// <exception cref="RunException">Azure cannot be read, or another deployment writes this secret.</exception>
     public void Read()
     {
-        if (!HostInspection.IsEnabled || Placeholder.IsIn(vault.Name) || Placeholder.IsIn(vault.ResourceGroup))
+        if (!request.Engine.IsLive || Placeholder.IsIn(vault.Name) || Placeholder.IsIn(vault.ResourceGroup))
             return;
         _existingTags = OutputGuard.Wait(FindTagsAsync());
         var (stack, deployment) = (TagOf(AzureTags.StackTag), TagOf(AzureTags.DeploymentTag));
@@ -53,7 +53,7 @@ internal sealed class VaultSecret(PlatformRequest request, AzurePlan plan, KeyVa
         var tags = AzureTags.Of(plan);
         var active = WireName.Of(plan.Platform.Access.ActiveKey);
         var options = request.Child();
-        if (HostInspection.IsEnabled && (_existingTags is null || Created is not null))
+        if (request.Engine.IsLive && (_existingTags is null || Created is not null))
         {
             // A missing secret gets a new time, so that the deployment has a change and runs again.
             tags[KeyTag] = (Created is { } created ? Output.Create(created) : Now()).Apply(time => $"{active} {time}");
@@ -72,7 +72,7 @@ internal sealed class VaultSecret(PlatformRequest request, AzurePlan plan, KeyVa
             Properties = new SecretPropertiesArgs { Value = key },
             Tags = tags,
         };
-        if (!HostInspection.IsEnabled)
+        if (!request.Engine.IsLive)
         {
             // Mocks and `render` only describe the secret.
             _ = new Secret($"{request.Name}-key", args, options);
@@ -96,8 +96,8 @@ internal sealed class VaultSecret(PlatformRequest request, AzurePlan plan, KeyVa
     {
         var address = new Dictionary<string, object?>
         {
-            ["resourceGroupName"] = vault.ResourceGroup,
-            ["vaultName"] = vault.Name,
+            ["resourceGroupName"] = vault.ResourceGroup.Value,
+            ["vaultName"] = vault.Name.Value,
             ["secretName"] = Name,
         };
         var options = new InvokeOptions { Parent = request.Parent, Provider = request.Provider, Version = PluginVersion };

@@ -196,7 +196,7 @@ internal static partial class CacheRules
             message: "each rule needs a `name` of letters, digits and underscores, and IPv4 addresses as `start` and `end`"),
         new("R13", "platform.firewall",
             isBroken: plan => !plan.Service.Firewall.IsEmpty && !plan.Service.Network.PublicAccess,
-            found: plan => plan.Service.Firewall.Length,
+            found: plan => plan.Service.Firewall.Count,
             message: "firewall rules only apply to public access, which is off; set `platform.network.publicAccess: true` or remove this setting"),
         new("R13", "platform.name",
             isBroken: plan => !NamePattern().IsMatch(plan.ServiceName) || plan.ServiceName.Contains("--", StringComparison.Ordinal),
@@ -215,7 +215,7 @@ internal static partial class CacheRules
             found: plan => plan.Service.Geo!.Secondary,
             message: plan => $"must be in this cache's subscription; use a cache under /subscriptions/{Subscription(plan)}"),
         new("R12", "platform.geo.location",
-            isBroken: plan => plan.Service.Geo is { Location: "" },
+            isBroken: plan => plan.Service.Geo is { Location.Value: "" },
             found: _ => null,
             message: "must be the secondary's region, such as northeurope"),
         new("R12", "platform.geo.sku",
@@ -250,11 +250,11 @@ internal static partial class CacheRules
             found: plan => plan.Service.Maintenance.First(IsInvalidWindow).StartHour,
             message: "`startHour` must be 0 to 23 (UTC), and `hours` must be 5 or omitted"),
         new("R14", "platform.maintenance",
-            isBroken: plan => plan.Service.Maintenance.Select(w => w.Day).Distinct().Count() < plan.Service.Maintenance.Length,
+            isBroken: plan => plan.Service.Maintenance.Select(w => w.Day).Distinct().Count() < plan.Service.Maintenance.Count,
             found: _ => null,
             message: "two windows are on the same day; keep at most 1 per day"),
         new("R15", "platform.zones",
-            isBroken: plan => plan.Service.Zones.Any(z => z is < 1 or > 3) || plan.Service.Zones.Distinct().Count() < plan.Service.Zones.Length,
+            isBroken: plan => plan.Service.Zones.Any(z => z is < 1 or > 3) || plan.Service.Zones.Distinct().Count() < plan.Service.Zones.Count,
             found: plan => string.Join(", ", plan.Service.Zones),
             message: "must list only zones 1, 2 and 3, each at most once"),
         new("R15", "platform.zones",
@@ -347,7 +347,7 @@ internal static partial class CacheRules
 
     private static bool LacksZoneRedundancy(CachePlan plan)
     {
-        var zones = plan.Service.Zones.Length;
+        var zones = plan.Service.Zones.Count;
         return zones == 1 || (zones > 1 && plan.RequestedShape.ReplicasPerPrimary < zones - 1);
     }
 

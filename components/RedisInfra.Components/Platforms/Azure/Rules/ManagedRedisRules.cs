@@ -141,7 +141,7 @@ internal static partial class ManagedRedisRules
             found: plan => WireName.Of(plan.Settings.Memory.Policy),
             message: "RediSearch needs `noeviction`; set that policy, or remove the module"),
         new("M8", "platform.modules",
-            isBroken: plan => plan.Service.Modules.Distinct().Count() < plan.Service.Modules.Length,
+            isBroken: plan => plan.Service.Modules.Distinct().Count() < plan.Service.Modules.Count,
             found: plan => string.Join(", ", plan.Service.Modules.Select(WireName.Of)),
             message: plan => $"lists a module twice; use `[{string.Join(", ", plan.Service.Modules.Distinct().Select(WireName.Of))}]`"),
     ];
@@ -149,8 +149,8 @@ internal static partial class ManagedRedisRules
     private static IEnumerable<Rule> Geo() =>
     [
         new("M10", "platform.geo.members",
-            isBroken: plan => plan.Service.Geo?.Members.Length > MostMembers - 1,
-            found: plan => plan.Service.Geo!.Members.Length,
+            isBroken: plan => plan.Service.Geo?.Members.Count > MostMembers - 1,
+            found: plan => plan.Service.Geo!.Members.Count,
             message: "a geo-replication group has at most 5 members, including this one; keep at most 4 in this list"),
         new("M10", "platform.geo.members",
             isBroken: plan => plan.Service.Geo?.Members.All(MemberPattern().IsMatch) == false,
@@ -183,7 +183,7 @@ internal static partial class ManagedRedisRules
     [
         new("M17", "platform.maintenance",
             isBroken: plan => !plan.Service.Maintenance.IsEmpty,
-            found: plan => plan.Service.Maintenance.Length,
+            found: plan => plan.Service.Maintenance.Count,
             message: "maintenance windows are in preview, and the provider's API version does not support them; remove this setting"),
     ];
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Components;
 
@@ -21,5 +22,5 @@ public sealed record AzureAccess
     public KeyVaultExport? KeyVault { get; init; }
 
     /// <summary>Entra identities that may connect. Default: none.</summary>
-    public ImmutableArray<EntraAssignment> Entra { get; init; } = [];
+    public SettingsList<EntraAssignment> Entra { get; init; } = [];
 }

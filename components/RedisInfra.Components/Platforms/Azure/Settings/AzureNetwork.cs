@@ -13,11 +13,7 @@ public sealed record AzureNetwork
     /// <summary>Resource id of the subnet for a private endpoint. Required unless you use public access or subnet injection, or take over a service that has an endpoint.</summary>
     /// <example>/subscriptions/00000000-0000-0000-0000-000000000000/resourceGroups/network/providers/Microsoft.Network/virtualNetworks/hub/subnets/redis</example>
     [Reference(Placeholder = ReferenceAttribute.UnknownSubnet, IsGuarded = true)]
-    public string? Subnet { get; init; }
-
-    /// <summary><see cref="Subnet"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? SubnetFrom { get; init; }
+    public SettingsText? Subnet { get; init; }
 
     /// <summary>The region of the subnet's virtual network, where the private endpoint goes. Default: read from Azure.</summary>
     /// <remarks>
@@ -32,9 +28,5 @@ public sealed record AzureNetwork
     /// <para>Deployments in the same virtual network or resource group must share one zone.</para>
     /// </remarks>
     [Reference]
-    public string? DnsZone { get; init; }
-
-    /// <summary><see cref="DnsZone"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? DnsZoneFrom { get; init; }
+    public SettingsText? DnsZone { get; init; }
 }

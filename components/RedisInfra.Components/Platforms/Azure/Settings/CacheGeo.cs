@@ -9,19 +9,11 @@ public sealed record CacheGeo
 {
     /// <summary>Resource id of the secondary cache.</summary>
     [Reference(IsGuarded = true)]
-    public string Secondary { get; init; } = "";
-
-    /// <summary><see cref="Secondary"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? SecondaryFrom { get; init; }
+    public SettingsText Secondary { get; init; } = "";
 
     /// <summary>The secondary cache's region.</summary>
     [Reference(IsGuarded = true)]
-    public string Location { get; init; } = "";
-
-    /// <summary><see cref="Location"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? LocationFrom { get; init; }
+    public SettingsText Location { get; init; } = "";
 
     /// <summary>The secondary cache's SKU, such as <c>Premium_P1</c>.</summary>
     public string Sku { get; init; } = "";

@@ -9,11 +9,7 @@ public sealed record CacheInjection
 {
     /// <summary>Resource id of a subnet that contains only caches.</summary>
     [Reference(Placeholder = ReferenceAttribute.UnknownSubnet, IsGuarded = true)]
-    public string? Subnet { get; init; }
-
-    /// <summary><see cref="Subnet"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? SubnetFrom { get; init; }
+    public SettingsText? Subnet { get; init; }
 
     /// <summary>The cache's IP address in the subnet. Default: chosen by Azure.</summary>
     public string? StaticIp { get; init; }

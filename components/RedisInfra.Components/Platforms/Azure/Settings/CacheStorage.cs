@@ -10,19 +10,11 @@ public sealed record CacheStorage
     /// <summary>The account's connection string, preferably as a <c>secure:</c> value. The account must be in the cache's subscription; this is not checked.</summary>
     [Secret]
     [Reference]
-    public string? ConnectionString { get; init; }
-
-    /// <summary><see cref="ConnectionString"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ConnectionStringFrom { get; init; }
+    public SettingsText? ConnectionString { get; init; }
 
     /// <summary>The account's region, which must be the same as the cache's.</summary>
     [Reference]
-    public string Location { get; init; } = "";
-
-    /// <summary><see cref="Location"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? LocationFrom { get; init; }
+    public SettingsText Location { get; init; } = "";
 
     /// <summary>Minutes between snapshots: 15, 30, 60, 360, 720 or 1440. Default 60.</summary>
     public int SnapshotMinutes { get; init; } = 60;

@@ -9,17 +9,9 @@ public sealed record CustomerManagedKey
 {
     /// <summary>The key's URL in Key Vault or a Managed HSM, with its version.</summary>
     [Reference(IsGuarded = true)]
-    public string KeyUrl { get; init; } = "";
-
-    /// <summary><see cref="KeyUrl"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? KeyUrlFrom { get; init; }
+    public SettingsText KeyUrl { get; init; } = "";
 
     /// <summary>Resource id of the user-assigned identity that may use the key.</summary>
     [Reference(IsGuarded = true)]
-    public string Identity { get; init; } = "";
-
-    /// <summary><see cref="Identity"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? IdentityFrom { get; init; }
+    public SettingsText Identity { get; init; } = "";
 }

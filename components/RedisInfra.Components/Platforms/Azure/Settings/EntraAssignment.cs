@@ -12,11 +12,7 @@ public sealed record EntraAssignment
 
     /// <summary>The object id of the user, service principal or managed identity.</summary>
     [Reference]
-    public string ObjectId { get; init; } = "";
-
-    /// <summary><see cref="ObjectId"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ObjectIdFrom { get; init; }
+    public SettingsText ObjectId { get; init; } = "";
 
     /// <summary>
     /// The access policy. On Azure Cache for Redis: <c>Data Owner</c>, <c>Data Contributor</c> (default), <c>Data Reader</c> or a policy of your

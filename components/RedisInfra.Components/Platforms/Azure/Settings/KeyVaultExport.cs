@@ -10,20 +10,12 @@ public sealed record KeyVaultExport
     /// <summary>The vault's name.</summary>
     /// <example>shop-vault</example>
     [Reference]
-    public string Name { get; init; } = "";
-
-    /// <summary><see cref="Name"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? NameFrom { get; init; }
+    public SettingsText Name { get; init; } = "";
 
     /// <summary>The vault's resource group.</summary>
     /// <example>shop</example>
     [Reference]
-    public string ResourceGroup { get; init; } = "";
-
-    /// <summary><see cref="ResourceGroup"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ResourceGroupFrom { get; init; }
+    public SettingsText ResourceGroup { get; init; } = "";
 
     /// <summary>The secret's name. Default: the service's name, followed by <c>-access-key</c>.</summary>
     /// <example>redis-password</example>

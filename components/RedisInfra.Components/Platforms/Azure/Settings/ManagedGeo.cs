@@ -19,9 +19,5 @@ public sealed record ManagedGeo
     /// </para>
     /// </remarks>
     [Reference(IsGuarded = true)]
-    public ImmutableArray<string> Members { get; init; } = [];
-
-    /// <summary>More <see cref="Members"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputList<string> MembersFrom { get => field ??= []; init; }
+    public SettingsTextList Members { get; init; } = [];
 }

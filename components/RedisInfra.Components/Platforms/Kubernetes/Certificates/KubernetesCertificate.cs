@@ -50,7 +50,7 @@ internal static class KubernetesCertificate
     public static IEnumerable<Resource> Register(
         PlatformRequest request, Credentials credentials, KubernetesNames names, Metadata metadata, ImmutableArray<string> hosts)
     {
-        switch (request.Args.Settings.Tls)
+        switch (request.Settings.Tls)
         {
             case { Enabled: true, Issuer: TlsIssuer.SelfSigned, Rotation: var rotation }:
                 yield return new Secret($"{request.Name}-certificate", new SecretArgs

@@ -78,7 +78,7 @@ internal static class GatewayRules
             yield return new(ExternalAccess.CertificateSetting, secret, "needs `tls.enabled: true`") { Code = NeedsOther };
         if (!service.PerPod)
             yield return Refuse("exposes every pod; remove this setting or `platform.service.perPod`", "conflicting-settings");
-        if (service.Host is null && service.Annotations.ContainsKey(ExternalDns.AlphaHostname))
+        if (service.Host is null && service.Annotations.Entries.ContainsKey(ExternalDns.AlphaHostname))
             yield return Refuse($"sets the annotation {ExternalDns.AlphaHostname} itself; remove yours", "conflicting-settings");
     }
 

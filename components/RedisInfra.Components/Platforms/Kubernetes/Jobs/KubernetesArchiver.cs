@@ -26,7 +26,6 @@ internal sealed class KubernetesArchiver(PlatformRequest request, KubernetesPlat
     /// <param name="container">The backup container, with the archiver's arguments.</param>
     public void Register(KubernetesJobs jobs, ContainerArgs container, IEnumerable<VolumeArgs> volumes, BackupSettings backup, Resource targets)
     {
-        // An image from an earlier release refuses the options, so they are passed only if they are set.
         if (backup.ArchiveDays is { } days)
             container.Args.Add(string.Create(CultureInfo.InvariantCulture, $"--days={days}"));
         if (backup.MetricsPort is { } port)

@@ -51,8 +51,8 @@ internal sealed class KubernetesBackup(PlatformRequest request, KubernetesPlatfo
         Resource[] egress = platform.NetworkPolicy.Enabled && to.Pvc is null ? [RegisterEgressPolicy(to)] : [];
 
         // Rendered Jobs all start at once, so the backup would fail before the nodes are up.
-        if (platform.Engine == DeploymentEngine.Pulumi)
-            FirstBackupJob.Register(jobs, spec, to, request.Args.Plan!.Shape, [verification, .. egress]);
+        if (!platform.Engine.IsEmbedded)
+            FirstBackupJob.Register(jobs, spec, to, request.Deployment.Plan.Shape, [verification, .. egress]);
         if (backup.Continuous)
         {
             var archiver = ContainerOf(jobs, image, "archive", backup, to);

@@ -5,22 +5,18 @@ namespace RedisInfra.Components.Kubernetes;
 /// <summary>Selects the drills that run on Kubernetes, and reports those that cannot run.</summary>
 internal static class KubernetesDrills
 {
-    /// <summary>Returns the drills in the order in which they run.</summary>
-    public static IEnumerable<DrillKind> Of(KubernetesPlatform platform, VerificationSettings verification) =>
-        verification.Drills.Concat(platform.DrillHandover ? [DrillKind.Graceful] : []).Distinct();
-
     /// <summary>
     /// Adds the commands with which the verification pod injects faults into a node. Without rights on the pods, it can only run the switchover of the
     /// mounted node script.
     /// </summary>
-    /// <remarks>A verifier with a token sets the pod commands itself. Images of earlier releases read them from here, and cannot freeze a server.</remarks>
+    /// <remarks>A verifier with a token sets the pod commands itself. They stay here, because a change of this text would replace the Job.</remarks>
     public static RunningNode WithFaultInjection(RunningNode node, bool hasPodRights) => hasPodRights
         ? node with { Control = PodControls.Of(node) with { Freeze = null, Thaw = null } }
         : node with { HandOver = node.Kind == NodeKind.Sentinel ? null : $"sh {Pods.ScriptsPath}/{NodeScripts.Entry} handover {node.Address}" };
 
     public static IEnumerable<SettingAdvice> Advise(KubernetesPlatform platform, VerificationSettings verification)
     {
-        var drills = Of(platform, verification).ToList();
+        var drills = verification.Drills.Distinct().ToList();
         foreach (var advice in platform.VerificationImage is null ? AdviseWithoutJob(platform) : AdviseWithJob(platform, drills))
             yield return advice;
         if (JoinNames(drills.Where(drill => drill != DrillKind.Restore && !PodDrills.CanRun(drill))) is { Length: > 0 } impossible)

@@ -33,9 +33,9 @@ internal sealed class KubernetesJobs(
     /// <summary>The file that describes the deployment to the verifier.</summary>
     public const string TargetsFile = $"{TargetsPath}/targets.json";
 
-    private readonly RedisSettings _settings = request.Args.Settings;
-    private readonly Pods _pods = new(platform, request.Args.Settings, names);
-    private readonly BackupSecrets _backupSecrets = new(platform, request.Args.Settings.Tls);
+    private readonly RedisSettings _settings = request.Settings;
+    private readonly Pods _pods = new(platform, request.Settings, names);
+    private readonly BackupSecrets _backupSecrets = new(request.Settings.Tls);
 
     /// <summary>Registers the Job that bootstraps, repairs and rescales the deployment.</summary>
     public (Job Job, Output<string> Revision, TrackedInput? Tracked) Form(IEnumerable<Resource> after)
@@ -64,7 +64,7 @@ internal sealed class KubernetesJobs(
             StringData = new InputMap<string> { { "targets.json", Output.CreateSecret(targets) } },
         }, request.Child());
 
-        var kinds = KubernetesDrills.Of(platform, _settings.Verification).ToList();
+        var kinds = _settings.Verification.Drills.Distinct().ToList();
         var drills = kinds.SelectMany(d => new[] { "--drill", WireName.Of(d) });
         // The provider takes only a fixed timeout, and after each drill the nodes may have to load and synchronize their data.
         var timeout = TimeSpan.FromHours(1) + (kinds.Count * plan.Shape.Rollout);
@@ -186,7 +186,7 @@ internal sealed class KubernetesJobs(
             spec.AutomountServiceAccountToken = true;
         }
 
-        if (purpose == VerificationPurpose && !platform.DrillPods && KubernetesDrills.Of(platform, _settings.Verification).Contains(DrillKind.Graceful))
+        if (purpose == VerificationPurpose && !platform.DrillPods && _settings.Verification.Drills.Distinct().Contains(DrillKind.Graceful))
         {
             spec.InitContainers = [CopyClient()];
         }
@@ -209,7 +209,7 @@ internal sealed class KubernetesJobs(
 
         // Azure's webhook gives the account's identity only to pods with this label.
         var hasAzureIdentity = platform.BackupServiceAccount is not null && _settings.Backup.To is { AzureBlob: not null, Credentials: null };
-        if (purpose == KubernetesBackup.Purpose && hasAzureIdentity && !platform.Labels.ContainsKey(WorkloadIdentityLabel))
+        if (purpose == KubernetesBackup.Purpose && hasAzureIdentity && !platform.Labels.Entries.ContainsKey(WorkloadIdentityLabel))
         {
             pod.Labels.Add(WorkloadIdentityLabel, "true");
         }

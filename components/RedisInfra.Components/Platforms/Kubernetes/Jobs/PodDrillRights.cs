@@ -25,10 +25,10 @@ internal sealed class PodDrillRights(PlatformRequest request, RedisPlan plan, Ku
             Rules =
             [
                 Allow("pods", "get", "delete"),
-                .. KubernetesDrills.Of(platform, request.Args.Settings.Verification).Any(drill => PodDrills.NeedsExec(drill, plan.Shape))
+                .. request.Settings.Verification.Drills.Any(drill => PodDrills.NeedsExec(drill, plan.Shape))
                     ? [Allow("pods/exec", "get", "create")]
                     : Array.Empty<PolicyRuleArgs>(),
-                .. request.Args.Settings.Verification.Drills.Contains(DrillKind.Zone)
+                .. request.Settings.Verification.Drills.Contains(DrillKind.Zone)
                     ? [AllowListing("", "pods"), AllowListing("discovery.k8s.io", "endpointslices")]
                     : Array.Empty<PolicyRuleArgs>(),
             ],

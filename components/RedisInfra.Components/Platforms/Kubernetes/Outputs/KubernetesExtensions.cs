@@ -8,6 +8,6 @@ public static class KubernetesExtensions
     public static KubernetesOutputs OnKubernetes(this Redis redis)
     {
         ArgumentNullException.ThrowIfNull(redis);
-        return redis.Args.Platform is KubernetesPlatform ? new(redis) : throw redis.NotOn("Kubernetes");
+        return redis.Resolved.Platform is KubernetesPlatform ? new(redis) : throw redis.NotOn("Kubernetes");
     }
 }

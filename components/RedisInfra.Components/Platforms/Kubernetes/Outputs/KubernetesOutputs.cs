@@ -19,7 +19,7 @@ public sealed class KubernetesOutputs
     {
         _redis = redis;
         var children = redis.PlatformOutputs.Apply(outputs => (KubernetesChildren)outputs!);
-        Namespace = children.Apply(c => c.Services[KubernetesServices.Nodes].Metadata.Apply(metadata => metadata!.Namespace!));
+        Namespace = redis.Namespace;
         Services = children.Apply(c => NamesOf(c.Services));
         PodLabels = children.Apply(c => c.PodLabels.ToImmutableDictionary(StringComparer.Ordinal));
         ClientLabels = Output.Create(ImmutableDictionary<string, string>.Empty.Add(KubernetesNames.ClientLabel, redis.GetResourceName()));
@@ -68,7 +68,7 @@ public sealed class KubernetesOutputs
         }
 
         var content = new SecretArgs { Metadata = metadata, Type = "Opaque", StringData = variables };
-        if (!HostInspection.IsKnownToBeMocked)
+        if (_redis.Engine.IsLive)
             ProviderForm.Encode(content);
         var secret = new Secret($"{name}-connection-{application}", content, options);
         _redis.Guarded.Add(secret);

@@ -26,9 +26,9 @@ internal sealed class PatchedArgs : ResourceArgs
     public Input<object?> Spec { get; }
 
     /// <summary>Returns null if the resource keeps its arguments.</summary>
-    public static PatchedArgs? Of(IEnumerable<KubernetesPatch> patches, RedisArgs deployment, Resource resource, ResourceArgs args)
+    public static PatchedArgs? Of(IEnumerable<KubernetesPatch> patches, ResolvedDeployment deployment, Resource resource, ResourceArgs args)
     {
-        if (PatchTarget.Of(deployment.Plan!.Deployment, resource) is not { } target)
+        if (PatchTarget.Of(deployment.Name, resource) is not { } target)
             return null;
         var selected = patches.Where(target.IsSelectedBy).ToList();
         if (selected.Count == 0)

@@ -25,9 +25,5 @@ public sealed record PrimaryServiceSettings
 
     /// <summary>The image of HAProxy 3.0 or later, with Lua and <c>sh</c>, as the official images have. The gateway of <c>service.domain</c> uses it too.</summary>
     [Reference]
-    public string Image { get; init; } = $"docker.io/library/{DefaultImages.Proxy}";
-
-    /// <summary><see cref="Image"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ImageFrom { get; init; }
+    public SettingsText Image { get; init; } = $"docker.io/library/{DefaultImages.Proxy}";
 }

@@ -22,10 +22,10 @@ internal static class ExternalDns
     /// <summary>Returns the annotations of the gateway's Service.</summary>
     public static ImmutableSortedDictionary<string, string> OfGateway(ServiceSettings service, IEnumerable<string> hosts)
     {
-        var annotations = WithHosts(service.Annotations, hosts);
+        var annotations = WithHosts(service.Annotations.Entries, hosts);
 
         // The user's own names stay, because external-dns would delete their records. With `host`, they are the primary Service's.
-        if (!service.IsOnlyForGateway || !service.Annotations.TryGetValue(Hostname, out var own))
+        if (!service.IsOnlyForGateway || !service.Annotations.Entries.TryGetValue(Hostname, out var own))
             return annotations;
         var all = own.Split(',', StringSplitOptions.TrimEntries).Union(hosts, StringComparer.Ordinal);
         return annotations.SetItem(Hostname, string.Join(',', all));

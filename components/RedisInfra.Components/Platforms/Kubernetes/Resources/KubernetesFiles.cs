@@ -29,7 +29,7 @@ internal sealed class KubernetesFiles(
         .Join(NodeScripts.Rehearsal, "pod.sh", "push.sh", "copy-client.sh")
         .Add(NodeScripts.Entry, ScriptPacker.PodEntry);
 
-    private RedisSettings Settings => request.Args.Settings;
+    private RedisSettings Settings => request.Settings;
 
     public NodeConfiguration ConfigurationOf(NodeKind kind) => new(plan, Settings, kind, strategy);
 
@@ -60,7 +60,7 @@ internal sealed class KubernetesFiles(
         }
 
         // The provider would replace a Secret with empty data, because the API server drops that field.
-        foreach (var team in Settings.Auth.AllTeams.Keys)
+        foreach (var team in Settings.Auth.Teams.Keys)
             yield return Secret($"team-{team}", MetadataOfTeam(team), _ => Entry("team", team));
 
         var generations = AclUsers.Own.Concat(Settings.Auth.Users.Keys)
@@ -75,8 +75,8 @@ internal sealed class KubernetesFiles(
         files = files.Add(ScriptPacker.Reconciler, ScriptPacker.MountedReconciler);
         if (plan.External is { } external)
             files = files.Add(ExternalAccess.FileName, external.ToJson());
-        if (!Settings.Auth.AllTeams.IsEmpty)
-            files = files.Add(KubernetesLayout.TeamsKey, string.Join(' ', Settings.Auth.AllTeams.Keys));
+        if (!Settings.Auth.Teams.IsEmpty)
+            files = files.Add(KubernetesLayout.TeamsKey, string.Join(' ', Settings.Auth.Teams.Keys));
         if (!Settings.Auth.Users.IsEmpty)
         {
             foreach (var kind in Enum.GetValues<NodeKind>())
@@ -111,7 +111,7 @@ internal sealed class KubernetesFiles(
     }
 
     // `render` marks its own manifests.
-    private ImmutableSortedDictionary<string, string>? OwnerMark() => request.Args.Checked?.Request.Owner is { } owner
+    private ImmutableSortedDictionary<string, string>? OwnerMark() => request.Checked?.Request.Owner is { } owner
         ? Entry(DeploymentOwner.Annotation, DeploymentOwner.MarkOf(owner.Project, owner.Stack))
         : null;
 

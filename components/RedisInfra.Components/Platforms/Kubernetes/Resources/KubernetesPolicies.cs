@@ -121,7 +121,7 @@ internal sealed class KubernetesPolicies(
                     PodSelector = new LabelSelectorArgs { MatchLabels = { [KubernetesNames.ClientLabel] = names.Deployment } },
                 },
                 .. platform.NetworkPolicy.ClientNamespaces.Select(NamespacePeer),
-                .. request.Args.Settings.Networking.Allow.Select(
+                .. request.Settings.Networking.Allow.Select(
                     network => new NetworkPolicyPeerArgs { IpBlock = new IPBlockArgs { Cidr = network } }),
             ],
             // Clients get no access to the cluster bus. The ports are named, because some pods still have the previous number during a rollout.
@@ -132,7 +132,7 @@ internal sealed class KubernetesPolicies(
             ],
         };
         var gatewayPorts = new GatewayScraping(platform, plan).Ports.Select(port => port.Number);
-        int?[] metricsPorts = [plan.Exporter?.Port, request.Args.Settings.Backup.MetricsPort, .. gatewayPorts];
+        int?[] metricsPorts = [plan.Exporter?.Port, request.Settings.Backup.MetricsPort, .. gatewayPorts];
         foreach (var port in metricsPorts.OfType<int>().Distinct())
         {
             yield return new NetworkPolicyIngressRuleArgs

@@ -30,7 +30,7 @@ internal sealed class KubernetesResources
         _request = request;
         _plan = plan;
         _credentials = credentials;
-        _update = request.Args.Checked?.Update.OfPlatform;
+        _update = request.Checked?.Update.OfPlatform;
 
         // The form Job's revision depends on the platform, so it runs again whenever a shard begins or ends draining.
         _platform = platform with { DrainingShards = _update?.DrainingShards ?? platform.DrainingShards };
@@ -55,13 +55,13 @@ internal sealed class KubernetesResources
             .. services.Register(Groups()),
         ];
         var proxies = _plan.Shape.HasPrimaryService
-            ? PrimaryProxy.PodsOf(_request.Args.Settings, _plan, _platform, _names, _metadata).RegisterDeployment(_request, before, RolloutTimeout)
+            ? PrimaryProxy.PodsOf(_request.Settings, _plan, _platform, _names, _metadata).RegisterDeployment(_request, before, RolloutTimeout)
             : null;
         if (proxies is not null)
             StartProgress.Show(_request, _platform, proxies, $"{KubernetesLabels.Component}={PrimaryProxy.Component}");
         // Neither the nodes nor the form Job wait for these Services, because the proxies become ready only once there is a primary.
         var primaryServices = services.RegisterPrimary(proxies).ToList();
-        var pod = new NodePod(_plan, _platform, _request.Args.Settings, _names, _metadata);
+        var pod = new NodePod(_plan, _platform, _request.Settings, _names, _metadata);
         List<Resource> StatefulSets(bool draining, List<Resource> after)
         {
             var sets = new List<Resource>();
@@ -78,7 +78,7 @@ internal sealed class KubernetesResources
         var (form, revision, tracked) = jobs.Form([.. nodes, .. RegisterGateway(before)]);
         if (_plan.Exporter is not null && _platform.Scrape != ScrapeBy.Annotations)
         {
-            var watched = _platform.Watch(_platform.Stack!, _plan, _request.Args.Settings);
+            var watched = _platform.Watch(_platform.Stack!, _plan, _request.Settings);
 
             // Azure's monitors wait for the form Job, because the add-on installs its CRDs some time after the cluster is ready. It has no PrometheusRule CRD.
             CustomResourceOptions MonitorOptions() => _platform.Scrape.IsAzure() ? _request.Child(form) : _request.Child();
@@ -91,8 +91,8 @@ internal sealed class KubernetesResources
             }
         }
 
-        var formId = AwaitedId.Of(form);
-        var deployed = Output.All(primaryServices.Select(AwaitedId.Of).Append(formId).Select(id => (Input<string>)id));
+        var formId = AwaitedId.Of(_platform.Engine, form);
+        var deployed = Output.All(primaryServices.Select(service => AwaitedId.Of(_platform.Engine, service)).Append(formId).Select(id => (Input<string>)id));
         return new(deployed.Apply(_ => ""))
         {
             // The Job's id is only waited for. The provider may replace a Job although nothing has changed.
@@ -108,7 +108,7 @@ internal sealed class KubernetesResources
         var routes = ExternalRoute.Of(_platform, _plan, Groups());
         if (routes.IsEmpty)
             return [];
-        var gateway = new ExternalGateway(_request.Args.Settings, _plan, _platform, _names, _metadata, routes);
+        var gateway = new ExternalGateway(_request.Settings, _plan, _platform, _names, _metadata, routes);
         return [gateway.Register(_request, after)];
     }
 
@@ -131,7 +131,7 @@ internal sealed class KubernetesResources
             options.Protect = !group.Draining;
         }
 
-        var drainingAnnotations = _platform.Engine == DeploymentEngine.Pulumi
+        var drainingAnnotations = !_platform.Engine.IsEmbedded
             ? s_draining.Add(StatefulSetFacts.UnprotectedAnnotation, "true")
             : s_draining;
         var annotations = group.Draining ? drainingAnnotations : null;

@@ -71,7 +71,7 @@ internal sealed class KubernetesServices(
         // Force the patch if there are no proxies. After a manual failover, kubectl owns the selector, and Pulumi would otherwise refuse to change it.
         var force = proxies is null ? [] : new[] { KeyValuePair.Create("pulumi.com/patchForce", "true") };
         var exposure = platform.Service.IsOnlyForGateway ? new() : platform.Service;
-        var service = exposure with { Annotations = exposure.Annotations.SetItems(force) };
+        var service = exposure with { Annotations = exposure.Annotations.Entries.SetItems(force) };
         // The Service waits for the proxies, so that an existing Service keeps routing to its current pod until they are ready.
         yield return Client("primary", names.With("primary"), selector, _dataPorts, service, selectsOnePod, after: proxies);
         if (platform.Alias is { } alias)
@@ -163,7 +163,7 @@ internal sealed class KubernetesServices(
             foreach (var pod in group.Pods)
             {
                 var host = names.HostOf(pod, names.HeadlessOf(group.Kind));
-                var service = platform.Service with { Annotations = ExternalDns.WithHosts(platform.Service.Annotations, [host]) };
+                var service = platform.Service with { Annotations = ExternalDns.WithHosts(platform.Service.Annotations.Entries, [host]) };
                 var selector = metadata.Selector(group.Component).Add(PodLabel, pod);
                 yield return Client(SuffixOf(pod), pod, selector, group.ClientPorts, service, selectsOnePod: true);
             }
@@ -222,7 +222,7 @@ internal sealed class KubernetesServices(
 
         return Add(suffix, new($"{request.Name}-{suffix}-service", new ServiceArgs
         {
-            Metadata = metadata.OfService(name, suffix, settings?.Annotations),
+            Metadata = metadata.OfService(name, suffix, settings?.Annotations.Entries),
             Spec = spec,
         }, request.Child(after is null ? [] : [after])));
     }
@@ -235,7 +235,7 @@ internal sealed class KubernetesServices(
         if (type == ServiceAccess.LoadBalancer)
         {
             // The load balancer filters too, because not every cluster enforces NetworkPolicies.
-            spec.LoadBalancerSourceRanges = [.. request.Args.Settings.Networking.Allow];
+            spec.LoadBalancerSourceRanges = [.. request.Settings.Networking.Allow];
         }
     }
 
@@ -249,7 +249,7 @@ internal sealed class KubernetesServices(
         if (!platform.IpFamilies.IsEmpty)
         {
             spec.IpFamilies = [.. platform.IpFamilies.Select(family => (Input<string>)WireName.Of(family))];
-            spec.IpFamilyPolicy = platform.IpFamilies.Length == 1 ? "SingleStack" : "RequireDualStack";
+            spec.IpFamilyPolicy = platform.IpFamilies.Count == 1 ? "SingleStack" : "RequireDualStack";
         }
 
         return spec;

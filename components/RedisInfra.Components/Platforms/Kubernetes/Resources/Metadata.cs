@@ -15,7 +15,7 @@ internal sealed class Metadata(KubernetesPlatform platform, RedisPlan plan, Kube
     public ObjectMetaArgs Of(string? name, string component, ImmutableSortedDictionary<string, string>? annotations = null)
     {
         var metadata = new ObjectMetaArgs { Namespace = names.Namespace, Labels = Map(Labels(component)) };
-        var all = platform.Annotations.SetItems(annotations ?? s_none);
+        var all = platform.Annotations.Entries.SetItems(annotations ?? s_none);
         if (name is not null)
             metadata.Name = name;
 
@@ -34,7 +34,7 @@ internal sealed class Metadata(KubernetesPlatform platform, RedisPlan plan, Kube
     public ObjectMetaArgs OfPod(string component, int? shard, ImmutableSortedDictionary<string, string> annotations) => new()
     {
         Labels = Map(Labels(component).SetItems(Selector(component, shard))),
-        Annotations = Map(platform.Annotations.SetItems(annotations)),
+        Annotations = Map(platform.Annotations.Entries.SetItems(annotations)),
     };
 
     /// <summary>Returns the labels that select a deployment's pods. A null component or shard matches any.</summary>
@@ -59,7 +59,7 @@ internal sealed class Metadata(KubernetesPlatform platform, RedisPlan plan, Kube
         return map;
     }
 
-    private ImmutableSortedDictionary<string, string> Labels(string component) => platform.Labels
+    private ImmutableSortedDictionary<string, string> Labels(string component) => platform.Labels.Entries
         .SetItems(Selector(component))
         .SetItem(KubernetesLabels.ManagedBy, KubernetesLabels.ManagedByValue)
         .SetItem(KubernetesLabels.PartOf, platform.Labels.GetValueOrDefault(KubernetesLabels.PartOf) ?? names.Deployment)

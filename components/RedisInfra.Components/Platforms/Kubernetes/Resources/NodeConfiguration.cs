@@ -26,7 +26,7 @@ internal sealed class NodeConfiguration(RedisPlan plan, RedisSettings settings, 
             if (kind == NodeKind.Data)
             {
                 var clientLimits = new ClientLimits(settings, plan.Shape).NodeFileLine(appliesBeforeRestart: strategy == UpdateStrategy.OnDelete);
-                files[MemoryBudget.NodeFileName] = MemoryBudget.For(settings, plan.Shape).NodeFile + clientLimits;
+                files[MemoryBudget.NodeFileName] = plan.Memory!.NodeFile + clientLimits;
             }
 
             if (settings.Auth.Enabled)
@@ -34,7 +34,7 @@ internal sealed class NodeConfiguration(RedisPlan plan, RedisSettings settings, 
                 files["users"] = OwnUsers + AclUsers.ApplicationsRules(kind, settings.Auth);
             }
 
-            foreach (var (name, team) in settings.Auth.AllTeams)
+            foreach (var (name, team) in settings.Auth.Teams)
             {
                 files[$"team.{name}"] = new TeamLimits(name, team).Render(kind, settings.Auth.DisabledCommands);
             }

@@ -84,10 +84,10 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
                 "platform.service.type",
                 WireName.Of(Service.Type),
                 "needs a name and a port for each node of sentinel or cluster; set `platform.service.domain`");
-        if (Service is { Type: ServiceAccess.ClusterIp, Annotations.IsEmpty: false })
+        if (Service is { Type: ServiceAccess.ClusterIp, Annotations.Entries.IsEmpty: false })
             yield return new(
                 "platform.service.annotations",
-                string.Join(", ", Service.Annotations.Keys),
+                string.Join(", ", Service.Annotations.Entries.Keys),
                 "apply only to the pods' load balancers; set `type: loadBalancer`, or use `platform.annotations`");
         if (!Service.PerPod)
             yield return new(
@@ -95,7 +95,7 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
                 "false",
                 "would expose nothing, because the deployment has no primary Service; remove this setting, or set `platform.primaryService.enabled: true` with `sentinel`")
             { Code = "needs-other-setting" };
-        foreach (var annotation in ExternalDns.Hostnames.Where(Service.Annotations.ContainsKey))
+        foreach (var annotation in ExternalDns.Hostnames.Where(Service.Annotations.Entries.ContainsKey))
             yield return new($"platform.service.annotations.{annotation}", Service.Annotations[annotation], Named);
     }
 }

@@ -133,7 +133,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
 
     private IEnumerable<SettingError> Families()
     {
-        if (platform.IpFamilies.Distinct().Count() < platform.IpFamilies.Length)
+        if (platform.IpFamilies.Distinct().Count() < platform.IpFamilies.Count)
         {
             yield return Error(
                 "platform.ipFamilies",

@@ -3,10 +3,7 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Kubernetes;
 
-/// <summary>
-/// Tells a user's program that the component does not create its namespace. Doing so would break the programs that create their own, because
-/// <see cref="KubernetesPlatform.CreateNamespace"/> is on by default.
-/// </summary>
+/// <summary>Warns a program that neither has its namespace nor sets <see cref="KubernetesPlatform.CreateNamespace"/>.</summary>
 internal static class MissingNamespace
 {
     /// <param name="cluster">Null if it is not known yet.</param>
@@ -16,9 +13,9 @@ internal static class MissingNamespace
         if (cluster is not null && !await IsMissingAsync(cluster, name))
             return null;
         return new(
-            $"{deployment}.platform.createNamespace",
-            $"only a stack file creates the namespace, and `{name}` {(cluster is null ? "may" : "does")} not exist. Create a Namespace in your program and pass its name in "
-            + "`NamespaceFrom`. If something else creates it, set `CreateNamespace = false` [namespace-not-created]",
+            $"{deployment}.Platform.CreateNamespace",
+            $"is not set, and the namespace `{name}` {(cluster is null ? "may" : "does")} not exist. Set it to true, or to false if something else "
+            + "creates the namespace [namespace-not-created]",
             IsWarning: true);
     }
 

@@ -17,17 +17,9 @@ public sealed record NetworkPolicySettings
     /// <summary>Namespaces whose pods may all connect.</summary>
     /// <example>["shop"]</example>
     [Reference]
-    public ImmutableArray<string> ClientNamespaces { get; init; } = [];
-
-    /// <summary>More <see cref="ClientNamespaces"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputList<string> ClientNamespacesFrom { get => field ??= []; init; }
+    public SettingsTextList ClientNamespaces { get; init; } = [];
 
     /// <summary>The namespace of Prometheus, whose pods may scrape the exporters. Default <c>monitoring</c>.</summary>
     [Reference]
-    public string MonitoringNamespace { get; init; } = "monitoring";
-
-    /// <summary><see cref="MonitoringNamespace"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? MonitoringNamespaceFrom { get; init; }
+    public SettingsText MonitoringNamespace { get; init; } = "monitoring";
 }

@@ -21,27 +21,15 @@ public sealed record PodVolume
     /// <summary>The name of a ConfigMap in the namespace.</summary>
     /// <example>fluent-bit</example>
     [Reference]
-    public string? ConfigMap { get; init; }
-
-    /// <summary><see cref="ConfigMap"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ConfigMapFrom { get; init; }
+    public SettingsText? ConfigMap { get; init; }
 
     /// <summary>The name of a Secret in the namespace.</summary>
     /// <example>registry-token</example>
     [Reference]
-    public string? Secret { get; init; }
-
-    /// <summary><see cref="Secret"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? SecretFrom { get; init; }
+    public SettingsText? Secret { get; init; }
 
     /// <summary>The name of a PersistentVolumeClaim in the namespace. Several pods must be able to read it at once.</summary>
     /// <example>shared-files</example>
     [Reference]
-    public string? Claim { get; init; }
-
-    /// <summary><see cref="Claim"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ClaimFrom { get; init; }
+    public SettingsText? Claim { get; init; }
 }

@@ -44,21 +44,13 @@ public sealed record ServiceSettings
     /// <example>redis-example-com</example>
     [Reference]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public string? CertificateSecret { get; init; }
-
-    /// <summary><see cref="CertificateSecret"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? CertificateSecretFrom { get; init; }
+    public SettingsText? CertificateSecret { get; init; }
 
     /// <summary>The image of Node.js 26 or later, which runs the gateway of <c>domain</c> for sentinels and a cluster. Default <c>docker.io/library/node:26.15.1-slim</c>.</summary>
     /// <example>registry.example.com/node:26-slim</example>
     [Reference]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public string? GatewayImage { get; init; }
-
-    /// <summary><see cref="GatewayImage"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? GatewayImageFrom { get; init; }
+    public SettingsText? GatewayImage { get; init; }
 
     /// <summary>
     /// The host name at which external clients reach the Service <c>NAME-primary</c>. It is added to the certificate. Default: none.
@@ -75,11 +67,7 @@ public sealed record ServiceSettings
     /// <summary>Service annotations, such as those for the load balancer controller or external-dns.</summary>
     /// <example>{ "service.beta.kubernetes.io/azure-load-balancer-internal": "true" }</example>
     [Reference]
-    public ImmutableSortedDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
-
-    /// <summary>More <see cref="Annotations"/>, from other resources' outputs.</summary>
-    [JsonIgnore]
-    public InputMap<string> AnnotationsFrom { get => field ??= []; init; }
+    public SettingsTextMap Annotations { get; init; } = [];
 
     // Not the setting's own default, which would run the Jobs of deployments without a gateway again.
     internal string DefaultGatewayImage { get; init; } = $"docker.io/library/{DefaultImages.Gateway}";

@@ -18,19 +18,15 @@ public sealed record Sidecar
     /// <summary>The image, with a tag other than <c>latest</c>, or a digest.</summary>
     /// <example>docker.io/fluent/fluent-bit:4.0.1</example>
     [Reference]
-    public required string Image { get; init; }
-
-    /// <summary><see cref="Image"/> from another resource's output. It replaces that value, which may then be empty.</summary>
-    [JsonIgnore]
-    public Input<string>? ImageFrom { get; init; }
+    public required SettingsText Image { get; init; }
 
     /// <summary>The command to run. Default: the image's entry point.</summary>
     /// <example>["fluent-bit", "-c", "/etc/logs/fluent-bit.conf"]</example>
-    public ImmutableArray<string> Command { get; init; } = [];
+    public SettingsList<string> Command { get; init; } = [];
 
     /// <summary>Environment variables. Anyone who can read the pod can read them, so mount a Secret for secret values.</summary>
     /// <example>{ "LEVEL": "info" }</example>
-    public ImmutableSortedDictionary<string, string> Environment { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+    public SettingsMap<string> Environment { get; init; } = [];
 
     /// <summary>The memory request and limit. Default 64Mi.</summary>
     public MemorySize Memory { get; init; } = MemorySize.Mebibytes(64);

@@ -39,11 +39,7 @@ public sealed record StorageSettings
     /// <summary>The storage class. Default: the cluster's.</summary>
     /// <example>managed-csi-premium</example>
     [Reference(IsGuarded = true)]
-    public string? Class { get; init; }
-
-    /// <summary><see cref="Class"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ClassFrom { get; init; }
+    public SettingsText? Class { get; init; }
 
     /// <summary>
     /// An existing PersistentVolumeClaim for the single node of a <c>standalone</c> deployment. The node starts with the data in it. Default: a new
@@ -51,9 +47,5 @@ public sealed record StorageSettings
     /// </summary>
     /// <example>redis-data-of-before</example>
     [Reference(IsGuarded = true)]
-    public string? ExistingClaim { get; init; }
-
-    /// <summary><see cref="ExistingClaim"/> from another resource's output. It replaces that value.</summary>
-    [JsonIgnore]
-    public Input<string>? ExistingClaimFrom { get; init; }
+    public SettingsText? ExistingClaim { get; init; }
 }

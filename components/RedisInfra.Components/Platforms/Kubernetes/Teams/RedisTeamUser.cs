@@ -25,6 +25,7 @@ public sealed class RedisTeamUser : ComponentResource
         : base("redisinfra:index:RedisTeamUser", name, options)
     {
         ArgumentNullException.ThrowIfNull(args);
+        var engine = OutputGuard.Run(() => ProgramEngine.Detect());
         var password = OutputGuard.Run(() => PasswordOf(name, args));
         var declaration = Declare(name, args);
         var secret = Secret.Get($"{name}-team", declaration.Apply(d => d.SecretId), new() { Parent = this });
@@ -42,7 +43,7 @@ public sealed class RedisTeamUser : ComponentResource
         }, new() { Parent = this });
 
         var working = Output.Unsecret(
-            Output.Tuple(AwaitedId.Of(patch), entry).Apply(applied => OutputGuard.RunAsync(() => WaitAsync(patch, applied.Item2, options))));
+            Output.Tuple(AwaitedId.Of(engine, patch), entry).Apply(applied => OutputGuard.RunAsync(() => WaitAsync(engine, patch, applied.Item2, options))));
         UserName = working.Apply(d => d.User);
         Password = Output.CreateSecret(working.Apply(_ => password.Apply(pair => pair.Current)));
         var clients = working.Apply(d => ClientView.Of(d.Access, d.User, Password!));
@@ -133,10 +134,10 @@ public sealed class RedisTeamUser : ComponentResource
         return entries.Apply(all => all[^1]);
     }
 
-    private static async Task<TeamDeclaration> WaitAsync(SecretPatch patch, TeamEntry entry, ComponentResourceOptions? options)
+    private static async Task<TeamDeclaration> WaitAsync(ProgramEngine engine, SecretPatch patch, TeamEntry entry, ComponentResourceOptions? options)
     {
         var (declaration, deployment) = (entry.Declaration, entry.Declaration.Access.Deployment);
-        if (Deployment.Instance.IsDryRun || !await HostInspection.HasEngine)
+        if (Deployment.Instance.IsDryRun || !engine.IsLive)
             return declaration;
         var warning = TeamUserWait.Unverified(
             deployment, declaration.User, "the cluster is not known. Pass the Kubernetes provider in the component's `Providers`");

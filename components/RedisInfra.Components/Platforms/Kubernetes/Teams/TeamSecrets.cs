@@ -24,7 +24,7 @@ internal static class TeamSecrets
     public static IEnumerable<string> EntriesOf(TeamSettings team) =>
         Enumerable.Range(1, team.MaxUsers).Select(number => string.Create(CultureInfo.InvariantCulture, $"user-{number}"));
 
-    public static IEnumerable<VolumeArgs> Volumes(string deployment, AuthSettings auth) => auth.AllTeams.Select(team => new VolumeArgs
+    public static IEnumerable<VolumeArgs> Volumes(string deployment, AuthSettings auth) => auth.Teams.Select(team => new VolumeArgs
     {
         Name = VolumePrefix + team.Key,
         Secret = new SecretVolumeSourceArgs
@@ -37,7 +37,7 @@ internal static class TeamSecrets
     });
 
     public static IEnumerable<VolumeMountArgs> Mounts(AuthSettings auth) =>
-        auth.AllTeams.Keys.Select(team => Pods.Mount(VolumePrefix + team, $"{Path}/{team}"));
+        auth.Teams.Keys.Select(team => Pods.Mount(VolumePrefix + team, $"{Path}/{team}"));
 
-    public static IEnumerable<EnvVarArgs> Variables(AuthSettings auth) => auth.AllTeams.IsEmpty ? [] : [Pods.Variable(Variable, Path)];
+    public static IEnumerable<EnvVarArgs> Variables(AuthSettings auth) => auth.Teams.IsEmpty ? [] : [Pods.Variable(Variable, Path)];
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using k8s.KubeConfigModels;
 using RedisInfra.Topology;
 using RedisInfra.Verification;
@@ -70,7 +69,8 @@ internal static class KubeconfigReader
             // The library would find only NAME.exe, but the Google Cloud and Azure CLIs are batch files.
             if (OperatingSystem.IsWindows() && plugin.Command is { } command && ProgramPath.Find(command) is { } program)
                 plugin.Command = program;
-            plugin.Arguments = plugin.Arguments?.Select(Quoted).ToList();
+            // The library joins a plugin's arguments with spaces, and .NET splits them again by the rules of a Windows command line.
+            plugin.Arguments = plugin.Arguments?.Select(WindowsArgument.Quote).ToList();
         }
 
         return new() { CurrentContext = contextName, Contexts = [context], Clusters = [cluster], Users = user is null ? [] : [user] };
@@ -111,22 +111,5 @@ internal static class KubeconfigReader
         }
 
         return config;
-    }
-
-    // The library joins a plugin's arguments with spaces, and .NET splits them again by the rules of a Windows command line.
-    private static string Quoted(string argument)
-    {
-        var text = new StringBuilder("\"");
-        var backslashes = 0;
-        foreach (var character in argument)
-        {
-            // A quote is escaped, and the backslashes before it are doubled.
-            if (character == '"')
-                text.Append('\\', backslashes + 1);
-            text.Append(character);
-            backslashes = character == '\\' ? backslashes + 1 : 0;
-        }
-
-        return text.Append('\\', backslashes).Append('"').ToString();
     }
 }
