@@ -23,6 +23,8 @@ COMPUTING_PROJECTS='Cli Components Stacks Topology Offline'
 LIGHT_PROJECTS='Backups Operations Workloads'
 # These deploy too few local nodes to disturb containers.
 SMALL_PROJECTS='Packages Examples'
+# For the compiler, a garbage collector with one heap and a large first generation takes less CPU time on few cores.
+COMPILER='env DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=0x10000000'
 # Only root can raise a priority. For others, nice warns and goes on.
 PRIORITY='nice -n -5'
 LOW_PRIORITY='sh build/low-priority.sh'
@@ -52,7 +54,8 @@ other_servers() {
 
 # The libraries are compiled once. The CLI, the packages and the images take them from the solution's build.
 build() {
-  job build env RunAnalyzers=true dotnet build RedisInfra.sln -c Release -v quiet --nologo --artifacts-path artifacts
+  # shellcheck disable=SC2086 # a list of words
+  job build $COMPILER RunAnalyzers=true dotnet build RedisInfra.sln -c Release -v quiet --nologo --artifacts-path artifacts
   if includes ci; then
     job images sh tests/images/build.sh redis:8 redis:7.0 exporter:latest haproxy:3.0 node:26
     [ "$(id -u)" -ne 0 ] || job kubernetes-programs sh tests/cluster/cluster.sh install

@@ -36,3 +36,10 @@ dotnet tool run dotnet-CycloneDX -- cli/RedisInfra.Cli/RedisInfra.Cli.csproj --r
   --output-format Json --output "$work/packed" --filename redisinfra.bom.json >/dev/null
 ls "$work/packed"
 mv "$work"/packed/* "$packages"
+cat <<EOF
+
+Next, add the packages as a source. Then install the project template, or the CLI as a .NET tool:
+  dotnet nuget add source "$packages"
+  dotnet new install RedisInfra.Templates
+  dotnet tool install --global redisinfra --prerelease --source "$packages"
+EOF

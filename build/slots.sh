@@ -2,9 +2,10 @@
 # The scheduler of ./test. It has a fixed number of slots, and each build, linter or test with servers takes one.
 # The free slots are lines in a named pipe, from which the test projects take them too: tests/Shared/Runner/Slots.cs.
 
-# open_slots DIRECTORY COUNT SECONDS: DIRECTORY gets each job's log and result. A job fails after SECONDS.
+# open_slots DIRECTORY COUNT SECONDS: DIRECTORY gets each job's log and result. A job fails if it runs beyond SECONDS from now.
 open_slots() {
-  results=$1 job_seconds=$3 opened=$(date +%s)
+  results=$1 opened=$(date +%s)
+  deadline=$((opened + $3))
   mkfifo "$results/slots"
   exec 3<>"$results/slots"
   free_slots "$2"
@@ -38,7 +39,7 @@ run_job() {
   [ ! -e "$results/stopped" ] || return 0
   name=$1 began=$(date +%s) status=0
   shift
-  timeout --verbose --kill-after 20 "$job_seconds" "$@" >"$results/$name.log" 2>&1 </dev/null 3>&- &
+  timeout --verbose --kill-after 20 "$((deadline > began ? deadline - began : 1))" "$@" >"$results/$name.log" 2>&1 </dev/null 3>&- &
   echo $! >"$results/$name.pid"
   wait $! || status=$?
   rm "$results/$name.pid"

@@ -1,4 +1,4 @@
-# The rights of the day-two commands in one namespace. docs/how-to/kubernetes-operations.md says which command needs which Role.
+# The rights of the day-two commands in one namespace. docs/how-to/kubernetes.md#day-two-commands says which command needs which Role.
 #   kubectl apply --namespace NAMESPACE --filename kubernetes-roles.yaml
 # Port-forward and exec open a WebSocket, which needs `get`. Kubernetes 1.35 and later also ask for `create`.
 

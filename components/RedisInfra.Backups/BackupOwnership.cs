@@ -6,6 +6,11 @@ namespace RedisInfra.Backups;
 /// Sorts the backups in one deployment's folder by whose they are. A deployment deletes only its own. It also restores
 /// those of the deployments that it has replaced, and those that name no owner. Any other backup is foreign.
 /// </summary>
+/// <remarks>
+/// A backup that names no owner counts as the deployment's own if they have had the same replication ID. Otherwise a restore warns, and stops if the
+/// deployment has an older backup of its own. In a project named <c>redisinfra</c>, a restore takes a predecessor's backup only if the stack has recorded
+/// a loss of keys, and not in a Job.
+/// </remarks>
 internal sealed class BackupOwnership
 {
     public const string SharedCode = "[backup-folder-shared]";

@@ -5,6 +5,10 @@ namespace RedisInfra.Client;
 
 /// <summary>Unhealthy while a shard refuses this application's writes. Degraded while another node is down, or writes cannot be tested.</summary>
 /// <param name="initialTimeout">The timeout in milliseconds until the application's own options are known.</param>
+/// <remarks>
+/// If its test write is denied, it retries that once a minute. Meanwhile it detects a shard that refuses all writes only on Redis 7 or later, and only if
+/// the user may run SET and EVAL.
+/// </remarks>
 internal sealed class ShardHealthCheck(LazyConnection source, RedisClientSettings settings, int initialTimeout) : IHealthCheck
 {
     /// <summary>A replica that hangs must not make the check slower than the one second that Kubernetes gives a probe.</summary>

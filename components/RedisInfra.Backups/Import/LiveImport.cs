@@ -5,6 +5,12 @@ namespace RedisInfra.Backups;
 
 /// <summary>Runs the steps of one live import: copy, follow, compare, and cut over or wait until the source is quiet.</summary>
 /// <param name="fence">Stops the source's writes for a cut-over.</param>
+/// <remarks>
+/// The import copies a whole key if it cannot replay a command, such as a RENAME across hash slots, and delays that for keys above 100 kB by up to 30
+/// seconds. It keeps about 30 bytes in memory for each key with a TTL. Writes that a script hides with <c>redis.set_repl</c> show only in a comparison. A
+/// command is never sent twice: if it is unknown whether the deployment ran it, the import reads its keys and the offset from the source, and writes them
+/// when the replay has reached that offset.
+/// </remarks>
 internal sealed class LiveImport(
     SourceDeployment source, IChangeFollower follower, KeyLoader loader, PreparedLoad load, TargetWatch watch, SourceFence fence,
     ImportRun run, TimeProvider time)

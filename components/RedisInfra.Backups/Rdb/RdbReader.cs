@@ -6,6 +6,10 @@ using RedisInfra.Verification;
 namespace RedisInfra.Backups;
 
 /// <summary>Reads a snapshot of Redis up to 8.12 or of Valkey up to 9.2, key by key.</summary>
+/// <remarks>
+/// A Valkey node's copies of the keys in a slot that it is importing are left out, because they belong to another shard. A file that a Valkey replica
+/// saved during a forkless synchronization can contain commands, and is then refused. What a module attaches to a key counts as module data.
+/// </remarks>
 internal sealed class RdbReader(Stream stream)
 {
     private const int FirstVersionWithChecksum = 5;

@@ -1,7 +1,11 @@
 namespace RedisInfra.Backups;
 
 /// <summary>Reads a key's value, and splits a large one, so that it neither fills this process nor blocks a server.</summary>
-/// <remarks>If it splits, it also rewrites a value with <see cref="BoundaryElements"/>, so that every server can load what it returns.</remarks>
+/// <remarks>
+/// If it splits, it also rewrites a value with <see cref="BoundaryElements"/>, so that every server can load what it returns.
+/// A piece has about 512 KiB. Redis 8.8.0 to 8.8.4 and 8.10.0 to 8.10.3, and Valkey 8.0.8 and 9.1.0 to 9.1.2, encode an element of 16,378, 2,097,146 or
+/// 268,435,450 bytes differently from all other releases (redis/redis#16109, valkey-io/valkey#4819), so such a value is sent element by element.
+/// </remarks>
 internal sealed class ValueReader(RdbInput input, int version, bool splits)
 {
     /// <summary>The most bytes that cannot be split, whatever the machine.</summary>

@@ -148,7 +148,7 @@ public abstract record NodePlatform : RedisPlatform
     private IEnumerable<SettingAdvice> AdviseOnUnits(BackupSettings backup)
     {
         const string Message = "unless you run `redisinfra archive` yourself, it runs only if the systemd units from `redisinfra render` are installed "
-            + "(docs/how-to/one-host.md) [needs-systemd-units]";
+            + "(docs/how-to/docker.md#run-on-one-host-with-systemd) [needs-systemd-units]";
         if (UsesSystemd && backup.Continuous)
             yield return new("backup.continuous", Message, IsWarning: false);
     }

@@ -6,6 +6,12 @@ using RedisInfra.Verification;
 namespace RedisInfra.DayTwo;
 
 /// <summary>Collects the evidence of one deployment. What cannot be read becomes a limit, and stops nothing else.</summary>
+/// <remarks>
+/// It reads the last 5,000 lines of each log. A process that was stopped for less than three seconds may go unseen, and the counters' times are exact
+/// only to 30 s. RedisInfra's own commands and users are left out, and so is what happens around a drill, a restart or a change of role. Queues are
+/// recognized by their names, and on Redis 7.0 with LRU or LFU eviction they are not read. The sampled lookups count as keyspace hits, but do not change
+/// the order of eviction.
+/// </remarks>
 internal sealed class EvidenceReader(RunningDeployment deployment, TimeProvider time) : IDisposable
 {
     private const int MaxSuspects = 50;

@@ -72,7 +72,7 @@ internal sealed record FailoverStep(ShardState Shard, IReadOnlyList<NodeReading>
         {
             var names = string.Join(", ", shard.Members.Select(member => member.Node.Name));
             throw CommandException.Failed(
-                "no-candidate", $"{names}: no primary or replica answers. Start the nodes, or see docs/runbooks.md#recover-lost-data");
+                "no-candidate", $"{names}: no primary or replica answers. Start the nodes, or see docs/how-to/backups.md#recover-lost-data");
         }
 
         if (named is { IsReplica: false })

@@ -8,7 +8,7 @@ internal static class RenameRules
     public const string StackRenamed = "stack-renamed";
 
     private const string DeploymentRenamed = "deployment-renamed";
-    private const string MoveData = "To use a new name, deploy it beside the old one and move the data (docs/how-to/renaming.md)";
+    private const string MoveData = "To use a new name, deploy it beside the old one and move the data (docs/how-to/pulumi.md#rename-move-or-copy)";
 
     /// <summary>Checks a deployment that the engine knows to be the same as before.</summary>
     public static IEnumerable<SettingError> Validate(DeploymentOrigin origin, PlannedDeployment next, RecordOwner owner)
@@ -61,11 +61,11 @@ internal static class RenameRules
         { Remembered: null, Access.Stack: not null, Record.Owner.Project: var project } when project != owner.Project => Error(
             "owned-by-other-project",
             $"these nodes belong to project `{project}`, and project `{owner.Project}` would replace their passwords. If you renamed the project, its state still has the old name: "
-            + "move the state as docs/how-to/renaming.md describes. Otherwise use another stack or deployment name"),
+            + "move the state as docs/how-to/pulumi.md#rename-move-or-copy describes. Otherwise use another stack or deployment name"),
         { IsReadOnly: false, Record.Parents: { } before } when parents is not null && before != parents => Error(
             "parent-changed",
             $"was deployed {Under(before)}, and is now {Under(parents)}. Pulumi would create it again with new passwords, and then delete the previous one. "
-            + "Restore the parent and run `pulumi up`. Then move the component with an alias (docs/how-to/renaming.md). If this is a second deployment, give it another name"),
+            + "Restore the parent and run `pulumi up`. Then move the component with an alias (docs/how-to/pulumi.md#rename-move-or-copy). If this is a second deployment, give it another name"),
         _ => null,
     };
 

@@ -8,6 +8,11 @@ namespace RedisInfra.Operations;
 /// deployment keeps its minor version, and gets only patches.
 /// </summary>
 /// <param name="Patches">The latest patch of each minor version that has been the default, oldest first. New deployments get the last.</param>
+/// <remarks>
+/// If the record has no version, the name of the nodes' image decides. <c>render</c> reads the cluster, or else the earlier manifests, or else takes the
+/// oldest version that was ever the default. Data of an unknown version, such as the volumes of a destroyed stack, gets the default for as long as every
+/// release had the same minor version. Otherwise the update asks for <c>platform.image</c>.
+/// </remarks>
 internal sealed record ServerChoice(ImmutableArray<Version> Patches, DeployedServer Deployed)
 {
     public const string Setting = "platform.image";

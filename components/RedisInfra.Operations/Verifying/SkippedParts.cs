@@ -5,6 +5,9 @@ using RedisInfra.Verification;
 namespace RedisInfra.Operations;
 
 /// <summary>Fails a report for what <c>verify</c> was asked to prove and did not. A part is named by the code of the reason why it was skipped.</summary>
+/// <remarks>
+/// <para><c>verify</c> has skipped nothing that you did not leave out. The report lists it only if it fails.</para>
+/// </remarks>
 internal static class SkippedParts
 {
     private const string Unsupported = "unsupported-on-platform";

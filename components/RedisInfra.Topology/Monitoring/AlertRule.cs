@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace RedisInfra.Topology;
 
 /// <summary>The definition of one Prometheus alert.</summary>
@@ -5,9 +7,14 @@ namespace RedisInfra.Topology;
 /// <param name="Minutes">How long the expression must hold before the alert fires.</param>
 /// <param name="Expression">Builds the PromQL expression from a deployment and a threshold.</param>
 /// <param name="Summary">One sentence that describes the problem. It may contain Prometheus templates.</param>
+/// <param name="Runbook">What the alert means and what to do, as Markdown. <c>{threshold}</c> stands for the default threshold.</param>
 internal sealed record AlertRule(
-    string Name, AlertSeverity Severity, double Minutes, Func<WatchedDeployment, int, string> Expression, string Summary)
+    string Name, AlertSeverity Severity, double Minutes, Func<WatchedDeployment, int, string> Expression, string Summary,
+    string Runbook)
 {
+    /// <summary>The runbook with the default threshold.</summary>
+    public string DefaultRunbook => Runbook.Replace("{threshold}", Threshold.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+
     /// <summary>The default threshold; 0 if the expression has none.</summary>
     public int Threshold { get; init; }
 

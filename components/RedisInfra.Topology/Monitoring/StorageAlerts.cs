@@ -16,14 +16,23 @@ internal static class StorageAlerts
         new(
             "RedisBackupFailed", AlertSeverity.Warning, Minutes: 1,
             Expression: (d, _) => $"{LastFailure(d)} unless {LastSuccess(d)} > {LastFailure(d)}",
-            Summary: "the last scheduled backup failed")
+            Summary: "the last scheduled backup failed",
+            Runbook: """
+                The last backup Job failed. Read the Job's log, fix the cause, and take a backup (docs/how-to/backups.md#scheduled-backups), which clears
+                the alert.
+                """)
         {
             Applies = HasSchedule,
         },
         new(
             "RedisBackupLate", AlertSeverity.Critical, Minutes: 15,
             Expression: BackupLaterThan,
-            Summary: "no backup is known to have succeeded within the schedule's interval")
+            Summary: "no backup is known to have succeeded within the schedule's interval",
+            Runbook: """
+                No backup Job succeeded within the schedule's longest interval plus {threshold} minutes. Look for a suspended CronJob or a pending pod. This
+                alert and `RedisBackupFailed` need kube-state-metrics. If kube-state-metrics is missing, `RedisBackupLate` fires even though backups
+                succeed.
+                """)
         {
             Applies = HasSchedule,
             Threshold = 60,
@@ -31,7 +40,14 @@ internal static class StorageAlerts
         new(
             "RedisArchiveLate", AlertSeverity.Critical, Minutes: 2,
             Expression: (d, threshold) => $"{ArchiveHeartbeat.SecondsSince(d)} > {threshold}",
-            Summary: "the archive is behind, so a disaster would now lose at least {{ humanize $value }} seconds of writes")
+            Summary: "the archive is behind, so a disaster would now lose at least {{ humanize $value }} seconds of writes",
+            Runbook: """
+                The archiver of continuous backups (docs/how-to/recovery.md) has stored nothing current for over {threshold} seconds. Its log names the
+                cause: on Kubernetes, run `kubectl logs deployment/DEPLOYMENT-backup-archiver`. While the storage is down, the archiver keeps up to 768 MiB
+                on its own disk, and uploads that later. After a resharding or another gap, the alert lasts until the archiver has taken a new base. The
+                value counts from when the archive was last current, and stops at an hour. The alert also fires if the archiver has failed to check or take
+                a base for half an hour.
+                """)
         {
             Applies = d => d.Settings is { Backup.Continuous: true, Monitoring.Enabled: true },
             Threshold = 60,
@@ -39,7 +55,11 @@ internal static class StorageAlerts
         new(
             "RedisVolumeFilling", AlertSeverity.Warning, Minutes: 5,
             Expression: (d, threshold) => $"100 * {OfVolumes(d, "used")} / {OfVolumes(d, "capacity")} > {threshold}",
-            Summary: "the volume {{ $labels.persistentvolumeclaim }} is {{ humanize $value }} % full")
+            Summary: "the volume {{ $labels.persistentvolumeclaim }} is {{ humanize $value }} % full",
+            Runbook: """
+                The kubelet reports a data or backup volume over {threshold}% full. Expand it (docs/how-to/kubernetes-changes.md#expand-storage), because a
+                full data volume makes Redis refuse writes, and a full backup volume makes backups fail.
+                """)
         {
             Applies = d => d.Namespace is not null,
             Threshold = 75,

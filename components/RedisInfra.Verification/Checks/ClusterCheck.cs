@@ -7,6 +7,10 @@ using static System.FormattableString;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that every node sees the same healthy cluster, and that all primaries have the same function libraries.</summary>
+/// <remarks>
+/// <para>All nodes agree on the cluster's layout. Every slot has a primary, and no slot is left in the middle of a migration. All primaries have their
+/// replicas and the same function libraries.</para>
+/// </remarks>
 internal sealed class ClusterCheck() : Check("cluster")
 {
     public override Applicability ApplicabilityTo(RunningDeployment deployment) =>

@@ -3,6 +3,9 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that every data node is the planned server, and runs with the directives that the plan wrote to redis.conf.</summary>
+/// <remarks>
+/// <para>The server at each address is the node that was planned there, and has every planned directive. A pending restart causes only a warning.</para>
+/// </remarks>
 internal sealed class ConfigurationCheck() : Check("configuration")
 {
     public override Applicability ApplicabilityTo(RunningDeployment deployment) =>

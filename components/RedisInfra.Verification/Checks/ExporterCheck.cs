@@ -4,6 +4,9 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that the metrics exporter can scrape every node, and has the metrics that the alerts need.</summary>
+/// <remarks>
+/// <para>The exporter reaches every node. It warns if an alert needs a metric that no node has.</para>
+/// </remarks>
 internal sealed class ExporterCheck() : Check("exporter")
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);

@@ -11,6 +11,10 @@ namespace RedisInfra.Verification;
 /// Tries each external address from this machine, without a tunnel. It sends no password, because a wrong DNS record
 /// may lead to a stranger's server.
 /// </summary>
+/// <remarks>
+/// <para>With a gateway, each external name resolves on this machine, and each of its addresses leads to a server with a valid certificate. It sends no
+/// password. It only warns, unless <c>platform.service.mustBeReachable</c> is set. The verification Job does not run it.</para>
+/// </remarks>
 internal sealed class ExternalCheck(ExternalAccess access) : Check("external")
 {
     private const int ShownAddresses = 3;

@@ -4,6 +4,10 @@ namespace RedisInfra.Verification;
 /// Checks the pods of the gateway for external clients. It fails only if none of them relays anything, because load, or
 /// one lost machine of a large cluster, must not fail an update.
 /// </summary>
+/// <remarks>
+/// <para>No pod of the gateway is down, hung, full or saturated. It fails only if every pod is down or hung, and otherwise warns. The verification Job
+/// does not run it.</para>
+/// </remarks>
 internal sealed class GatewayCheck() : Check("gateway")
 {
     protected override async Task<Finding> ExamineAsync(VerificationContext context)

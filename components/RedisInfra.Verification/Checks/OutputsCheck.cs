@@ -7,6 +7,11 @@ namespace RedisInfra.Verification;
 /// Writes and reads as a plain client that has only <c>REDIS_URL</c>, once for each user. Unlike the client of
 /// <see cref="ReadWriteCheck"/>, it does not look for the primary.
 /// </summary>
+/// <remarks>
+/// <para>A plain client writes and reads at the address in <c>REDIS_URL</c>, which is the primary Service if there is one. Each user writes and deletes
+/// one key under its own pattern, or only logs in if it may not <c>SET</c>. The check runs again after the drills. It only warns if the sentinels keep
+/// another primary than the node that the address names.</para>
+/// </remarks>
 internal sealed class OutputsCheck() : Check(CheckName)
 {
     public const string CheckName = "outputs";

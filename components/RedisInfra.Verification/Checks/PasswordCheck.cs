@@ -3,6 +3,10 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that nodes reject missing and wrong passwords, and deny admin commands to the default user.</summary>
+/// <remarks>
+/// <para>A missing or wrong password is rejected, and the user <c>default</c> cannot administer a server. Sentinels that are set to allow discovery
+/// without a password must refuse <c>SENTINEL SET</c> without one.</para>
+/// </remarks>
 internal sealed class PasswordCheck() : Check("password")
 {
     private static readonly string[][] s_forbiddenOnData =

@@ -6,6 +6,9 @@ namespace RedisInfra.Verification;
 /// Checks that the AOF and snapshots are configured as planned, and that the last writes to disk succeeded. Warns while quarantined files
 /// remain. If a node's data directory is on another machine, the warning relies on what the node found at its start.
 /// </summary>
+/// <remarks>
+/// <para>The planned persistence mode is active, and the last write to disk succeeded.</para>
+/// </remarks>
 internal sealed class PersistenceCheck() : Check("persistence")
 {
     private static readonly string[] s_statuses =

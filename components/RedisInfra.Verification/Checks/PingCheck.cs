@@ -1,6 +1,9 @@
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that every node replies to <c>PING</c>.</summary>
+/// <remarks>
+/// <para>Every node answers.</para>
+/// </remarks>
 internal sealed class PingCheck() : Check("ping")
 {
     protected override async Task<Finding> ExamineAsync(VerificationContext context)

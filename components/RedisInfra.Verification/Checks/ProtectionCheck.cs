@@ -1,6 +1,10 @@
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that a supervised monitor loop is armed beside every server. A loop of an earlier release is only a warning.</summary>
+/// <remarks>
+/// <para>The monitor loop and its supervisor run beside every server. The check only warns if a loop is outdated, if no node has ever reported that its
+/// loop runs, or if the pods' DNS has a wildcard record.</para>
+/// </remarks>
 internal sealed class ProtectionCheck() : Check("protection")
 {
     // A check is retried only for its problems. But a loop that an update has just started or replaced must not cause a warning either.
@@ -24,5 +28,5 @@ internal sealed class ProtectionCheck() : Check("protection")
         from domain in readings.Select(reading => reading.WildcardDomain).OfType<string>().Distinct(StringComparer.Ordinal)
         select $"the pods' DNS search domain {domain} has a wildcard record, so an application that resolves the host names in the "
             + "outputs can reach another server, and without TLS sends its password there. The deployment's own pods are not affected. "
-            + "See docs/reference/kubernetes.md#wildcard-records [wildcard-dns]";
+            + "See docs/how-to/kubernetes.md#wildcard-records [wildcard-dns]";
 }

@@ -5,6 +5,10 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that every replica's link is up, and that every primary has the planned number of replicas with little lag.</summary>
+/// <remarks>
+/// <para>Every replica is connected to its primary, every replica acknowledges writes within 5 s at any write rate, and <c>min-replicas-to-write</c> is
+/// on if a primary has two or more planned replicas. A follower is listed but does not count as a replica.</para>
+/// </remarks>
 internal sealed class ReplicationCheck() : Check("replication")
 {
     /// <summary>A replica within this many bytes of its primary passes without a wait for its next acknowledgement.</summary>

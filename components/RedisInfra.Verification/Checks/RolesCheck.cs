@@ -4,6 +4,9 @@ using System.Globalization;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks the numbers of primaries and replicas. Any node may be a primary, because failovers move the role.</summary>
+/// <remarks>
+/// <para>The numbers of primaries and replicas are as planned.</para>
+/// </remarks>
 internal sealed class RolesCheck() : Check("roles")
 {
     protected override async Task<Finding> ExamineAsync(VerificationContext context)

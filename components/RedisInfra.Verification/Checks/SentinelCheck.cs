@@ -5,6 +5,10 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that all sentinels name the same primary, know each other and the replicas, and have a quorum for a failover.</summary>
+/// <remarks>
+/// <para>All sentinels report the same running primary, know all nodes, and have their quorum. A follower that they could promote causes a
+/// warning.</para>
+/// </remarks>
 internal sealed class SentinelCheck() : Check("sentinels")
 {
     public override Applicability ApplicabilityTo(RunningDeployment deployment) =>

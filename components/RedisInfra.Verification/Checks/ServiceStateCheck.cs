@@ -6,6 +6,9 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that the management plane of a managed service reports the planned state.</summary>
+/// <remarks>
+/// <para>On Azure, the management API describes the service as it was planned.</para>
+/// </remarks>
 internal sealed class ServiceStateCheck(TimeProvider time) : Check("service")
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(60);

@@ -5,6 +5,9 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Checks that no TLS port accepts plain text, and warns if a certificate or its CA expires soon.</summary>
+/// <remarks>
+/// <para>Every node rejects connections without TLS, and has a valid certificate. The check warns 30 days before a certificate expires.</para>
+/// </remarks>
 internal sealed class TlsCheck(TimeProvider time) : Check("tls")
 {
     /// <summary>

@@ -7,6 +7,10 @@ namespace RedisInfra.Verification;
 /// Checks that each application user has exactly the planned permissions on every node, both with <c>ACL DRYRUN</c> and by logging in as that
 /// user. The check writes nothing, and does not send a command that is rightly denied, because that would enter <c>ACL LOG</c>.
 /// </summary>
+/// <remarks>
+/// <para>Each application user has exactly its planned permissions, and no other user exists except RedisInfra's built-in users. The check runs only if
+/// you set <c>auth.users</c>.</para>
+/// </remarks>
 internal sealed class UsersCheck() : Check("users")
 {
     public override Applicability ApplicabilityTo(RunningDeployment deployment) =>

@@ -7,6 +7,14 @@ namespace RedisInfra.Verification;
 /// Holds the steps and observations of one running drill. A step fails by throwing <see cref="DrillStepException"/>. The first failure skips the
 /// remaining steps, but the fault is still undone.
 /// </summary>
+/// <remarks>
+/// One connection stays open to the original primary, like a client that knows nothing of failovers, and the drill fails if a demoted server leaves it
+/// open. In <c>freeze</c> and <c>zone</c>, a connection sends that primary a write every 4 ms without waiting for replies, as Lettuce and node-redis do.
+/// A fenced primary answers only the connections that it was about to read when it froze, so an application can lose writes in a run in which the drill
+/// loses none.
+/// Each writer uses one key, and each write marks one byte of it. While eight requests of a kind are unanswered, a client sends one more only every 100
+/// ms. A stall explains its own length, and as much again up to 5 s, but never a lost write. A stall of only some connections is not recognized.
+/// </remarks>
 internal sealed class DrillRun(
     VerificationContext context,
     CheckRun checks,

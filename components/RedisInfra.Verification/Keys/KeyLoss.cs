@@ -8,6 +8,16 @@ namespace RedisInfra.Verification;
 /// Distinguishes lost data from keys that clients, expiry and eviction removed. If the replication history is unbroken, nothing
 /// was lost. If it is broken, as after a restart, the counters of the old and the new process must explain the missing keys.
 /// </summary>
+/// <remarks>
+/// <para>The number of keys shows no loss of data since the last count.</para>
+/// <para>An update counts each shard's keys before and after a change. The check passes if the current primary is the process that was counted, or was
+/// its replica. Otherwise the counters of expired, evicted and deleted keys must explain the missing ones. After a restart, up to half of the keys with a
+/// TTL count as expired, and all of them once half of their average TTL has passed. In a full cache, up to half of all keys count as evicted.</para>
+/// <para>With a count from an earlier command, it fails only if a shard is now empty. After an update that did not verify its count, every missing key
+/// must be explained. With persistence, it also fails if every node of a shard has started without its data files. Without persistence, it reports a
+/// restart's loss and passes, unless a running replica had the keys. A complete restore or an import ends a loss. The verification Job has no earlier
+/// counts.</para>
+/// </remarks>
 internal sealed class KeyLoss(RunningDeployment deployment, KeyCensus now)
 {
     public const string Name = "keys";

@@ -7,6 +7,11 @@ namespace RedisInfra.Verification;
 /// Checks whether the deployment would survive the loss of any one Kubernetes node or zone. It runs once, after the other checks have let the roles
 /// settle, because waiting moves no pod.
 /// </summary>
+/// <remarks>
+/// <para>On Kubernetes, the deployment would survive the loss of a Kubernetes node or zone. A risk is a warning, unless a required <c>spread</c> or
+/// <c>zoneSpread</c> is broken: one of them holds all pods of a shard, or so many voters that the rest have no quorum and no switchover helps. The
+/// verification Job runs this check only with the <c>zone</c> drill.</para>
+/// </remarks>
 internal static class PlacementCheck
 {
     private const string Name = "placement";

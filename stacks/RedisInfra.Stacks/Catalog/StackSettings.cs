@@ -62,7 +62,7 @@ internal static class StackSettings
         SettingDescriber.Of("cluster", typeof(ClusterConfig)),
         SettingDescriber.Of(ExtensionLoader.Key, typeof(ImmutableArray<string>)) with
         {
-            Description = "Assemblies that contain custom topologies and platforms, as paths relative to the project directory (docs/how-to/extending.md).",
+            Description = "Assemblies that contain custom topologies and platforms, as paths relative to the project directory (docs/how-to/csharp.md#custom-topologies-and-platforms).",
             Example = new JsonArray("House/bin/Release/net11.0/House.dll"),
         },
         Verification(),

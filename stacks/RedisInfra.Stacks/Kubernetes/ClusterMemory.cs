@@ -60,7 +60,7 @@ internal sealed class ClusterMemory
             yield break;
         var message = "leads to another cluster than the one that this stack was deployed to, or its namespace was deleted. Nothing was changed. "
             + $"Select the right kubeconfig and context. If the old one is gone for good, add `{ConfirmKey}: {token}` to `redisinfra:confirm`. "
-            + "See docs/how-to/kubernetes-mishaps.md#the-kubeconfig-changes";
+            + "See docs/how-to/kubernetes-changes.md#the-kubeconfig-changes";
         yield return new("redisinfra:cluster", _config.Cluster.Context, message) { Code = "cluster-changed" };
     }
 

@@ -54,6 +54,13 @@ public sealed class ExplainTests : IDisposable
     }
 
     [Fact]
+    public async Task Explain_prints_the_runbook_of_an_alert_with_its_threshold()
+    {
+        Assert.Equal(0, await _rig.RunAsync("explain", "RedisMemoryHigh"));
+        MessageAssert.Contains("80% of `maxmemory` ... `memory.limit`", _rig.Out.ReplaceLineEndings(" "));
+    }
+
+    [Fact]
     public async Task Explain_without_an_argument_lists_all_settings()
     {
         Assert.Equal(0, await _rig.RunAsync("explain"));

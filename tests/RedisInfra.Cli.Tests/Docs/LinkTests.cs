@@ -7,7 +7,7 @@ public sealed partial class LinkTests
 {
     private const string Index = "docs/README.md";
 
-    public static TheoryData<string> Pages { get; } = [.. Manual.Pages, .. Manual.FilesIn("*.md", "examples", "offline", "templates", "tests/RedisInfra.PulumiBridge")];
+    public static TheoryData<string> Pages { get; } = [.. Manual.Pages, .. Manual.FilesIn("*.md", "examples", "offline", "templates", "tests/RedisInfra.PulumiBridge", "tests/RedisInfra.Chaos", "tests/cluster")];
 
     [Theory]
     [MemberData(nameof(Pages))]

@@ -26,8 +26,8 @@ public sealed partial class StackFileSampleTests
     public void Every_setting_that_the_text_names_exists()
     {
         var groups = StackSettings.Deployment.Select(setting => setting.Name).ToHashSet(StringComparer.Ordinal);
-        // These two pages also name settings that are refused now, and the values of a Helm chart.
-        var paths = Manual.Pages.Where(page => page is not ("docs/how-to/upgrading.md" or "docs/how-to/migrating-from-bitnami.md"))
+        // This page also names the values of a Helm chart.
+        var paths = Manual.Pages.Where(page => page is not "docs/how-to/migrating-from-bitnami.md")
             .SelectMany(page => SettingPath().Matches(Manual.WithoutSamples(Repository.Read(page))))
             .Select(match => match.Groups["path"].Value)
             .Where(path => groups.Contains(path.Split('.')[0]) && Path.GetExtension(path) is not (".conf" or ".crt" or ".key" or ".yml" or ".md"))

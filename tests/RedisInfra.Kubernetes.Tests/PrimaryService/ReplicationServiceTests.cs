@@ -25,11 +25,11 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
 
             await ns.HoldBackAsync(First);
             await ns.LoseAsync(First);
-            await FollowRunbookAsync(ns, "### Manual failover", Second);
-            await FollowRunbookAsync(ns, "#### Redirect the clients on Kubernetes", Second);
+            await FollowRunbookAsync(ns, "## Manual failover", Second);
+            await FollowRunbookAsync(ns, "### Redirect the clients on Kubernetes", Second);
             await client.WriteAsync(20);
             await ns.ReleaseAsync(First);
-            await FollowRunbookAsync(ns, "#### When the first pod returns", Second);
+            await FollowRunbookAsync(ns, "### When the first pod returns", Second);
             await client.AssertNoWriteLostAsync();
 
             await data.DeployAsync(Stacks.Of(OneReplica, platform: ProxySetting));
@@ -38,7 +38,7 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
             // A paused primary closes no connection, and still says that it is the primary when it resumes.
             var subscriber = await ns.SubscribeAsync(client);
             await ns.SignalAsync("STOP", First);
-            await FollowRunbookAsync(ns, "### Manual failover", Second);
+            await FollowRunbookAsync(ns, "## Manual failover", Second);
             await ns.UntilAsync("the proxy to close the idle connection", () => Task.FromResult(subscriber.IsCompleted));
             await ns.SignalAsync("CONT", First);
             await ns.UntilAsync(() => ns.RedisCliAsync(First, "ROLE"), role => role.StartsWith("master", StringComparison.Ordinal));
@@ -149,10 +149,10 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
             Assert.Equal(password.Trim(), (await ns.ExecAsync(pod.Name(), "sh", "-c", """cat "$SECRETS_DIR/replication" """)).Output.Trim());
     }
 
-    /// <summary>Runs the kubectl commands of one section of docs/runbooks.md.</summary>
+    /// <summary>Runs the kubectl commands of one section of docs/how-to/troubleshooting.md.</summary>
     private static async Task FollowRunbookAsync(TestNamespace ns, string heading, string node)
     {
-        var section = File.ReadLines(Repository.Path("docs/runbooks.md"))
+        var section = File.ReadLines(Repository.Path("docs/how-to/troubleshooting.md"))
             .SkipWhile(line => line != heading)
             .Skip(1)
             .TakeWhile(line => !line.StartsWith('#'));

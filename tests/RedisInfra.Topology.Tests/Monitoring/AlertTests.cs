@@ -160,13 +160,6 @@ public sealed partial class AlertTests
         Assert.Equal(AlertRules.Names.Order(StringComparer.Ordinal), tested.Order(StringComparer.Ordinal));
     }
 
-    [Fact]
-    public void Every_alert_has_a_section_in_the_runbooks()
-    {
-        var runbooks = File.ReadAllText(Path.Combine(Path.GetDirectoryName(ThisFile())!, "../../../docs/runbooks.md"));
-        Assert.All(AlertRules.All, alert => Assert.Contains($"\n## {alert.Name}\n", runbooks, StringComparison.Ordinal));
-    }
-
     [Fact, Runs("promtool")]
     public void Every_dashboard_query_is_valid_PromQL() => Promtool.AssertAccepts(new()
     {

@@ -6,14 +6,14 @@ using RedisInfra.Topology;
 
 namespace RedisInfra.Cli.Commands;
 
-/// <summary><c>redisinfra explain</c>: describes one setting, the code of a message or a client library, or lists all settings.</summary>
+/// <summary><c>redisinfra explain</c>: describes one setting, the code of a message, an alert or a client library, or lists all settings.</summary>
 internal static class ExplainCommand
 {
     public static Command Create(Services services)
     {
         var setting = new Argument<string?>("SETTING")
         {
-            Description = "A setting's path, such as memory.policy or topology.sentinel.quorum, a message's code, such as stack-locked or A12, or a client library, such as lettuce. Omit it to list all settings",
+            Description = "A setting's path, such as memory.policy or topology.sentinel.quorum, a message's code, such as stack-locked or A12, an alert, such as RedisNodeDown, or a client library, such as lettuce. Omit it to list all settings",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var command = new Command("explain", "Describe a setting with its default, limits and platforms, or say what the code of a message means") { setting };
@@ -35,6 +35,12 @@ internal static class ExplainCommand
         if (ClientLibrary.Find(name) is { } library)
         {
             services.Terminal.Out.WriteLine(LibraryText.Explanation(library));
+            return;
+        }
+
+        if (AlertRules.All.FirstOrDefault(alert => alert.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } rule)
+        {
+            services.Terminal.Out.WriteLine($"{rule.Name}: {rule.DefaultRunbook}");
             return;
         }
 

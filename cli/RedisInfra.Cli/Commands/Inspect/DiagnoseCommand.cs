@@ -16,7 +16,7 @@ internal static class DiagnoseCommand
     {
         var common = new DayTwoOptions();
         var choice = new DeploymentChoice();
-        var json = new Option<bool>("--json") { Description = "Print JSON (docs/reference/formats.md#diagnosis)" };
+        var json = new Option<bool>("--json") { Description = "Print JSON (docs/reference/json.md#diagnosisreport)" };
         var html = new Option<string?>("--html")
         {
             Description = "Also write a single HTML page with a timeline and charts",

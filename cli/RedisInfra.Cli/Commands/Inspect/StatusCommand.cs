@@ -16,7 +16,7 @@ internal static class StatusCommand
     {
         var common = new DayTwoOptions();
         var watch = new Option<bool>("--watch", "-w") { Description = "Refresh every two seconds until Ctrl-C" };
-        var json = new Option<bool>("--json") { Description = "Print JSON (docs/reference/formats.md#status)" };
+        var json = new Option<bool>("--json") { Description = "Print JSON (docs/reference/json.md#deploymentstatus)" };
         var command = new Command("status", "Show each node's current status. Exit 1 if a deployment has a problem") { watch, json };
         command.Validators.Add(result =>
         {

@@ -71,7 +71,7 @@ internal static class FailoverCommand
             RequireConsent(session.Services.Terminal);
         await Task.WhenAll(failovers.Zip(plans, (failover, plan) => failover.RunAsync(plan, session.Output.WriteLine, stop)));
         if (steps.Exists(step => step.IsForced))
-            session.Output.WriteLine("Next, replace the lost nodes: docs/runbooks.md#manual-failover");
+            session.Output.WriteLine("Next, replace the lost nodes: docs/how-to/troubleshooting.md#manual-failover");
     }
 
     private static string DescribeNoChange(RunningNode? wanted) => wanted is null

@@ -3,6 +3,11 @@ using StackExchange.Redis;
 namespace RedisInfra.Backups;
 
 /// <summary>Compares a source with a deployment once, in both directions, and gives the verdict.</summary>
+/// <remarks>
+/// A key is read in parts if it uses more than 128 MiB, or more than both the source's free memory and 1 % of its maxmemory. Other values above 4 MiB
+/// pass through a temporary file. Without a replication offset, a differing key is read again for five seconds. An import that lags by more than 0.6
+/// seconds can hide a difference in a busy key from a separate <c>compare</c>.
+/// </remarks>
 internal sealed class DataComparison(SourceDeployment source, KeyWriter writer, TargetFacts target, ImportRun run, TimeProvider time)
 {
     /// <summary>Each batch costs a few round trips, whatever its size.</summary>

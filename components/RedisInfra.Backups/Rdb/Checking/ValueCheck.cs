@@ -9,6 +9,12 @@ namespace RedisInfra.Backups;
 /// </summary>
 /// <param name="longestText">A longer string is skipped unchecked.</param>
 /// <param name="mostMembers">How many members of one collection are searched for a duplicate.</param>
+/// <remarks>
+/// RESTORE stores a small collection without reading it, so a server can accept a damaged value and abort when a client reads it. Duplicate members are
+/// found among the first 16 million, or 1.5 million in a Job with the default resources. Of a module's value, an array, a Roaring bitmap or a path hash,
+/// only the end is checked, and without a checksum a primary parses it before the load. Without a checksum, a changed byte inside a string cannot be
+/// noticed. A backup checks only listpacks up to 4 MiB, and the first 4,096 members of a collection.
+/// </remarks>
 internal sealed class ValueCheck(long longestText, int mostMembers)
 {
     private const ulong PlainNode = 1, PackedNode = 2;

@@ -14,6 +14,10 @@ namespace RedisInfra.Components;
 /// Runs the nodes as Docker containers, with one network per deployment. Data is stored in named volumes that outlive the containers. Needs the
 /// <c>docker</c> command to bootstrap the deployment.
 /// </summary>
+/// <remarks>
+/// The volume STACK-DEPLOYMENT-conf has the scripts, the configuration and the secrets. The container STACK-DEPLOYMENT-files fills it and exits, because
+/// Docker cannot upload into read-only containers. The exporter has a volume of its own, so that it cannot read the nodes' secrets.
+/// </remarks>
 public sealed record DockerPlatform : NodePlatform
 {
     private static readonly HostPorts s_ownPorts = new(Data: 6379, Sentinel: 26379, Exporter: 9121);

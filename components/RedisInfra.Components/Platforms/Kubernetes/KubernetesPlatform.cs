@@ -9,7 +9,12 @@ using RedisInfra.Verification;
 namespace RedisInfra.Components;
 
 /// <summary>Runs the nodes as pods on a Kubernetes cluster, including AKS, with one StatefulSet per group of nodes.</summary>
-/// <remarks>The component takes the Kubernetes provider from its resource options.</remarks>
+/// <remarks>
+/// The component takes the Kubernetes provider from its resource options.
+/// Each shard of a Redis Cluster has its own StatefulSet, so that removing a shard renumbers no pods. The pods start in parallel, because a node may need
+/// its peers to learn its role. They have <c>ndots: 4</c> and <c>LOCALDOMAIN=.</c>, and the verifier adds a final dot, so that no search domain answers
+/// for the deployment's names.
+/// </remarks>
 public sealed record KubernetesPlatform : NodePlatform
 {
     private readonly StatedFlag _createsNamespace = new(Value: true, IsStated: false);

@@ -166,7 +166,7 @@ internal sealed class LocalHost(LocalLayout layout, string? server)
     {
         var deployment = new LocalAccess(Path.GetDirectoryName(home)!);
         var message = $"the port for {name} is used by {Path.GetFileName(home)} of stack '{deployment.Stack}', which has its data in {deployment.Location}. "
-            + $"If you renamed that deployment or its stack, restore the name, because a new name starts empty (docs/how-to/renaming.md). Otherwise set `{path}` to a free first port";
+            + $"If you renamed that deployment or its stack, restore the name, because a new name starts empty (docs/how-to/pulumi.md#rename-move-or-copy). Otherwise set `{path}` to a free first port";
         return new(path, Text(port), message) { Code = "port-of-other-deployment" };
     }
 

@@ -8,6 +8,9 @@
 #   hold      locked by a script that stops and starts the process itself. The lock ends with that script, even if it is killed
 #   pause     the time until which the service leaves a stopped process alone
 #   retired   the node has left the deployment
+#
+# When the host shuts down, the nodes stop one at a time: the planned replicas, the planned primaries, and then the
+# sentinels. A node that a `crash` drill has killed is left to the drill, for at most five minutes.
 
 # A drill starts its node again much sooner, unless the drill was killed.
 PAUSE_SECONDS=300

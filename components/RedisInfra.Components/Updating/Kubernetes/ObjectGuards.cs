@@ -7,7 +7,7 @@ namespace RedisInfra.Components.Kubernetes;
 internal sealed class ObjectGuards(
     KubernetesPlatform platform, DeploymentUpdate update, KubernetesAccess access, (PlannedObject Planned, JsonObject Manifest)[] manifests)
 {
-    private const string Procedure = "See docs/how-to/kubernetes-mishaps.md#another-tool-owns-a-field";
+    private const string Procedure = "See docs/how-to/kubernetes-changes.md#another-tool-owns-a-field";
     private const int ShownConflicts = 10;
 
     private readonly LiveObjects _live = new(access);

@@ -16,7 +16,7 @@ internal sealed class DeploymentLookup(ClusterChoice choice, string project, str
             throw CommandException.Failed(
                 DeploymentOwner.NotDeployed,
                 $"{name}: is not deployed in namespace {ns} of {choice.Cluster.Description}. Deploy stack '{stack}', or select its cluster with --context NAME. "
-                + "If it was deleted, see docs/runbooks.md#recover-lost-data");
+                + "If it was deleted, see docs/how-to/backups.md#recover-lost-data");
         }
 
         var hasKnownPassword = operatorPassword is not null && operatorPassword == running.OperatorPassword;

@@ -9,7 +9,7 @@ namespace RedisInfra.Operations;
 /// </summary>
 internal sealed class AdoptionGuard(PreflightRequest request, DeploymentUpdate update)
 {
-    private const string Procedure = "See docs/how-to/kubernetes-mishaps.md#take-a-deployment-over";
+    private const string Procedure = "See docs/how-to/kubernetes-changes.md#take-a-deployment-over";
 
     private bool IsConfirmed => request.Confirmed.GetValueOrDefault(update.Name) == Confirmation.TakeOver;
 

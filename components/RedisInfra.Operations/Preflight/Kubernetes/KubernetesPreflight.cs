@@ -106,7 +106,7 @@ internal sealed class KubernetesPreflight(PreflightRequest request, DeploymentUp
     private IEnumerable<SettingAdvice> AdviceOnLoss(KubernetesAccess access)
     {
         var message = $"the deployment and its volumes are gone from namespace {access.Namespace}. Only `pulumi up --refresh --stack {request.Owner.Stack}` "
-            + "creates it again, and it starts empty. See docs/runbooks.md#recover-lost-data [deployment-lost]";
+            + "creates it again, and it starts empty. See docs/how-to/backups.md#recover-lost-data [deployment-lost]";
         return update.IsLost ? [new("", message, IsWarning: true)] : [];
     }
 

@@ -1,5 +1,12 @@
 # shellcheck shell=sh
 # Loads renewed TLS certificates into a running node.
+#
+# The scripts connect with a copy of the certificate, key and CAs that their own server has loaded, and replace the copy
+# after each reload. They therefore reach that server even after files from another CA have arrived. The copy is in the
+# node's home, or on Docker in the container's `/tmp`, and never in the data directory.
+#
+# In a pod, a sentinel restarts for a new certificate only when no data node refuses that certificate. A pod that starts
+# with one waits for the same. A sentinel that could not reach the primary would otherwise vote to replace it.
 
 # certificate_sum: prints a checksum of the certificate, its key and the CA.
 certificate_sum() { cat "$SECRETS_DIR/tls.crt" "$SECRETS_DIR/tls.key" "$SECRETS_DIR/ca.crt" | cksum; }

@@ -6,6 +6,9 @@
 #   LIMIT MAXMEMORY BACKLOG BASE FORK_PERCENT BACKLOG_SHARE OTHER_SHARE...
 # The first three are planned values, and the rest is the rule that divides a limit. A share is PERCENT:LEAST:MOST.
 # ClientLimits.cs defines line 2. It names the limits on clients that follow from the limit, and so may be lowered.
+#
+# Limits on clients and replicas that the user has set stay. With `updateStrategy: onDelete`, a pod that waits for its
+# larger container already has the new limits on clients.
 
 CGROUPS=${CGROUPS:-/sys/fs/cgroup}
 # Docker rounds a limit down to mebibytes, and the kernel to pages.

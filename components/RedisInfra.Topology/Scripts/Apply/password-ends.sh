@@ -1,6 +1,10 @@
 # shellcheck shell=sh disable=SC2295
 # Ends the passwords that were replaced or revoked. A password's end is one more hash of its user, which no password has: the first half of the password's
 # hash, END_MARK, and a Unix time of 12 digits. So it reaches every file and server that has the password. PasswordEnd.cs has the same format.
+#
+# The time 0 marks a revocation. The files keep a password after its end, so that time alone changes no resource. It is
+# left out whenever a server starts or gets its users, and the supervisor removes it from a running server within a
+# minute.
 
 END_MARK=00000000000000000000
 # The time of a revoked password, whose end stays after the password is gone.

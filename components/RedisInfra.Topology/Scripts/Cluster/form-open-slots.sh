@@ -1,6 +1,16 @@
 # shellcheck shell=sh disable=SC2030,SC2031,SC2046,SC2086
 # Closes the slots that an interrupted move left open. `redis-cli --cluster fix` relies on the importing and migrating marks, which a failover
 # loses, and refuses to work while a node is down. Here a slot is open if it has a mark, or has keys on a primary that does not own it.
+#
+# If the slot's owner still redirects clients to the target shard, the update finishes the move. Otherwise it moves the
+# keys back to the owner.
+#
+# If the shard that should receive the keys is full, the update moves all the slot's keys to the other of the two shards
+# instead. If both shards have the same key, the copy on the slot's owner is kept, because clients have been using that
+# copy.
+#
+# If the source fails over, and clients write to the half-moved slot before an update has repaired it, the earlier
+# values of the moved keys that they write are lost.
 
 # survey_open_slots: sets OPEN to the open slots. Sets CLAIMS to a line "NODE ID ,OPEN,SLOTS, RANGES MARKS" for each primary, including those that are being
 # removed, and EARLIER_CLAIMS to the previous value. ALL_CLAIMS is "no" if a node that may own slots did not answer. DOWN_TARGET is a node that is being removed,

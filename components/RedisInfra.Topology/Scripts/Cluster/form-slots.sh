@@ -1,5 +1,7 @@
 # shellcheck shell=sh disable=SC2046,SC2086
 # Decides which shards get which slots.
+#
+# The slots are rebalanced if a shard has less than 95% of its share.
 
 # assign_gaps: assigns unowned slots, which an interrupted bootstrap or a lost shard leaves. A shard without slots gets its planned range if that is free.
 # Other gaps go to the first shard without slots, or else to the first shard. Sets GAPS.

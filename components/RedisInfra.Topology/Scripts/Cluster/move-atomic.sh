@@ -1,6 +1,16 @@
 # shellcheck shell=sh disable=SC2046,SC2086
 # Moves slots with the atomic migration of Redis 8.4 and Valkey 9. The source serves a slot until the target has all its keys, so an
 # interrupted move leaves no slot open.
+#
+# It moves batches of about 32 MiB or 100,000 keys, and pauses so that the target's replicas fall at most two batches
+# behind. It cancels a migration that a killed update left running.
+#
+# On Valkey, an atomic slot migration works only if every loaded module supports it. It also needs the `replication`
+# user to have write permission on the target shard, which the update grants while the slots move. If an update is
+# killed on Kubernetes, that permission can stay until the pod restarts.
+#
+# If the target fails over before its replicas have received keys that the source has deleted, those keys are lost. The
+# same holds for MIGRATE.
 
 # Slots move in batches. The target receives faster than its replicas, whose output buffers would overflow, and Valkey blocks while
 # it deletes the keys that have moved.

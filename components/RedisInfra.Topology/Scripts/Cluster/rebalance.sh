@@ -1,6 +1,9 @@
 # shellcheck shell=sh disable=SC2030,SC2031,SC2046,SC2086
 # Makes the moves that `redis-cli --cluster rebalance` plans, after checking that they lose nothing, overfill no primary and cause no
 # failover. Servers without an atomic migration (move-atomic.sh) leave the moving to redis-cli, which uses MIGRATE.
+#
+# MIGRATE is also used if the servers abort an atomic migration twice without moving a slot. One MIGRATE carries up to
+# ten keys, and times out after at most half of the node timeout.
 
 # Lua that measures the next keys of a source. Its reply is the arguments of the next call: CURSOR, the size of the largest key that moves
 # in one piece, its name if this call found it, and TARGET SLOTS BYTES for each move. It fails with "RULE NAME" for a time series that

@@ -1,5 +1,7 @@
 # shellcheck shell=sh
 # The meters for wait.sh. They count what is loaded, synchronized and saved. Clients' writes never count, because a stuck deployment may still take them.
+#
+# If a sync or a load keeps starting over, only its first three attempts count, so that the wait then times out.
 
 # data_progress HOST:PORT...: prints the counters of these servers, and of the data files on this host.
 data_progress() {

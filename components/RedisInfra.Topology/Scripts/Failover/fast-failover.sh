@@ -1,6 +1,12 @@
 # shellcheck shell=sh disable=SC2086
 # Part of the loop beside a replica. It replaces a primary whose process has died, without waiting for the detection time. The replica holds an idle connection
 # to the primary, which the primary's kernel closes when the process exits. docs/internals/decisions.md explains what counts as proof.
+#
+# At maxmemory with noeviction, Redis 8.8 refuses new subscriptions, so a replica that connects meanwhile cannot take
+# over in this way.
+#
+# Besides that proof, every other replica must answer, this one must have been replicating until the primary died, and
+# the sentinels must not have begun a failover. It takes a second longer if a voter does not answer.
 
 # watch_primary ROLE STATUS HOST:PORT REPLICATION_ID: takes one sample, and keeps one watcher running for the primary that this replica streams from. Keeps the
 # watcher's process ID in WATCHER, and its primary in WATCHED_PRIMARY.

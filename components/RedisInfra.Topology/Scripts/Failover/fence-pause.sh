@@ -4,6 +4,10 @@
 #
 # A resumed server runs everything that has arrived on any connection, and only then sends the replies. No command can
 # get ahead of the waiting writes, but one that closes their connections keeps them from being acknowledged.
+#
+# The loop notices a pause through a tick every two seconds. Once the voters begin a failover, it sends CLIENT KILL on
+# its open connection, and then closes the write gate. The connection carries one command at a time, so this fails if
+# the pause begins between a sample and its heartbeat.
 
 # How long one tick may watch the voters. A server that stays paused gets another tick.
 PAUSE_WATCH_SECONDS=10

@@ -1,5 +1,16 @@
 # shellcheck shell=sh disable=SC2046,SC2086
 # Decides whether a primary may accept writes. It changes nothing, and fence.sh acts on its verdict.
+#
+# A restarted primary that is cut off during its replicas' full sync still fences itself. With `replication`, which has
+# no voters, a restarted primary accepts writes during that sync if, at its start, it reached a replica that was still
+# configured to replicate from it.
+#
+# A silent replica stops counting for `min-replicas-to-write` after 10 s, or after the detection time if that is longer
+# (`min-replicas-max-lag`). When a partition ends, the replicas of a primary with that setting reconnect, so that its
+# writes do not wait for TCP to retransmit.
+#
+# The loop lets a restarted primary accept writes once the voters confirm it. A sentinel that has not reconnected yet
+# confirms it too, if 2.5 s of the detection time remain. That does not apply to a pod, whose address may have changed.
 
 # A primary counts as cut off after FENCE_SECONDS of silence. The plan sets that below the detection time, and leaves it
 # out at this default. With FENCE=no, silence never closes the gate.

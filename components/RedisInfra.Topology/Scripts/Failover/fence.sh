@@ -1,5 +1,32 @@
 # shellcheck shell=sh disable=SC2046,SC2086
 # Part of the loop beside a data node. It closes a primary's write gate while another node may have replaced it, because its writes would be lost.
+#
+# The sentinels can also replace a primary that is not cut off, for example while it is paused. A primary therefore asks
+# them whether it is being replaced whenever it resumes after a pause, loses a replica, or has just been promoted. A
+# fenced primary asks every second.
+#
+# Two primaries can still both take writes in these cases, for the time given:
+# - The old primary resumes after a long Lua script, after a pause that also stopped its monitor loop, or within a
+#   moment of the failover's start. It acknowledges the script's own writes, and accepts the writes that queued up
+#   during the pause. It also accepts new writes until its monitor loop has asked the sentinels. That query takes a
+#   second longer if a sentinel does not answer.
+# - The old primary is saturated with slow commands. Until it has answered the monitor loop once and then run the loop's
+#   next command, which takes up to about four rounds of slow commands.
+# - The detection time is below about 4 s, or the host is too slow to run the monitor loop on time. Until the monitor
+#   loop fences it.
+# - The old primary is cut off, and you set `failover.fence: false`. With sentinels, until they reach the old primary
+#   again or `min-replicas-to-write` stops its writes. In a cluster, for `failover.nodeTimeout`.
+# - A sentinel completes a failover just after the old primary has returned. For about a second.
+# - Someone sends `SENTINEL FAILOVER`. Use the CLI's `failover` instead. For about a second.
+# - The old primary is new or newly promoted, and is cut off before its first replica has synchronized. Or it is cut off
+#   while its monitor loop is not running. The check `protection` reports a loop that is not running. With sentinels,
+#   until they reach the old primary again. In a cluster, for `failover.nodeTimeout`.
+# - In a cluster, the old primary is cut off together with a replica, or while it is saturated or at `maxclients`. For
+#   `failover.nodeTimeout`.
+# - An update removes the old primary from the deployment, and cannot make it switch over. After 20 s, if no replica is
+#   connected to it, the update promotes another node. Until the update stops it.
+# - With `replication`, you promote a replica while the old primary still runs. Until the next update, which keeps a
+#   copy of its data.
 
 # After a change, the role is reviewed at every sample for the longest detection time, and then at every tenth.
 CLOSE_REVIEW_SAMPLES=60

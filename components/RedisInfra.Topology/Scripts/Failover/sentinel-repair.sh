@@ -1,5 +1,8 @@
 # shellcheck shell=sh
 # Repairs sentinels that do not converge on the primary by themselves.
+#
+# After two failovers with the same epoch, `form` announces the majority's primary with a higher one. A sentinel whose
+# clock was set back stops pinging, and would miss a crash until `form` makes it monitor the primary again.
 
 # monitor_again SENTINEL PRIMARY: makes the sentinel remove and add the primary, with the same options. Sentinel times its reconnects by the time of day, so
 # after the clock is set back it may not connect for a long time. It connects to a newly added primary at once.

@@ -3,6 +3,11 @@
 # has refused them (redis/redis#16176). With `min-replicas-max-lag 0` the server ignores every value of min-replicas-to-write.
 #
 # One transaction suspends the gate and begins the import, and one cancels the import and ends the suspension. So no import ever meets the gate.
+#
+# If the plan requires a replica and the target loses them all, the monitor loop cancels the import at its next sample,
+# so clients can write without a replica for that second. After a killed update, the loop resumes the gate once the
+# import has ended, or else the fence or the next update does. A full target completes its batch, because imports ignore
+# maxmemory. So does one whose disk fails, but no further batch begins.
 
 # import_past_gate NODE FROM TO...: begins to import these ranges. Prints the reply and fails if the node refuses, as it does while it refuses clients' writes.
 import_past_gate() {

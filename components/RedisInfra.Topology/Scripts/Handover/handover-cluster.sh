@@ -1,5 +1,16 @@
 # shellcheck shell=sh
 # The hand-over in a cluster, where the primaries of all shards are the voters.
+#
+# A replica takes over without a vote in two cases.
+# - In a cluster, the replica of a dead primary got no majority within a second. It then promotes itself with `CLUSTER
+#   FAILOVER TAKEOVER`, provided that every other replica of the shard answers and is not being elected.
+# - In a cluster, a switchover got no majority within a second, for example because another shard's election took the
+#   votes. Redis would let the replica stand again only after four node timeouts. It takes over on the same condition,
+#   if it also sees most primaries, and has all the writes and exactly the slots of its primary, which the script has
+#   paused.
+# - In both cases, a replica that may have won an election in the last two node timeouts does not stand first. Redis
+#   would count its old votes again, and promote it with an outdated epoch, so that its old primary wins the slots back.
+#   The scripts cannot prevent that in Redis' own failover.
 
 # hand_over_in_cluster WHY CANDIDATE [PRIMARY]: fails if the candidate is not promoted within a few seconds. Sets
 # ELECTION_HELD_FOR.

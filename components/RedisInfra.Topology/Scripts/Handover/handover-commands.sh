@@ -1,6 +1,18 @@
 # shellcheck shell=sh disable=SC2046,SC2086
 # The commands that change a node's role, and their premises. A script can stall between any two steps, so the reason
 # for a command may be minutes old. A PREMISE is a predicate with its arguments, which observes again.
+#
+# Redis has no conditional REPLICAOF, so these safeguards stop an outdated command:
+# - The function `send_if` first connects to the node, then checks that the reason for the command still holds, and only
+#   then sends the command. If the script stalls after that check, the client times out and the command is never sent.
+# - When Sentinel or a script promotes a node with `REPLICAOF`, it also closes the node's client connections. A stalled
+#   script thus loses the connection on which it was going to send its outdated command. A Redis Cluster does not have
+#   this safeguard.
+# - A script asks the sentinels for votes, or announces a new primary to them, only if it has looked at the nodes' state
+#   within the last few seconds.
+# - An announcement of a new primary carries an epoch, which the script chooses before it changes any role. If the
+#   script stalls and the sentinels elect another node meanwhile, they ignore the late announcement, because its epoch
+#   is out of date.
 
 # send_if NODE OPENING COMMANDS PREMISE...: connects to the node, and sends the OPENING command, if any. It then sends
 # the COMMANDS, one per line, if the premise holds. Prints the replies.

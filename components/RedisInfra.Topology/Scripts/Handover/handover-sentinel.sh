@@ -1,6 +1,28 @@
 # shellcheck shell=sh disable=SC2030,SC2031,SC2046,SC2086
 # The hand-over with sentinels. It never sends SENTINEL FAILOVER, which needs no votes, chooses by offsets that are seconds old, and leaves the old primary
 # writable (redis/redis#6062). tests/model/failover.pml checks the election.
+#
+# In a fast failover with sentinels, a replica's script stands for election as a sentinel does. Each sentinel has one
+# vote per epoch, so the replica and a sentinel cannot both win.
+# 1. The replica asks each sentinel for its vote in the next epoch. It gives up if it gets no majority, or if the old
+#    primary has returned.
+# 2. The replica announces to the sentinels that it is the primary of that epoch. From then on, they no longer vote on
+#    replacing the old primary.
+# 3. The replica promotes itself, but only if a majority of the sentinels confirm that they have not voted in a later
+#    epoch.
+#
+# If the script is interrupted after step 2, the node's background loop finishes the promotion, unless the sentinels
+# have begun another failover.
+#
+# The old primary holds its clients' writes with `CLIENT PAUSE` until its script has announced the new primary, which
+# can take several seconds if it is short of CPU. That also holds the sentinels' `PUBLISH`, and the pings behind it, so
+# the sentinels would take the node for dead and might promote a third one. The script therefore ends the pause after
+# half of the detection time, and the waiting writes fail with `READONLY`. The sentinels then wait for the announcement
+# until the detection time plus about 6 s has passed. The new primary fences itself after about 3 s without an
+# announcement. If the hosts are too slow for both steps, writes can be lost.
+#
+# While most sentinels are down, a primary switches over only if every data node answers. If all sentinels are down, the
+# primary stops without a switchover.
 
 # The timer of end_long_pause runs no longer than this, because its sleep outlives a switchover that ends in time.
 LONGEST_PAUSE_TICKS=500

@@ -1,6 +1,19 @@
 # shellcheck shell=sh
 # Only the files of this folder change the role of a running node. docs/reference/failover.md has their invariants.
 # A primary that is replaced while it is cut off cannot take part in a hand-over, so fence.sh stops its writes.
+#
+# The scripts promote a replica without a vote in these cases:
+# - With `replication`, which has no voters, a primary has restarted with less data than its replica, and every other
+#   data node answers.
+# - You confirm a manual failover.
+# - A primary has restarted with less data than its replica, and has tried in vain for 30 s to get the sentinels to
+#   elect that replica. The replica is then promoted without a vote, provided that every other data node answers.
+# - A new shard's primary has restarted with less data than its replica, before it owns a slot. Redis holds no election
+#   for a shard without slots.
+# - An update finds no primary among the nodes that stay in the deployment, and cannot get a primary that is being
+#   removed to hand over its role.
+# - In a cluster, an update finds slots that belong to a node that no longer exists. The update promotes that node's
+#   most up-to-date replica.
 
 # hand_over WHY CANDIDATE [PRIMARY]: makes the candidate the primary, or fails. A caller that tries again must observe
 # again. WHY is one of:

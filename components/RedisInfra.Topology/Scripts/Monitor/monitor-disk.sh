@@ -1,6 +1,9 @@
 # shellcheck shell=sh
 # Part of the loop beside a cluster node. A primary that cannot write to its disk refuses all writes. Sentinels replace
 # such a primary, but a cluster does not, because the node still answers on the cluster bus (redis/redis#12012).
+#
+# After a failed snapshot, the replica must first prove that it can save one. The pause between attempts doubles from 2
+# s up to a minute.
 
 # Redis repeats a failed save after 5 s, which may end the failure.
 DISK_FAILURE_SAMPLES=8

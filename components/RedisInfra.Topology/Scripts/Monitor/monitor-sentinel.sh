@@ -1,5 +1,9 @@
 # shellcheck shell=sh disable=SC2086
 # Part of the loop beside a sentinel. It repeats an election that promoted no replica, and in a pod it ends connections that a stale name led to the wrong node.
+#
+# Sentinel by itself would wait for twice its failover timeout. The loop also makes the sentinel ask for the nodes'
+# roles every 3 s instead of every 10 s. Otherwise it could miss that a former primary has become a replica, and demote
+# that node again after its next promotion.
 
 ADDRESS_CHECK_SAMPLES=15
 

@@ -1,5 +1,8 @@
 # shellcheck shell=sh
 # The monitor loop beside every server. It takes one sample a second, and passes it to the parts that protect a primary, a replica or a sentinel.
+#
+# It names its connection, which the check `protection` looks for. That connection stays open, so that the loop can
+# fence a server that is saturated or accepts no more clients.
 
 # monitor_server PID: runs the loop until that process exits. Descriptor 7 leads to the loop's own connection.
 monitor_server() {

@@ -1,5 +1,11 @@
 # shellcheck shell=sh disable=SC2013,SC2046,SC2086
 # Keeps a server's loops running, and running the installed scripts.
+#
+# It restarts the loops within 5 s if one dies, after about 25 s if the main loop `monitor-server` hangs, and when the
+# scripts have been updated.
+#
+# A restarted loop reads the server's settings to find restrictions that the previous one left, such as a block on
+# writes, and lifts them when they are no longer needed.
 
 SUPERVISOR_SECONDS=5
 PASSWORD_END_ROUNDS=12

@@ -1,5 +1,8 @@
 # shellcheck shell=sh
 # Checks an AOF while no server is using it, and recovers the readable part of a damaged one.
+#
+# Valkey 9's checker cannot read its own multi-part AOF, so there each part is checked separately. An AOF that only ends
+# in the middle of a write causes no wait, because Redis drops that write by itself.
 
 # aof_damage: prints what is wrong with the AOF, if anything.
 aof_damage() {

@@ -2,6 +2,10 @@
 # Redis replays an AOF by today's clock, so it takes a hash field whose TTL has passed since for missing (redis/redis#16005). It then skips the HPERSIST that
 # kept the field, and HINCRBY counts from zero. A snapshot has no such fault. So a planned stop saves one, which the next start makes the base of the AOF, and
 # a running node rewrites an AOF that has such commands.
+#
+# Every 30 s, the monitor loop rewrites the AOF if a command has changed a field's TTL. It first waits 20 times as long
+# as the last rewrite took, so a server spends at most 5% of its time on this. `auto-aof-rewrite-percentage: 0` turns it
+# off. After a crash, only the commands since the last rewrite can be replayed wrongly.
 
 # An AOF that cannot be searched in this time may have such commands.
 AOF_SEARCH_SECONDS=5

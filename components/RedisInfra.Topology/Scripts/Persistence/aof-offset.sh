@@ -1,6 +1,21 @@
 # shellcheck shell=sh
 # Records the replication offset at which the AOF ends. A snapshot stores its own offset, but an AOF does not, and an AOF that was cut between two writes
 # looks intact. So its size and offset are recorded beside it, and the next server publishes the offset in its process title.
+#
+# A replica that crashed within two seconds of an AOF rewrite has no valid offset to show.
+#
+# The recorded offset plus the AOF's growth since gives the offset at which the AOF ends. A replica beyond that offset
+# has writes that a power loss or a slow fsync kept from the AOF, and is promoted first. With `appendfsync always` there
+# are no such writes.
+#
+# That end is too low by the pings and Pub/Sub messages since the record, which the AOF leaves out. After a reboot, any
+# lead of more than a ping counts, at the risk of a needless failover. If only the process died, its files have all that
+# it wrote. The replica must then lead by 1 KiB plus about four seconds of such traffic, so that a replica that lags
+# slightly does not win. A smaller lead of writes that waited for a slow fsync is lost, as it is with plain Redis.
+#
+# If a starting primary finds its AOF shorter than the recorded size, the file has lost writes. Of the peers that still
+# have those writes, the one with the highest replication offset is promoted, and the primary waits for those that are
+# down.
 
 # The replication stream also has pings, requests for acknowledgements and Pub/Sub messages, which the AOF leaves out.
 # Every write is longer than a ping.

@@ -1,6 +1,10 @@
 # shellcheck shell=sh
 # Some servers replay the transactions of an AOF with the rights of the user `default`, and silently skip the commands that it may not run (redis/redis#14541,
 # valkey-io/valkey#3983). Such an AOF is first rewritten by a server without users, which no client can reach. The result has data instead of commands.
+#
+# That slows the start, because the data is loaded twice, and needs disk space for a second copy. The node does not
+# answer its peers meanwhile. A primary that starts at the same time may give up waiting for it, and then overwrites the
+# node's data even if that was newer.
 
 # protect_aof_transactions: runs after write_conf. Exits if the server would drop writes, and the AOF cannot be rewritten.
 protect_aof_transactions() {

@@ -2,6 +2,8 @@
 # Lets the server itself check a crashed primary's large AOF or snapshot. The checker would read the data a second time
 # while clients wait, and the voters would elect a replica that lacks writes. A loading server answers them. With
 # `aof-load-truncated no`, it exits on damage without changing a file, and the next start runs the checker.
+#
+# This applies from 16 MiB on, unless the AOF visibly ends in the middle of a line.
 
 LARGE_DATA_BYTES=16777216
 

@@ -1,6 +1,9 @@
 # shellcheck shell=sh
 # Deletes what crashes leave on a volume. Each file can be as large as the data, and the server never removes it.
 # These functions run only before the server starts.
+#
+# A node never deletes quarantined files, except for an AOF that merely ended in the middle of a write while a peer had
+# all its writes. Every crash of a busy server can leave such a file, so the node keeps only the latest one.
 
 # drop_temporary_files: deletes unfinished snapshots, syncs and rewrites, and all core dumps but the newest.
 drop_temporary_files() (

@@ -1,5 +1,9 @@
 # shellcheck shell=sh
 # Keeps a copy of a former primary's data before a repair replaces it with that of another primary.
+#
+# With `replication`, a former primary that starts beside another primary keeps a copy unless that one has all its
+# writes: in replaced-TIME/ if the other was its replica, and otherwise in damaged-TIME/, of which verification warns.
+# With `sentinel`, it keeps its files if the new primary has another replication history.
 
 # keep_copy PREFIX FILE...: copies these data files to the new directory PREFIX-TIME. Hard links take no time, and they
 # keep the data, because a full sync replaces a server's files instead of overwriting them.

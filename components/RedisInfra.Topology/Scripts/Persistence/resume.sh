@@ -2,6 +2,9 @@
 # Spares a restarted replica the full sync. A server takes its replication offset only from a snapshot, never from an
 # AOF. With `both`, it saves a snapshot as it stops. The replica starts from that one, and finish_startup turns the AOF
 # on again. Until that rewrite has ended, the files are in the same state as after a full sync.
+#
+# If the replica is killed before the new AOF is complete, it restarts from the snapshot again, without the writes that
+# it had received since. Any peer that has those writes is then preferred as the primary.
 
 # can_resume_from_snapshot: whether dump.rdb can replace the AOF, and the primary still has all later writes.
 can_resume_from_snapshot() {

@@ -1,5 +1,10 @@
 # shellcheck shell=sh disable=SC2046,SC2086
 # Chooses one primary when there are several (split brain), or when all nodes are replicas.
+#
+# The first of these rules that applies decides which primary stays: the one that the sentinels report; with
+# `replication`, the one that `failover` promoted last; on Kubernetes, the one to which the primary Service leads; the
+# one with keys, if the other is empty and their replication IDs differ; the one with the higher offset. With
+# `replication`, the last two never demote a node that was promoted with REPLICAOF NO ONE and has taken writes since.
 
 # settle_on_one_primary: makes all but one of PRIMARIES replicas. It keeps the one that most sentinels name, else the one
 # that an operator promoted, else the one that the primary Service gave the clients, else the one with the most data.

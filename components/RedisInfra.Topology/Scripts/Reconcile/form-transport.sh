@@ -1,6 +1,9 @@
 # shellcheck shell=sh disable=SC2086
 # Moves the connections between the nodes to their TLS ports, or back, while both ports are open. Data nodes switch while
 # they run. Sentinels cannot, so they restart one at a time.
+#
+# Before the switch, `form` reconciles the deployment with the transport that it has. It skips that if a sentinel
+# already announces the planned port, because the update then reverts a switch that did not finish.
 
 # prepare_transport_switch: if no data node has switched yet, reconciles the deployment with the transport that it has.
 # Fails unless every node then answers on its planned port, because the switch would cut that node off.

@@ -1,6 +1,9 @@
 # shellcheck shell=sh disable=SC2086
 # The wait of a starting node for peers that do not answer. If one may have writes that this node lacks, only that peer
 # or a person ends the wait.
+#
+# The wait writes its reason to data/awaited, which the verb `damage` prints. The verb `accept-loss` gives the consent
+# in data/consent. Both files hold for one start only.
 
 # waits_for_latest_primary: whether a node that is away may return with its data, and the plan says to wait for it.
 waits_for_latest_primary() { [ "$PERSISTENCE_MODE" != none ] && [ "${WAIT_FOR_LATEST-}" != no ]; }

@@ -2,6 +2,11 @@
 # Keeps an outdated node from replacing a later primary that is away. A node is outdated if another node has become the
 # primary since it last had the current data. Until it has synchronized, it carries the note "outdated=TIME" with the
 # time of its last write. If it is promoted all the same, the note stays, and tells the other nodes to keep their files.
+#
+# A node gets the note if it starts as the replica of another primary than before, or after it switched over at its last
+# stop. A running primary gets it if the sentinels name a successor that does not answer. With sentinels, the node keeps
+# `replica-priority 0` while its primary is silent or loading. A running node that the voters demote before its script
+# does keeps no copy of its files.
 
 # saved_outdated_note: prints the time of the note in this node's last configuration, if any.
 saved_outdated_note() { note_in outdated 2>/dev/null <"$DATA_DIR/redis.conf" || :; }

@@ -1,6 +1,18 @@
 # shellcheck shell=sh
 # Restores a cluster node's identity from its peers. The identity is stored only in nodes.conf. If that file is missing, damaged or from another cluster, the
 # server would start with a new ID or not at all.
+#
+# If a node cannot rebuild a lost `nodes.conf`, it starts with a new ID, and its slots still belong to the old ID. The
+# next reconciliation gives those slots to the node's most up-to-date former replica. Without such a replica, the
+# reconciliation gives the slots to the shard that lacks slots.
+#
+# While a former primary rebuilds its `nodes.conf`, a peer may report that another node has replaced it. The former
+# primary then moves its data files aside, to the quarantine directory, and joins the shard that is short of a replica,
+# as a replica.
+#
+# A pod can get a peer's previous IP address. A primary removes that address from its `nodes.conf` before it starts,
+# because it would otherwise send itself a PING. Redis believes the role in that PING, and so would undo a demotion that
+# came in between.
 
 # ensure_cluster_identity: renames an unusable nodes.conf, and rebuilds a missing one if a peer knows this node. Sets UNKNOWN and the variables of begin_wait.
 ensure_cluster_identity() {

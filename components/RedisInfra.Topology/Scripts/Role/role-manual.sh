@@ -1,5 +1,14 @@
 # shellcheck shell=sh disable=SC2086
 # Chooses the role of a starting data node in replication without automatic failover.
+#
+# A former primary that finds newer data on a replica waits for the unreachable peers without a limit, because one of
+# them may have been promoted. If they are lost for good, do a manual failover. The waiting node then starts as a
+# replica.
+#
+# Two former primaries can wait for each other after two failovers in a row. A waiting node runs no server, so neither
+# sees the other. Choose one with `repair --node NODE --accept-loss`.
+#
+# A first node that gave way to get the writes that its AOF lacked takes its role back as soon as it has synchronized.
 
 # decide_without_failover: makes one attempt. Sets ROLE, or WAITS_FOR if it cannot decide yet. May correct LAST, and sets the variables of observe_nodes.
 decide_without_failover() {

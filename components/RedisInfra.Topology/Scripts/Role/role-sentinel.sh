@@ -1,5 +1,10 @@
 # shellcheck shell=sh disable=SC2086
 # Chooses the role of a starting data node in a deployment with sentinels.
+#
+# If no sentinel answers, a former primary resumes its role only after every peer has answered. While most sentinels do
+# not answer, a starting node does not overwrite its data by synchronizing from a different primary, because that
+# primary could be stale. A replica stays with its previous primary. A former primary that finds another primary waits
+# until the sentinels answer.
 
 # decide_with_sentinels: makes one attempt. Sets ROLE, or WAITS_FOR if it cannot decide yet. Also sets the variables of observe_sentinels and observe_nodes.
 decide_with_sentinels() {

@@ -1,5 +1,15 @@
 # shellcheck shell=sh
 # Chooses a data node's role before its server starts. The result is ROLE, which is "primary" or the address to replicate from.
+#
+# The steps in docs/reference/failover.md have these exceptions:
+# - A node keeps the primary role if most sentinels still report it as the primary, even if a former primary claims the
+#   role too. With `replication`, so does a node that `failover` promoted, and a former primary that gives way keeps a
+#   copy of its data.
+# - If the voters neither confirm a restarted primary nor object in time, it accepts writes unless it is cut off. A
+#   cluster's primary does not wait for the voters if all its replicas are excluded from elections.
+# - A former primary with data skips the wait for unreachable peers if a replica with less data could be elected during
+#   that wait.
+# - On `local`, outside a cluster, restarting a replica also starts its dead primary.
 
 # last_role: prints the role that Redis last saved in the data directory. Prints the planned role if there is none, or if the saved primary is no longer
 # planned.

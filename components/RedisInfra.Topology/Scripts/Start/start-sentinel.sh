@@ -1,5 +1,9 @@
 # shellcheck shell=sh
 # Starts a sentinel.
+#
+# A sentinel that lost its state asks the other sentinels for the primary, and then asks the data nodes. If two nodes
+# claim to be the primary, and one of them used to be the other's replica, the sentinel picks the former replica. That
+# node has the writes since the failover.
 
 # start_sentinel: finds the primary, writes the configuration, starts the background loops, and replaces this shell with the sentinel. Sets STATE to the
 # configuration's path, and PRIMARY.

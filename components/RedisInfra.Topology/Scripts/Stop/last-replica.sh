@@ -1,6 +1,9 @@
 # shellcheck shell=sh
 # Delays the stop of the only synchronized replica while another one catches up. Its primary would otherwise have the
 # only current copy, and refuse writes if it requires a replica.
+#
+# On Kubernetes no delay is needed, because a rollout waits for the other replica's pod. On Docker, a stopping replica
+# spends at most half of its grace period on it.
 
 REPLICA_STALL_SECONDS=15
 

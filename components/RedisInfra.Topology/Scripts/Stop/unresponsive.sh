@@ -1,5 +1,12 @@
 # shellcheck shell=sh
 # Decides whether a node may be stopped when its server does not accept commands, and so can neither switch over nor be told to save.
+#
+# After 10 s without a normal answer, the answer to PING decides. A loading server is stopped, because its files have
+# all the data. One that rejects the password or the certificate gets SIGTERM if it saves on that signal, or if another
+# node has the data. One that is silent, busy or at maxclients is stopped only if another node has the data.
+#
+# Another node has the data if the server is a replica of the current primary, or a former primary that an automatic
+# failover has replaced. That is never true for the current primary, because its replicas may be behind.
 
 # await_server: waits until the node's own server accepts commands. Otherwise it fails, with CONDITION as in server-condition.sh, or "down" if no server runs.
 # Sets WAIT_START and the variables of connect_as_started.

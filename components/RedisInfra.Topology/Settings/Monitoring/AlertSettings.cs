@@ -12,7 +12,7 @@ public sealed record AlertSettings
     /// <example>["RedisMemoryHigh"]</example>
     public SettingsList<string> Off { get; init; } = [];
 
-    /// <summary>Threshold overrides by alert name, in each alert's unit. Default: the thresholds in docs/reference/alerts.md.</summary>
+    /// <summary>Threshold overrides by alert name, in each alert's unit. Default: the thresholds in docs/runbooks.md.</summary>
     /// <remarks>
     /// <para>
     /// A threshold also turns on the memory alerts of an <c>allkeys-*</c> cache, and <c>RedisHitRateLow</c> with <c>noeviction</c>. A threshold that cannot be

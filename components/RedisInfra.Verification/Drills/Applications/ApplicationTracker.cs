@@ -4,7 +4,19 @@ using RedisInfra.Topology;
 namespace RedisInfra.Verification;
 
 /// <summary>Records what each part of each application does after a fault.</summary>
-/// <remarks>Read the parts only after the last listing, or in <see cref="Read"/>.</remarks>
+/// <remarks>
+/// Read the parts only after the last listing, or in <see cref="Read"/>.
+/// From 3 s before the fault, a drill reads <c>CLIENT LIST</c> on every data node every 200 ms. It leaves out its own connections and the deployment's.
+/// The others are grouped by user, client name, library and version. A final number, a UUID or a pod's suffix in a name is ignored. Before Redis 7.2,
+/// servers know no libraries.
+/// An application counts as working if it is subscribed, is blocked in a command such as <c>BLPOP</c>, or sends commands throughout that time. Pings,
+/// handshakes and polls of the topology do not count. The drill compares each of these kinds of work with itself before the fault: its client names and
+/// addresses, the number of its connections and commands, its frequent commands, and the errors that the primary counts. If names or addresses change,
+/// only their number is compared.
+/// Instances with the same name and address differ only in their connections and traffic, so a hanging one can go unnoticed if the others' pools grow. A
+/// client that gives up for good is unknown, like one that has ended. A server counts errors by command and not by client, and before Redis 8 it does not
+/// count a connection's commands. Only the first return counts.
+/// </remarks>
 internal sealed class ApplicationTracker
 {
     /// <summary>A part whose writes the old primary rejected longer ago than this has moved on.</summary>

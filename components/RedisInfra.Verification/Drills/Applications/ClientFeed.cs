@@ -8,7 +8,11 @@ namespace RedisInfra.Verification;
 /// Lists one node's connections again and again. A full list blocks a server with thousands of connections, so such a
 /// server gives one only at first. Later it is asked by id, for its new connections and for those that the caller waits for.
 /// </summary>
-/// <remarks>It has a connection of its own, so that its failures do not delay the drill's other queries.</remarks>
+/// <remarks>
+/// It has a connection of its own, so that its failures do not delay the drill's other queries.
+/// A full list blocks a server that has thousands of connections. A server with more than 200 therefore gives only one full list, and is then asked by
+/// id: for the new connections, and for up to 500 of those that the drill waits for.
+/// </remarks>
 internal sealed class ClientFeed(VerificationContext context, RunningNode node) : IDisposable
 {
     private const int MaxFullList = 200;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Backups;
 using RedisInfra.Cli.Commands;
 
 namespace RedisInfra.Cli.Tests.Docs;
@@ -30,6 +31,9 @@ internal static class CliReference
         page.AddTable(s_header, shared.Select(Row));
         foreach (var command in root.Subcommands)
             AddCommand(page, command, "", shared);
+        page.Add("## Parts to leave out");
+        page.Add("`restore`, `import` and `compare` fail if their result would lack one of these parts, unless you name it with `--leave-out`.");
+        page.AddValues<DataParts>("Part", part => LeaveOut.NamesOf(part).Single());
         return page;
     }
 

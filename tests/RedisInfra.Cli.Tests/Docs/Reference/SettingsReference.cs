@@ -37,11 +37,10 @@ internal static class SettingsReference
 
         // Groups such as the drills' budgets repeat the same settings. Each is described once, and its group's row names it.
         var rows = Below(path, setting).DistinctBy(row => (row.Setting.Name, row.Setting.Description, row.Setting.Default?.ToJsonString()));
-        page.AddTable(["Setting", "Value", "Default", "Meaning"], rows.Select(row => new[]
+        page.AddTable(["Setting", "Value", "Meaning"], rows.Select(row => new[]
         {
             $"`{row.Path}`",
             ValueOf(row.Setting),
-            row.Setting.Default is { } value ? $"`{YamlFlow.Of(value)}`" : "",
             string.Join("<br><br>", Paragraphs(row.Setting)),
         }));
     }
@@ -57,7 +56,9 @@ internal static class SettingsReference
     private static IEnumerable<string> Paragraphs(Setting setting)
     {
         var choices = string.Join(' ', setting.Choices.Where(choice => choice.Meaning.Length > 0).Select(choice => $"`{choice.Word}`: {choice.Meaning}"));
-        string[] paragraphs = [setting.Description, .. setting.Details, choices];
+        var statesDefault = setting.Description.Contains("default", StringComparison.OrdinalIgnoreCase);
+        var description = setting.Default is { } value && !statesDefault ? $"{setting.Description} Default: `{YamlFlow.Of(value)}`." : setting.Description;
+        string[] paragraphs = [description, .. setting.Details, choices];
         return paragraphs.Where(paragraph => paragraph.Length > 0);
     }
 

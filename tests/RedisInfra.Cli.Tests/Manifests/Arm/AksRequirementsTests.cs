@@ -16,7 +16,7 @@ public sealed class AksRequirementsTests : IDisposable
 
         Assert.Contains(note[note.IndexOf("the new cluster", StringComparison.Ordinal)..note.IndexOf(" See `", StringComparison.Ordinal)], Unwrapped("docs/how-to/aks.md"));
         var atFirst = note.Split(" at first")[0].Split(": ")[^1];
-        Assert.All(["README.md", "Pulumi.prod.yaml"], file => Assert.Contains($" {atFirst}", Unwrapped(file)));
+        Assert.Contains($" {atFirst}", Unwrapped("Pulumi.prod.yaml"));
     }
 
     [Theory]

@@ -8,6 +8,13 @@ using RedisInfra.Topology;
 namespace RedisInfra.Components.Kubernetes;
 
 /// <summary>The pods through which external clients reach each node (docs/internals/decisions.md).</summary>
+/// <remarks>
+/// The ports are offsets from <c>firstPort</c>: 0 for the primary Service, 1 + N for a sentinel, and 10 + 6 × SHARD + N for a data node. A container
+/// accepts four connections for each MiB of its limit beyond 128Mi, and a cluster's gateway needs 352 KiB for each. If more than a fifth of a full
+/// script's clients stop reading, it closes those that have been stalled longest. A deleted pod serves for another 20 s, so that a load balancer's health
+/// probe notices first. HAProxy loads renewed TLS files in a new process, whose limit and metrics leave out the connections of the old one. A removed
+/// shard keeps its ports until it is deleted, so the gateway restarts one update later than the preview says.
+/// </remarks>
 internal sealed class ExternalGateway
 {
     public const string Component = KubernetesLayout.Gateway;
