@@ -16,6 +16,7 @@ internal sealed class YamlTree
 
     private readonly string _text;
     private readonly bool _isStrict;
+    private readonly Scanner _scanner;
     private readonly Parser _parser;
     private readonly List<(string Name, long Line, bool HasAnchor)> _keys = [];
 
@@ -28,7 +29,8 @@ internal sealed class YamlTree
     /// <exception cref="YamlException">The text is not YAML, is too large, or breaks the rules. The exception has the line and the cause.</exception>
     public YamlTree(string text, YamlRules rules)
     {
-        (_text, _isStrict, _parser) = (text, rules == YamlRules.Settings, new(new StringReader(text)));
+        (_text, _isStrict, _scanner) = (text, rules == YamlRules.Settings, new(new StringReader(text)));
+        _parser = new(_scanner);
         Next();
         if (Next() is not DocumentStart)
             return;
@@ -55,6 +57,11 @@ internal sealed class YamlTree
         catch (YamlException e) when (YamlMisreading.DescribeInvisible(_text.Split('\n').ElementAtOrDefault((int)e.Start.Line - 1) ?? "") is { } invisible)
         {
             throw new YamlException(e.Start, e.End, invisible, e);
+        }
+        catch (YamlException e) when (e.End == Mark.Empty)
+        {
+            // The error about a tab has no position.
+            throw new YamlException(_scanner.CurrentPosition, _scanner.CurrentPosition, e.Message, e);
         }
         catch (Exception e) when (e is InvalidOperationException or ArgumentException)
         {

@@ -24,7 +24,7 @@ internal static class EnvironmentRules
     internal static IEnumerable<SettingError> BreachesOf(IEnumerable<DeploymentConfig> deployments) => (
         from deployment in deployments
         from error in deployment.Breaches
-        // `aks.backups` schedules the backups once its registry exists, and `AksBackupDefaults` insists on that.
+            // `aks.backups` schedules the backups once its registry exists, and `AksBackupDefaults` insists on that.
         where deployment.AksBackups == AksBackupUse.None || error.Path != "backup.schedule"
         let isShared = error.Path.StartsWith(DeploymentConfig.SharedKey, StringComparison.Ordinal)
         orderby isShared
