@@ -20,27 +20,19 @@ public sealed partial class DocumentedCommandTests
     private const string InContinuousBackupTests = "needs a running archiver: ContinuousBackupTests runs it";
     private const string InRecoveryTests = "needs Kubernetes and a registry: RecoveryTests runs it";
     private const string NeedsKubernetes = "needs a deployment on Kubernetes";
-    private const string InJourney = "needs a deployed stack of that name: JourneyTests runs it";
 
     private static readonly Dictionary<string, string> s_skipReasons = new(StringComparer.Ordinal)
     {
         ["backup --stack prod"] = "needs a deployment on Azure, and a storage account",
         ["diagnose"] = "exits with 1 after a failover that a busy machine causes: DiagnoseTests runs it alone",
-        ["diagnose --stack prod"] = InJourney,
-        ["diagnose sessions --stack prod"] = InJourney,
-        ["diagnose DEPLOYMENT --stack STACK"] = InJourney,
-        ["diagnose sessions --stack prod --exact"] = "needs a deployment on Azure, and its backups",
         ["archive"] = InContinuousBackupTests,
         ["restore --deployment sessions --at 2027-01-31T14:05:09.412Z --overwrite"] = InContinuousBackupTests,
         ["image --stack prod"] = "needs a registry on Azure",
-        ["restore --stack STACK --deployment DEPLOYMENT"] = "needs a lost deployment: LostNamespaceTests runs it",
         ["image --stack prod --repository NAME.azurecr.io/redis-verifier"] = InRecoveryTests,
         ["connect --stack prod -- SET tutorial 1"] = "needs a deployment on Azure",
         ["connect --stack prod -- DEL tutorial"] = "needs a deployment on Azure",
         ["restore --stack prod --deployment sessions --match tutorial"] = "needs a deployment on Azure",
-        ["connect --node NODE --user operator --"] = "names no node",
         ["connect --stack staging -- DBSIZE"] = NeedsKubernetes,
-        ["import --deployment sessions --from rediss://old-redis.example:6379 --password-file old-password"] = "needs an external server",
         ["outputs --stack prod --format k8s-secret --show-secrets"] = "needs a deployment on Azure",
         ["outputs --external --user shop --format dotenv --show-secrets"] = "needs Kubernetes: ExternalClientTests runs it",
         ["promote --from staging --to prod --proof proof.json"] = "needs a proof from another stack: PipelineTests runs it",
