@@ -272,7 +272,7 @@ public sealed partial class KubernetesSettingsTests
         };
         var message = (await Assert.ThrowsAnyAsync<Exception>(() => Of("standalone", platform: platform))).Message;
         Assert.All(
-            new[] { "Platform.Namespace: a.b", "Platform.Alias: 1redis", "Platform.Labels[\"Not a key\"]", "Platform.Labels[\"stage\"]" },
+            new[] { "Platform.Namespace: a.b", "Platform.Alias: 1redis", "Platform.Labels[\"not a key\"]", "Platform.Labels[\"stage\"]" },
             path => Assert.Contains(path, message, StringComparison.Ordinal));
         Assert.DoesNotContain("Platform.Storage.Class", message, StringComparison.Ordinal);
     }
