@@ -54,9 +54,9 @@ internal sealed class YamlTree
             _parser.MoveNext();
             return _parser.Current!;
         }
-        catch (YamlException e) when (YamlMisreading.DescribeInvisible(_text.Split('\n').ElementAtOrDefault((int)e.Start.Line - 1) ?? "") is { } invisible)
+        catch (YamlException e) when (FindInvisible(e.Start.Line) is { } invisible)
         {
-            throw new YamlException(e.Start, e.End, invisible, e);
+            throw invisible;
         }
         catch (YamlException e) when (e.End == Mark.Empty)
         {
@@ -70,6 +70,14 @@ internal sealed class YamlTree
             throw new YamlException(at, at, "the text from here on cannot be parsed", e);
         }
     }
+
+    // The parser takes such a character for the start of a value, and may fail only some lines later.
+    private YamlException? FindInvisible(long failedLine) => (
+        from line in _text.Split('\n').Index().Take((int)failedLine).Skip((int)(_parser.Current?.End.Line ?? 1) - 1)
+        let cause = YamlMisreading.DescribeInvisible(line.Item)
+        where cause is not null
+        let at = new Mark(0, line.Index + 1, 1)
+        select new YamlException(at, at, cause)).FirstOrDefault();
 
     private JsonNode? Read(ParsingEvent start, int depth)
     {

@@ -21,10 +21,10 @@ internal static class EnvironmentRules
         environment == StackEnvironment.Production ? DrillRules.RefusedInProduction(drills) : [];
 
     /// <summary>Returns the production rules that the deployments break, with full paths.</summary>
+    /// <remarks><c>aks.backups</c> schedules the backups once its registry exists, and <see cref="AksBackupDefaults"/> insists on that.</remarks>
     internal static IEnumerable<SettingError> BreachesOf(IEnumerable<DeploymentConfig> deployments) => (
         from deployment in deployments
         from error in deployment.Breaches
-            // `aks.backups` schedules the backups once its registry exists, and `AksBackupDefaults` insists on that.
         where deployment.AksBackups == AksBackupUse.None || error.Path != "backup.schedule"
         let isShared = error.Path.StartsWith(DeploymentConfig.SharedKey, StringComparison.Ordinal)
         orderby isShared
