@@ -56,7 +56,7 @@ internal sealed class YamlTree
         }
         catch (YamlException e) when (FindInvisible(e.Start.Line) is { } invisible)
         {
-            throw invisible;
+            throw new YamlException(at, at, cause, e);
         }
         catch (YamlException e) when (e.End == Mark.Empty)
         {
@@ -72,12 +72,11 @@ internal sealed class YamlTree
     }
 
     // The parser takes such a character for the start of a value, and may fail only some lines later.
-    private YamlException? FindInvisible(long failedLine) => (
+    private (string? Cause, Mark At) FindInvisible(long failedLine) => (
         from line in _text.Split('\n').Index().Take((int)failedLine).Skip((int)(_parser.Current?.End.Line ?? 1) - 1)
         let cause = YamlMisreading.DescribeInvisible(line.Item)
         where cause is not null
-        let at = new Mark(0, line.Index + 1, 1)
-        select new YamlException(at, at, cause)).FirstOrDefault();
+        select (cause, new Mark(0, line.Index + 1, 1))).FirstOrDefault();
 
     private JsonNode? Read(ParsingEvent start, int depth)
     {

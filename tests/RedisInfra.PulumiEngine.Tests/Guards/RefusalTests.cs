@@ -17,7 +17,7 @@ public sealed class RefusalTests
         var before = await SnapshotAsync(stack);
 
         // The first change alone would restart the node. The second is refused by the constructor, or later by a guard.
-        foreach (var (ofOther, refusal) in new[] { ("port: 70000", "other.networking.port: 70000"), ("directory: moved", "[directory-change]") })
+        foreach (var (ofOther, refusal) in new[] { ("port: 70000", "other.Settings.Networking.Port: 70000"), ("directory: moved", "[directory-change]") })
         {
             stack.WriteStack($"{Config("other: other", "databases: 32", "consumer: touch consumed")}\n  other:{ofOther}");
             var output = (await stack.UpFails()).Output;
