@@ -54,7 +54,7 @@ internal sealed class YamlTree
             _parser.MoveNext();
             return _parser.Current!;
         }
-        catch (YamlException e) when (FindInvisible(e.Start.Line) is { } invisible)
+        catch (YamlException e) when (FindInvisible(e.Start.Line) is ({ } cause, var at))
         {
             throw new YamlException(at, at, cause, e);
         }

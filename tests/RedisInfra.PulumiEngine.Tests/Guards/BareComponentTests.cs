@@ -128,7 +128,7 @@ public sealed class BareComponentTests
     [Fact, Runs(Tier.Thorough, Needs.Pulumi)]
     public async Task Advice_is_printed_unless_it_is_turned_off()
     {
-        const string Advice = "cache.platform.drillPods: ";
+        const string Advice = "cache.Platform.DrillPods: ";
         await using var stack = await Sample(Config("platform: kubernetes", "drillPods: true"));
         Assert.Contains(Advice, (await stack.Succeeds("preview")).Output, StringComparison.Ordinal);
 
