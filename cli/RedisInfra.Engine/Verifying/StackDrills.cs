@@ -19,11 +19,14 @@ internal sealed class StackDrills
         // The plan says what changes in a deployment, so the revision covers only what is to be run.
         var revision = string.Join(' ', [.. configured.Drills.Select(WireName.Of), .. configured.Workloads.Keys.Select(WireName.Of)]);
         var planned = request.Deployments.Select(next => next.Name).ToList();
-        List<string> known = [.. planned, .. request.Memory!.Deployments.Select(running => running.Name)];
+        var known = planned.Concat(request.Memory!.Deployments.Select(running => running.Name)).ToHashSet(StringComparer.Ordinal);
+        var owners = plan.Changes.Select(change => PrefixesOf(change.Resource.Name).Where(known.Contains).ToList()).ToList();
+        var changed = owners.SelectMany(names => names).ToHashSet(StringComparer.Ordinal);
+        var changesAll = owners.Exists(names => wholeStack || names.Count == 0);
         foreach (var name in planned)
         {
             // An earlier release stored no history, and an upgrade alone must not fail a deployment over.
-            var isChanged = plan.Changes.Any(change => wholeStack || MayAffect(change.Resource.Name, name, known));
+            var isChanged = changesAll || changed.Contains(name);
             var last = isChanged ? null : Read(state, name) ?? new(revision);
             _schedules[name] = new(name, revision, last, configured) { Skips = skips };
         }
@@ -36,12 +39,8 @@ internal sealed class StackDrills
         new(_schedules.Select(each => KeyValuePair.Create(each.Key, JsonNode.Parse(historyOf(each.Value).ToJson()))));
 
     // A resource's name starts with that of its deployment. Any other resource is shared.
-    private static bool MayAffect(string resource, string deployment, List<string> known)
-    {
-        bool BelongsTo(string name) => $"{resource}-".StartsWith($"{name}-", StringComparison.Ordinal);
-
-        return BelongsTo(deployment) || !known.Exists(BelongsTo);
-    }
+    private static IEnumerable<string> PrefixesOf(string resource) =>
+        from character in $"{resource}-".Index() where character.Item == '-' select resource[..character.Index];
 
     private static DrillHistory? Read(StackState state, string deployment)
     {
