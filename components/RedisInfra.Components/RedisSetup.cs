@@ -27,8 +27,9 @@ internal sealed class RedisSetup
         new ArgumentNames(name ?? "name", given).ThrowIfErrors(ArgumentRules.Validate(given));
         var (engine, args) = (ProgramEngine.Detect(), ArgumentCopy.Of(given));
         var references = new ReferenceSet(engine, args);
-        var resolver = new DeploymentResolver(Deployment.Instance.StackName, engine, ComponentEnvironment.Of(args.Production)) { Options = options };
-        (_names, _own) = (new(name ?? "name", args), (args, references, resolver));
+        _names = new(name ?? "name", args);
+        var resolver = new DeploymentResolver(Deployment.Instance.StackName, engine, ComponentEnvironment.Of(args.Production)) { Options = options, Names = _names };
+        _own = (args, references, resolver);
         IsDeferred = HasOutputs || engine.IsLive;
         ResolvesAgain = HasOutputs || (IsDeferred && args.Platform.AsksMachine);
         _options = options;

@@ -214,6 +214,9 @@ public abstract record RedisPlatform
     /// <summary>The engine that runs the program.</summary>
     internal ProgramEngine Engine { get; init; } = ProgramEngine.None;
 
+    /// <summary>How a C# program spells the deployment's settings. Null for a stack file.</summary>
+    internal ArgumentNames? Names { get; init; }
+
     /// <summary>The part of <see cref="CheckHost"/> that runs before every update. A program's own resources may still prepare the host, but cannot free a port.</summary>
     internal virtual IEnumerable<SettingError> CheckPorts(RedisPlan plan) => [];
 

@@ -6,6 +6,9 @@ namespace RedisInfra.Components;
 /// <summary>Validates and plans a deployment's arguments. A stack file and a C# program get the same rules and the same advice from it.</summary>
 internal sealed record DeploymentResolver(string Stack, ProgramEngine Engine, ProductionChoice Production)
 {
+    /// <inheritdoc cref="RedisPlatform.Names"/>
+    public ArgumentNames? Names { get; init; }
+
     /// <summary>The directory of a stack file, from which its relative paths start. Null for a C# program.</summary>
     public string? RootDirectory { get; init; }
 
@@ -25,7 +28,7 @@ internal sealed record DeploymentResolver(string Stack, ProgramEngine Engine, Pr
         SettingError[] Stopping(IEnumerable<SettingError> errors) =>
             [.. references.Checkable(errors).Where(error => !ToleratedCodes.Contains(error.Code, StringComparer.Ordinal))];
 
-        var platform = args.Platform with { Stack = args.Platform.Stack ?? Stack, Engine = Engine };
+        var platform = args.Platform with { Stack = args.Platform.Stack ?? Stack, Engine = Engine, Names = Names };
         if (AsksMachine && !references.PostponesGuards)
             platform = platform.OnThisMachine(name, Options);
         var settings = args.Settings with { Auth = GivenPassword.RemoveFrom(args.Settings.Auth) };

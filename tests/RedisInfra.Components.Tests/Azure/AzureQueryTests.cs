@@ -134,8 +134,8 @@ public sealed class AzureQueryTests
             m.Existing["listRedisEnterpriseSkusForScaling"] = Map(("skus", ImmutableArray.Create<object>(Map(("name", "Balanced_B100")))));
             mocks.Add(m);
         }));
-        MessageAssert.Verify("orders.platform.clusteringPolicy: NoCluster: ... OSSCluster", error.Message);
-        MessageAssert.Verify("orders.platform.sku: Balanced_B1: ... Balanced_B50 ... Balanced_B100", error.Message);
+        MessageAssert.Verify("orders.Platform.ClusteringPolicy: NoCluster: ... OSSCluster", error.Message);
+        MessageAssert.Verify("orders.Platform.Sku: Balanced_B1: ... Balanced_B50 ... Balanced_B100", error.Message);
         Assert.DoesNotContain(mocks[0].Resources, r => r.Type!.StartsWith("azure-native:", StringComparison.Ordinal));
     }
 

@@ -32,8 +32,8 @@ public sealed class TakeoverTests
         AzurePlatform platform = isCache ? s_cache : s_managed;
 
         var refusal = await AzureDeployed.RefusalOf(Replicated, WithoutPersistence, platform, mocks => AddServices(mocks, ("team", "shop")));
-        MessageAssert.Contains("memory.policy: noeviction ... volatile-lru ... [takeover-differs]", refusal);
-        MessageAssert.Contains("platform.tags.team ... shop ... [takeover-differs]", refusal);
+        MessageAssert.Contains("Settings.Memory.Policy: noeviction ... volatile-lru ... [takeover-differs]", refusal);
+        MessageAssert.Contains("Platform.Tags[\"team\"] ... shop ... [takeover-differs]", refusal);
 
         var deployed = await AzureDeployed.Of(Replicated, s_asLive, platform, prepare: mocks => AddServices(mocks));
         Assert.Equal(id, Assert.Single(deployed.Mocks.OfType(type)).Id);
@@ -54,7 +54,7 @@ public sealed class TakeoverTests
         AzurePlatform platform = isCache ? s_cache : s_managed;
 
         var refusal = await AzureDeployed.RefusalOf(Replicated, WithoutPersistence, platform, Prepare);
-        MessageAssert.Contains("memory.policy: noeviction ... volatile-lru ... [takeover-differs]", refusal);
+        MessageAssert.Contains("Settings.Memory.Policy: noeviction ... volatile-lru ... [takeover-differs]", refusal);
         await AzureDeployed.Of(Replicated, s_asLive, platform, prepare: Prepare);
     }
 
@@ -72,9 +72,9 @@ public sealed class TakeoverTests
         }
 
         var refusal = await AzureDeployed.RefusalOf(Replicated, s_asLive, s_cache, Prepare);
-        MessageAssert.Contains("platform.reserve.maxMemory ... 125 ... [takeover-differs]", refusal);
-        Assert.Equal(mustBeStated, MessageAssert.Has($"platform.reserve.fragmentation ... {fragmentation} ... [takeover-differs]", refusal));
-        MessageAssert.Contains($"platform.identities ... {Identity} ... [takeover-differs]", refusal);
+        MessageAssert.Contains("Platform.Reserve.MaxMemory ... 125 ... [takeover-differs]", refusal);
+        Assert.Equal(mustBeStated, MessageAssert.Has($"Platform.Reserve.Fragmentation ... {fragmentation} ... [takeover-differs]", refusal));
+        MessageAssert.Contains($"Platform.Identities ... {Identity} ... [takeover-differs]", refusal);
 
         var stated = s_cache with { Reserve = new() { MaxMemory = 125, Fragmentation = mustBeStated ? 200 : null }, Identities = [Identity] };
         await AzureDeployed.Of(Replicated, s_asLive, stated, prepare: Prepare);
@@ -94,8 +94,8 @@ public sealed class TakeoverTests
         }
 
         var refusal = await AzureDeployed.RefusalOf(Replicated, s_asLive, s_managed, Prepare);
-        MessageAssert.Contains($"platform.customerManagedKey.keyUrl ... {KeyUrl} ... [takeover-differs]", refusal);
-        MessageAssert.Contains($"platform.identities ... {Identity} ... [takeover-differs]", refusal);
+        MessageAssert.Contains($"Platform.CustomerManagedKey.KeyUrl ... {KeyUrl} ... [takeover-differs]", refusal);
+        MessageAssert.Contains($"Platform.Identities ... {Identity} ... [takeover-differs]", refusal);
 
         var stated = s_managed with { CustomerManagedKey = new() { KeyUrl = KeyUrl, Identity = Identity } };
         await AzureDeployed.Of(Replicated, s_asLive, stated, prepare: Prepare);
@@ -112,7 +112,7 @@ public sealed class TakeoverTests
             mocks.Existing[function] = mocks.Existing[function].Add("identity", Map(("type", "SystemAssigned")));
         });
 
-        MessageAssert.Contains("platform.existing ... system-assigned ... [takeover-differs]", refusal);
+        MessageAssert.Contains("Platform.Existing ... system-assigned ... [takeover-differs]", refusal);
     }
 
     [Fact]
@@ -139,8 +139,8 @@ public sealed class TakeoverTests
         }
 
         var refusal = await AzureDeployed.RefusalOf(Replicated, s_asLive, platform, Prepare);
-        MessageAssert.Contains($"platform.network.subnet ... privateEndpoints/{endpoint} ... [endpoint-exists]", refusal);
-        MessageAssert.Contains("platform.access.entra: app ... `existing: true` ... [takeover-differs]", refusal);
+        MessageAssert.Contains($"Platform.Network.Subnet ... privateEndpoints/{endpoint} ... [endpoint-exists]", refusal);
+        MessageAssert.Contains("Platform.Access.Entra: app ... `existing: true` ... [takeover-differs]", refusal);
 
         var kept = platform with { Network = new(), Access = new() { Entra = [app with { Existing = true }] } };
         var mocks = (await AzureDeployed.Of(Replicated, s_asLive, kept, prepare: Prepare)).Mocks;
@@ -200,7 +200,7 @@ public sealed class TakeoverTests
 
         Assert.Single((await AzureDeployed.Of(Replicated, s_asLive, s_cache, prepare: Prepare)).Mocks.OfType("network:PrivateEndpoint"));
         MessageAssert.Contains(
-            "platform.network ... orders-dr-endpoint ... [endpoint-needed]",
+            "Platform.Network ... orders-dr-endpoint ... [endpoint-needed]",
             await AzureDeployed.RefusalOf(Replicated, s_asLive, s_cache with { Network = new() }, Prepare));
     }
 
@@ -213,7 +213,7 @@ public sealed class TakeoverTests
             mocks.Existing["getRedis"] = mocks.Existing["getRedis"].Add("enableNonSslPort", true);
         }
 
-        MessageAssert.Contains("platform.allowPlainText ... [takeover-differs]", await AzureDeployed.RefusalOf(Replicated, s_asLive, s_cache, Prepare));
+        MessageAssert.Contains("Platform.AllowPlainText ... [takeover-differs]", await AzureDeployed.RefusalOf(Replicated, s_asLive, s_cache, Prepare));
 
         var deployed = await AzureDeployed.Of(Replicated, s_asLive, s_cache with { AllowPlainText = true }, prepare: Prepare);
         var running = await Deployed.Value(deployed.Redis.Running);

@@ -36,7 +36,7 @@ public sealed class PrivateEndpointTests
 
         // The component remembers its service, so another name is refused like in a stack file.
         stack.WriteStack($"{Component}\n  redisinfra:name: other");
-        MessageAssert.Contains("cache.platform.name ... [service-replacement]", (await stack.Fails("preview")).Output);
+        MessageAssert.Contains("cache.Platform.Name ... [service-replacement]", (await stack.Fails("preview")).Output);
     }
 
     [Fact, Runs(Tier.Thorough, Needs.Pulumi, Needs.StandIns)]

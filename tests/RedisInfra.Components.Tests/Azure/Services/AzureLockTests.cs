@@ -47,7 +47,7 @@ public sealed class AzureLockTests
         var locked = Locked(AzureLock.NotesOf(With(platform, "stays", "leaves").PlanOf("orders", Replicated, settings)));
 
         MessageAssert.Contains(
-            "orders.platform.lock: true: ... access-leaves ... [locked-part]",
+            "orders.Platform.Lock: true: ... access-leaves ... [locked-part]",
             await AzureDeployed.RefusalOf(Replicated, settings, With(platform, "stays"), locked));
         Assert.DoesNotContain(
             "orders-lock",

@@ -21,7 +21,7 @@ public sealed class CacheUpdateTests
         var (larger, wider) = (s_same with { Sku = "Premium_P2" }, new ClusterTopology { Shards = 4 });
 
         MessageAssert.Contains(
-            "orders.platform: ... Premium_P1 ... shards (now 3) ... [separate-updates]",
+            "orders.Platform: ... Premium_P1 ... shards (now 3) ... [separate-updates]",
             await AzureDeployed.RefusalOf(wider, Small, larger, Premium));
         Assert.Single((await AzureDeployed.Of(Clustered, Small, larger, prepare: Premium)).Mocks.OfType("redis:Redis"));
         Assert.Single((await AzureDeployed.Of(wider, Small, s_same, prepare: Premium)).Mocks.OfType("redis:Redis"));
@@ -33,7 +33,7 @@ public sealed class CacheUpdateTests
         var platform = s_same with { Network = new() { PublicAccess = true }, Identities = [Identity, $"{Identity}2"] };
 
         MessageAssert.Contains(
-            "platform.network.publicAccess ... platform.identities ... [separate-updates]",
+            "Platform.Network.PublicAccess ... Platform.Identities ... [separate-updates]",
             await AzureDeployed.RefusalOf(Clustered, Small, platform, Premium));
     }
 
@@ -47,7 +47,7 @@ public sealed class CacheUpdateTests
 
         Assert.Single((await AzureDeployed.Of(Clustered, Small, platform, prepare: Premium)).Mocks.OfType("redis:Redis"));
         MessageAssert.Contains(
-            "platform.sku ... platform.access.keys ... platform.access.entra ... [separate-updates]",
+            "Platform.Sku ... Platform.Access.Keys ... Platform.Access.Entra ... [separate-updates]",
             await AzureDeployed.RefusalOf(Clustered, Small, platform with { Sku = "Premium_P2" }, Premium));
     }
 

@@ -50,7 +50,7 @@ public sealed class ReplacementTests
         };
 
         MessageAssert.Contains(
-            "orders.platform.resourceGroup: orders-group ... [service-replacement]",
+            "orders.Platform.ResourceGroup: orders-group ... [service-replacement]",
             await AzureDeployed.RefusalOf(Replicated, Small, platform, WithGroup(("redisinfra-deployment", "orders"))));
         Assert.Contains("orders-service", (await AzureDeployed.Of(Replicated, Small, platform, prepare: WithGroup(("team", "shop")))).Options.Names);
     }
@@ -84,7 +84,7 @@ public sealed class ReplacementTests
 
         var third = OtherDatabase.Replace("orders-dr", "orders-us", StringComparison.Ordinal);
         MessageAssert.Contains(
-            $"orders.platform.geo.members: {third}: ... [service-replacement]",
+            $"orders.Platform.Geo.Members: {third}: ... [service-replacement]",
             await AzureDeployed.RefusalOf(Replicated, WithoutPersistence, Group(OtherDatabase, third), Linked));
         foreach (var platform in new[] { Group(OtherDatabase), Group() })
         {
@@ -107,7 +107,7 @@ public sealed class ReplacementTests
         await AzureDeployed.Of(Replicated, With(EvictionPolicy.AllKeysLru), member, prepare: Linked);
         var refusal = await AzureDeployed.RefusalOf(Replicated, With(EvictionPolicy.NoEviction), member, Linked);
 
-        MessageAssert.Contains("orders.memory.policy: noeviction ... AllKeysLRU", refusal);
+        MessageAssert.Contains("orders.Settings.Memory.Policy: noeviction ... AllKeysLRU", refusal);
     }
 
     [Theory]
@@ -124,7 +124,7 @@ public sealed class ReplacementTests
             mocks.Existing[function] = mocks.Existing[function].SetItem(property, state);
         });
 
-        MessageAssert.Contains($"orders.platform: {state}: ... az resource delete --ids '{Id}' ... pulumi refresh ... [create-failed]", refusal);
+        MessageAssert.Contains($"orders.Platform: {state}: ... az resource delete --ids '{Id}' ... pulumi refresh ... [create-failed]", refusal);
         Assert.DoesNotContain("(M13)", refusal, StringComparison.Ordinal);
     }
 
@@ -137,7 +137,7 @@ public sealed class ReplacementTests
             mocks.Existing["getRedisEnterprise"] = ManagedService.SetItem("provisioningState", "Failed").SetItem("resourceState", "UpdateFailed");
         }));
 
-        MessageAssert.Contains("orders.platform: UpdateFailed: ... (M18)", error.Message);
+        MessageAssert.Contains("orders.Platform: UpdateFailed: ... (M18)", error.Message);
         Assert.DoesNotContain("delete", error.Message, StringComparison.Ordinal);
     }
 

@@ -18,7 +18,7 @@ internal sealed record AzureChangeRules(AzurePlan Plan, InvokeOptions Queries) :
     public async Task GuardAsync(DeploymentUpdate? update)
     {
         if (Plan.Platform.Engine.IsLive)
-            DeploymentRules.ThrowIfErrors(Plan.Deployment, SampleValues.Errors("platform", Plan.Platform));
+            Plan.ThrowIfErrors(SampleValues.Errors("platform", Plan.Platform));
         if (Plan.Platform.Network.Subnet is { } subnet)
             await new EndpointNetwork(Plan, subnet, Queries).GuardAsync();
         var reader = Plan.Platform.ReaderOf(Plan, Queries);

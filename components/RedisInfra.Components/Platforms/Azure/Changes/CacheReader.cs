@@ -24,7 +24,7 @@ internal sealed class CacheReader(CachePlan plan, InvokeOptions options) : IServ
         // The same request may be retried on a failed cache. If the user tries another region or SKU instead, the first error explains how to delete the
         // cache.
         var errors = AzureRules.Errors(CacheChanges.All, new CacheChange(was, plan)).ToList();
-        DeploymentRules.ThrowIfErrors(plan.Deployment, errors.Count == 0 ? errors : AzureRules.Errors(CacheChanges.Failure, was).Concat(errors));
+        plan.ThrowIfErrors(errors.Count == 0 ? errors : AzureRules.Errors(CacheChanges.Failure, was).Concat(errors));
         return was.Id;
     }
 
@@ -49,7 +49,7 @@ internal sealed class CacheReader(CachePlan plan, InvokeOptions options) : IServ
             plan.Service.Clock);
         if (!_preview)
         {
-            DeploymentRules.ThrowIfErrors(plan.Deployment, AzureRules.Errors(CacheChanges.Failure, state));
+            plan.ThrowIfErrors(AzureRules.Errors(CacheChanges.Failure, state));
         }
 
         return state;

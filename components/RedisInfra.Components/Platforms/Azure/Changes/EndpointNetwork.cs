@@ -25,7 +25,7 @@ internal sealed class EndpointNetwork(AzurePlan plan, string subnet, InvokeOptio
             return;
         var message = $"is not in the stack's subscription {own.SubscriptionId}, and a private endpoint must be in its network's; "
             + $"use a subnet there, which may be peered with this one, or set `azure-native:subscriptionId` to {_segments[2]} (A16)";
-        DeploymentRules.ThrowIfErrors(plan.Deployment, [new SettingError("platform.network.subnet", subnet, message) { Code = "endpoint-subscription" }]);
+        plan.ThrowIfErrors([new SettingError("platform.network.subnet", subnet, message) { Code = "endpoint-subscription" }]);
     }
 
     /// <summary>Returns the endpoint's region. It is a placeholder while the subnet is unknown.</summary>

@@ -60,5 +60,5 @@ internal static class ExistingEndpoints
         (await FindAsync(plan, queries))?.Tags is { } tags && Takeover.IsOwned(tags, plan);
 
     private static void Refuse(AzurePlan plan, string message) =>
-        DeploymentRules.ThrowIfErrors(plan.Deployment, [new SettingError("platform.network", Found: null, message) { Code = "endpoint-needed" }]);
+        plan.ThrowIfErrors([new SettingError("platform.network", Found: null, message) { Code = "endpoint-needed" }]);
 }

@@ -17,7 +17,7 @@ internal sealed class ManagedRedisReader(ManagedRedisPlan plan, InvokeOptions op
             return null;
         }
 
-        DeploymentRules.ThrowIfErrors(plan.Deployment, AzureRules.Errors(ManagedRedisChanges.Creation, was));
+        plan.ThrowIfErrors(AzureRules.Errors(ManagedRedisChanges.Creation, was));
         var change = new ManagedRedisChange(was, plan);
         Takeover.Guard(change);
         await ExistingEndpoints.GuardAsync(plan, was.Endpoints, options);
@@ -26,7 +26,7 @@ internal sealed class ManagedRedisReader(ManagedRedisPlan plan, InvokeOptions op
             change = change with { Was = was with { ScaleTargets = await TargetsAsync() } };
         }
 
-        DeploymentRules.ThrowIfErrors(plan.Deployment, AzureRules.Errors(ManagedRedisChanges.All, change));
+        plan.ThrowIfErrors(AzureRules.Errors(ManagedRedisChanges.All, change));
         foreach (var warning in AzureRules.Warnings(ManagedRedisChanges.All, change))
         {
             AdviceLog.Write(warning with { Path = $"{plan.Deployment}.{warning.Path}" });
@@ -47,7 +47,7 @@ internal sealed class ManagedRedisReader(ManagedRedisPlan plan, InvokeOptions op
             plan.Service.Clock);
         if (service?.ResourceState == ManagedRedisChanges.CreateFailed && await FindAsync() is { } failed)
         {
-            DeploymentRules.ThrowIfErrors(plan.Deployment, AzureRules.Errors(ManagedRedisChanges.Creation, failed));
+            plan.ThrowIfErrors(AzureRules.Errors(ManagedRedisChanges.Creation, failed));
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed class ManagedRedisReader(ManagedRedisPlan plan, InvokeOptions op
             plan.Service.Clock);
         if (!_preview)
         {
-            DeploymentRules.ThrowIfErrors(plan.Deployment, AzureRules.Errors(ManagedRedisChanges.Readiness, state).Take(1));
+            plan.ThrowIfErrors(AzureRules.Errors(ManagedRedisChanges.Readiness, state).Take(1));
         }
 
         return state;

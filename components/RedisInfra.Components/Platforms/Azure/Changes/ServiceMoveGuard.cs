@@ -27,7 +27,7 @@ internal static class ServiceMoveGuard
         var (path, found) = ChangedSetting(plan, was, region);
         var message = $"the service is {was.Name}, in {AzureChanges.RegionName(region)} and the resource group {was.Group}. This change would replace it with an empty service, "
             + $"{plan.ServiceName} in {plan.GroupName}; restore the previous value. To make this change, create a second deployment, move the data, then remove this deployment (A14)";
-        DeploymentRules.ThrowIfErrors(plan.Deployment, [new SettingError(path, found, message) { Code = "service-replacement" }]);
+        plan.ThrowIfErrors([new SettingError(path, found, message) { Code = "service-replacement" }]);
     }
 
     /// <summary>Refuses to name the group that the deployment created as an existing one. Pulumi would delete that group, and Azure deletes the service with it.</summary>
@@ -44,7 +44,7 @@ internal static class ServiceMoveGuard
         {
             var message = "this deployment created that group. As an existing group it would leave the stack, so Pulumi would delete it with the service; remove this setting. "
                 + $"To manage the group yourself, remove `{plan.Deployment}-group` from Pulumi's state, and remove the group's tag `{AzureTags.DeploymentTag}` (A14)";
-            DeploymentRules.ThrowIfErrors(plan.Deployment, [new SettingError("platform.resourceGroup", name, message) { Code = "service-replacement" }]);
+            plan.ThrowIfErrors([new SettingError("platform.resourceGroup", name, message) { Code = "service-replacement" }]);
         }
     }
 

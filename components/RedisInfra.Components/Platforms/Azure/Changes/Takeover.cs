@@ -109,7 +109,7 @@ internal static class Takeover
             from key in tags.Keys.Order(StringComparer.Ordinal)
             where !key.StartsWith("redisinfra-", StringComparison.Ordinal) && !plan.Platform.Tags.Entries.ContainsKey(key)
             select Error($"platform.tags.{key}", planned: null, $"the takeover would remove this tag; set it to {tags[key]}");
-        DeploymentRules.ThrowIfErrors(plan.Deployment, errors.OfType<SettingError>().Concat(lostTags));
+        plan.ThrowIfErrors(errors.OfType<SettingError>().Concat(lostTags));
     }
 
     private static SettingError? Compare(string path, object? live, object planned) => DifferentValue(live, planned) is { } value

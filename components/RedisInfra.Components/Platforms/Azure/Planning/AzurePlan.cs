@@ -83,6 +83,9 @@ internal abstract record AzurePlan(string Deployment, RedisTopology Topology, Re
     /// <summary>The values that the management API must report once the service runs, by property path.</summary>
     public abstract ImmutableSortedDictionary<string, string> Expected { get; }
 
+    /// <inheritdoc cref="ArgumentNames.ThrowIfErrors"/>
+    public void ThrowIfErrors(IEnumerable<SettingError> errors) => (Platform.Names ?? new(Deployment, args: null)).ThrowIfErrors(errors);
+
     /// <summary>Returns the name of the resource group that the stack creates for a service.</summary>
     public static string DefaultGroupOf(string service) => $"{service}-group";
 

@@ -56,7 +56,7 @@ internal sealed class AzureLock(AzurePlan plan)
         {
             var message = $"the lock also prevents the deletion of the service's parts, and this update removes or replaces {string.Join(", ", removed)}. "
                 + "Set `platform.lock: false` for this update, and set it to true again in the next (A15)";
-            DeploymentRules.ThrowIfErrors(plan.Deployment, [new SettingError("platform.lock", "true", message) { Code = "locked-part" }]);
+            plan.ThrowIfErrors([new SettingError("platform.lock", "true", message) { Code = "locked-part" }]);
         }
     }
 
