@@ -139,6 +139,17 @@ public sealed class StackProgramTests
         MessageAssert.Contains("redisinfra:deployments.a.tls.enabled: ... [not-a-reference]", error.Message);
     }
 
+    [Fact]
+    public async Task An_output_does_not_hide_the_removal_of_a_setting_whose_name_starts_with_its_own()
+    {
+        var error = await Assert.ThrowsAsync<RunException>(() => Run(
+            """{ "a": { "topology": { "kind": "standalone" }, "platform": { "kind": "kubernetes", "imagePullSecrets": ["registry"] } } }""",
+            define: () => RedisDeployments.OfStack(
+                options: null, d => d with { Platform = (KubernetesPlatform)d.Platform with { Image = Output.Create("redis:8.2"), ImagePullSecrets = [] } })));
+
+        MessageAssert.Contains("redisinfra:deployments.a.platform.imagePullSecrets[0]: ... [not-a-reference]", error.Message);
+    }
+
     /// <summary>The output as Pulumi prints it.</summary>
     internal static async Task<string> TargetsAsync(IDictionary<string, object?> outputs)
     {

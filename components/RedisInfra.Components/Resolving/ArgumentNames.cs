@@ -20,8 +20,7 @@ internal sealed partial class ArgumentNames(string component, ResourceArgs? args
     /// <param name="advice">Its path starts with the component's name.</param>
     public SettingAdvice Spell(SettingAdvice advice) => advice with { Path = FullNameOf(advice.Path), Message = InText(advice.Message) };
 
-    private static string? After(string path, string key) =>
-        path.StartsWith(key, StringComparison.Ordinal) && path[key.Length..] is ("" or ['.' or '[', ..]) and var rest ? rest.TrimStart('.') : null;
+    private static string? After(string path, string key) => SettingPaths.IsAtOrUnder(path, key) ? path[key.Length..].TrimStart('.') : null;
 
     /// <summary>Returns the members and indexes that lead along the path, or null if it is not a setting's.</summary>
     /// <param name="value">Null if the group or collection is not set.</param>

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Nodes;
+using RedisInfra.Topology;
 
 namespace RedisInfra.Stacks;
 
@@ -72,7 +73,7 @@ internal static class SettingSample
             refusal = null;
             return true;
         }
-        catch (Topology.SettingsException e)
+        catch (SettingsException e)
         {
             refusal = e.Errors.FirstOrDefault(error => IsAbout(place, error.Path))?.Message;
             return refusal is null;
@@ -83,13 +84,10 @@ internal static class SettingSample
     {
         const string DeploymentPath = $"{StackPreflight.Path}.{Deployment}";
         var settingPath = $"{DeploymentPath}.{place.Path}";
-        if (IsAtOrUnder(errorPath, settingPath) || IsAtOrUnder(settingPath, errorPath))
+        if (SettingPaths.IsAtOrUnder(errorPath, settingPath) || SettingPaths.IsAtOrUnder(settingPath, errorPath))
             return true;
 
         // The error for a topology that the platform does not support has the path of `topology.kind`.
         return place.Keys[0] == "topology" && errorPath == $"{DeploymentPath}.topology.kind";
     }
-
-    private static bool IsAtOrUnder(string path, string other) =>
-        path.StartsWith(other, StringComparison.Ordinal) && (path.Length == other.Length || path[other.Length] is '.' or '[');
 }

@@ -23,7 +23,7 @@ internal sealed class ProgramReferences(ProgramEngine engine, Func<StackDeployme
 
         // An output replaces the stack file's value, or a map's entry. A list keeps the stack file's items only if the callback does.
         bool IsOutput(string at) => set.Placeholders.Values.Any(value => value.Reference.Path == at);
-        bool IsBelowOutput(string at) => set.Placeholders.Values.Any(value => at.StartsWith(value.Reference.Path, StringComparison.Ordinal));
+        bool IsBelowOutput(string at) => set.Placeholders.Values.Any(value => SettingPaths.IsAtOrUnder(at, value.Reference.Path));
         var added = ValuesOf(args).Except(ValuesOf(written)).Where(value => !IsOutput(value.Path));
         var removed = ValuesOf(written).Except(ValuesOf(args)).Where(value => !IsBelowOutput(value.Path));
         DeploymentRules.ThrowIfErrors(path, added.Concat(removed).Select(value => value.Path).Distinct(StringComparer.Ordinal).Select(ChangedPlainSetting));
