@@ -8,7 +8,7 @@ internal static class AlertReference
 {
     public static ReferencePage Create()
     {
-        var page = new ReferencePage("Alert runbooks", "AlertRules.cs, StorageAlerts.cs and GatewayAlerts.cs", toDocs: "");
+        var page = new ReferencePage("Alert runbooks", "AlertRules.cs and the alerts that it lists", toDocs: "");
         page.Add("Whichever alert fired, first run `redisinfra diagnose DEPLOYMENT --stack STACK`, with the alert's labels. Then read its section, which\n"
             + "`explain` prints too. Other pages show how to [connect to a node](how-to/troubleshooting.md#connect-to-a-node),\n"
             + "[repair a deployment](how-to/troubleshooting.md#repair-a-deployment), [fail over by hand](how-to/troubleshooting.md#manual-failover),\n"
