@@ -28,7 +28,8 @@ internal sealed class RedisSetup
         var (engine, args) = (ProgramEngine.Detect(), ArgumentCopy.Of(given));
         var references = new ReferenceSet(engine, args);
         _names = new(name ?? "name", args);
-        var resolver = new DeploymentResolver(Deployment.Instance.StackName, engine, ComponentEnvironment.Of(args.Production)) { Options = options, Names = _names };
+        var environment = ComponentEnvironment.Of(args.Production);
+        var resolver = new DeploymentResolver(Deployment.Instance.StackName, engine, environment) { Options = options, Names = _names };
         _own = (args, references, resolver);
         IsDeferred = HasOutputs || engine.IsLive;
         ResolvesAgain = HasOutputs || (IsDeferred && args.Platform.AsksMachine);

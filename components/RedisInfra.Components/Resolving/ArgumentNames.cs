@@ -27,27 +27,39 @@ internal sealed partial class ArgumentNames(string component, ResourceArgs? args
     private static string? Follow(SettingsModel declared, object? value, string path)
     {
         var model = value is null ? declared : SettingsModel.Of(value.GetType());
-        if (path.Length == 0 || (path == "kind" && model.Type.IsAssignableTo(typeof(RedisPlatform))) || (path == "kind" && value is RedisTopology))
+        var hasKind = model.Type.IsAssignableTo(typeof(RedisPlatform)) || value is RedisTopology;
+        if (path.Length == 0 || (hasKind && path == "kind"))
             return "";
-        if (model.Shape == SettingShape.List && path.StartsWith('[') && path[..(path.IndexOf(']') + 1)] is { Length: > 0 } index)
-            return Follow(model.Item, value: null, After(path, index) ?? "") is { } inItem ? index + inItem : null;
-        if (model.Shape == SettingShape.Map)
+        return model.Shape switch
         {
-            // A key may have dots.
-            var keys = (value as IDictionary)?.Keys.OfType<string>() ?? [];
-            var key = keys.Where(each => After(path, each) is not null).MaxBy(each => each.Length)
-                ?? (model.Item.Shape == SettingShape.Scalar ? path : path.Split('.')[0]);
-            var written = Enum.TryParse<DrillKind>(key, ignoreCase: true, out var drill) && model.Item.Type == typeof(DrillBudget) ? $"DrillKind.{drill}" : $"\"{key}\"";
-            return Follow(model.Item, value: null, After(path, key)!) is { } inEntry ? $"[{written}]{inEntry}" : null;
-        }
-
-        return (
-            from setting in model.Settings
-            let rest = setting.Key.Length == 0 ? path : After(path, setting.Key)
-            let below = rest is null ? null : Follow(setting.Model, value is null ? null : setting.GetValue(value), rest)
-            where below is not null
-            select $".{setting.Property.Name}{below}").FirstOrDefault();
+            SettingShape.List => FollowItem(model.Item, path),
+            SettingShape.Map => FollowEntry(model.Item, value as IDictionary, path),
+            _ => FollowMember(model, value, path),
+        };
     }
+
+    private static string? FollowItem(SettingsModel item, string path)
+    {
+        var index = path[..(path.IndexOf(']') + 1)];
+        return index.StartsWith('[') && Follow(item, value: null, After(path, index) ?? "") is { } inItem ? index + inItem : null;
+    }
+
+    private static string? FollowEntry(SettingsModel item, IDictionary? map, string path)
+    {
+        // A key may have dots.
+        var keys = map?.Keys.OfType<string>() ?? [];
+        var key = keys.Where(each => SettingPaths.IsAtOrUnder(path, each)).MaxBy(each => each.Length)
+            ?? (item.Shape == SettingShape.Scalar ? path : path.Split('.')[0]);
+        var written = item.Type == typeof(DrillBudget) && Enum.TryParse<DrillKind>(key, ignoreCase: true, out var drill) ? $"DrillKind.{drill}" : $"\"{key}\"";
+        return Follow(item, value: null, After(path, key)!) is { } inEntry ? $"[{written}]{inEntry}" : null;
+    }
+
+    private static string? FollowMember(SettingsModel model, object? value, string path) => (
+        from setting in model.Settings
+        let rest = setting.Key.Length == 0 ? path : After(path, setting.Key)
+        let below = rest is null ? null : Follow(setting.Model, value is null ? null : setting.GetValue(value), rest)
+        where below is not null
+        select $".{setting.Property.Name}{below}").FirstOrDefault();
 
     private string FullNameOf(string path) => After(path, component) is { Length: > 0 } rest ? $"{component}.{NameOf(rest)}" : path;
 

@@ -12,7 +12,8 @@ internal static class ProgramEnd
     /// <summary>Makes the SDK report this failure and the earlier ones, but no later one. Call it at most once in a program.</summary>
     public static void FailWith(Exception failure)
     {
-        var tasks = SdkInternals.Read(SdkInternals.Read(SdkInternals.Read(Deployment.Instance, "_deployment")!, "_runner")!, "_inFlightTasks")!;
+        var runner = SdkInternals.Read(SdkInternals.RunningDeployment, "_runner")!;
+        var tasks = SdkInternals.Read(runner, "_inFlightTasks")!;
         var end = SdkInternals.FieldOf(tasks.GetType(), "_promise");
         var earlier = (List<Exception>)SdkInternals.Read(tasks, "_exceptions")!;
         var sync = SdkInternals.Read(tasks, "_lockObject")!;

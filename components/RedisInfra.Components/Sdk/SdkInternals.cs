@@ -8,11 +8,14 @@ internal static class SdkInternals
 {
     private const BindingFlags Hidden = BindingFlags.NonPublic | BindingFlags.Instance;
 
+    /// <summary>The running program's own state, which <see cref="Deployment.Instance"/> wraps.</summary>
+    public static object RunningDeployment => Read(Deployment.Instance, "_deployment")!;
+
     /// <summary>Returns whether mocks answer the running program. The environment says nothing in an inline program or a component provider.</summary>
     public static bool HasMocks()
     {
         const string Mocks = "Pulumi.Testing.MockMonitor";
-        var deployment = Read(Deployment.Instance, "_deployment")!;
+        var deployment = RunningDeployment;
         var monitor = Require(deployment.GetType().GetProperty("Monitor", Hidden), "Deployment.Monitor").GetValue(deployment);
         return Require(typeof(Deployment).Assembly.GetType(Mocks), Mocks).IsInstanceOfType(monitor);
     }

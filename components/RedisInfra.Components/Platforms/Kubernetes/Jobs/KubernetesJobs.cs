@@ -186,7 +186,7 @@ internal sealed class KubernetesJobs(
             spec.AutomountServiceAccountToken = true;
         }
 
-        if (purpose == VerificationPurpose && !platform.DrillPods && _settings.Verification.Drills.Distinct().Contains(DrillKind.Graceful))
+        if (purpose == VerificationPurpose && !platform.DrillPods && _settings.Verification.Drills.Contains(DrillKind.Graceful))
         {
             spec.InitContainers = [CopyClient()];
         }
