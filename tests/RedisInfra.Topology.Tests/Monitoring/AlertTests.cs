@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
@@ -350,8 +349,6 @@ public sealed partial class AlertTests
             Promtool.AssertAccepts(RulesOf(plan, settings, certificatesEnd, only: ofAlert.Key), new([.. tests]));
         }
     }
-
-    private static string ThisFile([CallerFilePath] string path = "") => path;
 
     // Builds a promtool test that expects the alert to fire within 85 minutes. With a null alert, it expects no alert to fire.
     private static JsonObject Test(Series series, string? alert) => new()
