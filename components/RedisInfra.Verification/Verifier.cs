@@ -93,8 +93,7 @@ public sealed class Verifier(TimeProvider time, DrillBudgets? budgets = null)
     }
 
     /// <summary>
-    /// Switches back to the planned primary without losing writes, after a restart in a topology without automatic failover, whose clients cannot
-    /// discover a new primary.
+    /// Switches back to the planned primary without losing writes, if <c>REDIS_URL</c> names it.
     /// Returns null on success, or a description of the failure.
     /// </summary>
     internal async Task<string?> HandBackAsync(RunningDeployment deployment)

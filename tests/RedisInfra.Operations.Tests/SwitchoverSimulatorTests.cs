@@ -11,14 +11,16 @@ public sealed class SwitchoverSimulatorTests
     [InlineData(FailoverMode.Sentinel, "zero", 1)]
     [InlineData(FailoverMode.Sentinel, "one", 1)] // to two, which has restarted
     [InlineData(FailoverMode.Sentinel, "two", 2)] // to zero, which restarts later
-    [InlineData(FailoverMode.Manual, "zero", 2)] // and back after its restart
-    [InlineData(FailoverMode.Manual, "one", 3)] // to the planned primary, which restarts later
-    public void All_nodes_restart(object failover, string primary, int switchovers)
+    [InlineData(FailoverMode.Sentinel, "zero", 2, true)]
+    [InlineData(FailoverMode.Manual, "zero", 2, true)] // and back after its restart
+    [InlineData(FailoverMode.Manual, "one", 3, true)] // to the planned primary, which restarts later
+    public void All_nodes_restart(object failover, string primary, int switchovers, bool failsBack = false)
     {
         var shard = new SwitchoverSimulator((FailoverMode)failover, s_nodes, primary);
         foreach (var node in s_nodes.Reverse())
             shard.Stop(node, returns: true);
-        shard.Finish();
+        if (failsBack)
+            shard.Finish();
         Assert.Equal((switchovers, false), (shard.Switchovers, shard.Interrupts));
     }
 

@@ -126,7 +126,7 @@ internal sealed record FailoverStep(ShardState Shard, IReadOnlyList<NodeReading>
                 "no-candidate", $"{name}: does not replicate from the running primary. Run `redisinfra status` to see why");
         }
 
-        if (shape.NeedsFailback && named.Node.Role != NodeRole.Primary)
+        if (shape is { NeedsFailback: true, Failover: FailoverMode.Manual } && named.Node.Role != NodeRole.Primary)
         {
             throw CommandException.Failed(
                 "primary-running",

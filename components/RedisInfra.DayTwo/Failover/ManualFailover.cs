@@ -147,7 +147,7 @@ internal sealed class ManualFailover(RunningDeployment deployment, RunningNode? 
 
     private string DescribeResult(RunningNode primary) => deployment.Shape.NeedsFailback && primary.Role != NodeRole.Primary
         ? $"{primary.Name} is the primary, at {primary.Address}. REDIS_HOST and REDIS_URL still name the first node, "
-            + "so redirect their clients: docs/how-to/troubleshooting.md#manual-failover"
+            + "which takes the role back once it runs and has synchronized. If it is lost, redirect their clients: docs/how-to/troubleshooting.md#manual-failover"
         : $"{primary.Name} is the primary";
 
     /// <summary>Returns why the primary still rejects writes, or null. A cluster takes seconds to trust a restored majority.</summary>

@@ -143,7 +143,7 @@ internal sealed class ChangeImpactAnalyzer(DeploymentSpec? previous, DeploymentS
             var simulator = new SwitchoverSimulator(before.Shape.Failover, order, PrimaryOf([.. shard]));
             foreach (var node in nodes.Where(node => Stops(node) && order.Contains(node.Node)))
                 simulator.Stop(node.Node, returns: node.Action == NodeAction.Restarts);
-            if (!after.Shape.HasPrimaryService)
+            if (after.Shape.NeedsFailback)
                 simulator.Finish();
             shards.Add(simulator);
         }

@@ -83,8 +83,7 @@ internal sealed record DeploymentOutline(string Runs, string Memory, string When
         {
             { HasPrimaryService: true } => "REDIS_URL, which follows the primary",
             { Slots: > 0 } => "REDIS_URL with a cluster client",
-            { Failover: FailoverMode.Sentinel } => "SENTINEL_ADDRS, because REDIS_URL does not follow the primary",
-            { HasFixedAddress: true } => "REDIS_URL, which does not follow a manual failover",
+            { Failover: FailoverMode.Sentinel } => "SENTINEL_ADDRS, or REDIS_URL, which needs the first node",
             _ => "REDIS_URL",
         };
 

@@ -39,7 +39,7 @@ internal sealed record DrillForecast
         {
             Kinds = [.. due.Where(next.OffersDrill).Where(Suits)],
             IsOwed = isOwed,
-            SwitchesBack = next.Plan.Shape.HasFixedAddress,
+            SwitchesBack = next.Plan.Shape.NeedsFailback,
             Settings = settings,
             CanHold = !next.Plan.Nodes.IsEmpty,
         };

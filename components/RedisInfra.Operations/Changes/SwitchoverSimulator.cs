@@ -33,10 +33,10 @@ internal sealed class SwitchoverSimulator(FailoverMode failover, IReadOnlyList<s
             Interrupts = true;
     }
 
-    /// <summary>Ends the update. Without automatic failover clients cannot discover a new primary, so the planned one is promoted again.</summary>
+    /// <summary>Ends the update of a deployment whose planned primary is promoted again.</summary>
     public void Finish()
     {
-        if (failover == FailoverMode.Manual && _primary is not null && _primary != order[0])
+        if (_primary is not null && _primary != order[0])
             SwitchTo(order[0]);
     }
 

@@ -40,13 +40,9 @@ public sealed record ExpectedShape
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasPrimaryService { get; init; }
 
-    /// <summary>Whether the planned primary must be promoted again after a switchover, because nothing tells clients about another primary.</summary>
+    /// <summary>Whether the planned primary must be promoted again after a failover or a switchover, because <c>REDIS_URL</c> names it.</summary>
     [JsonIgnore]
-    public bool NeedsFailback => Failover == FailoverMode.Manual && !HasPrimaryService;
-
-    /// <summary>Whether <c>REDIS_URL</c> names one node, although another node can become the primary.</summary>
-    internal bool HasFixedAddress =>
-        Failover is FailoverMode.Manual or FailoverMode.Sentinel && ReplicasPerPrimary > 0 && !HasPrimaryService;
+    public bool NeedsFailback => Failover is FailoverMode.Manual or FailoverMode.Sentinel && !HasPrimaryService;
 
     /// <summary>The total number of data nodes.</summary>
     public int DataNodes => Primaries * (1 + ReplicasPerPrimary);

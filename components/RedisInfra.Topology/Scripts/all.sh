@@ -79,6 +79,7 @@
 . "$SCRIPTS/supervisor.sh"
 . "$SCRIPTS/monitor.sh"
 . "$SCRIPTS/monitor-replica.sh"
+. "$SCRIPTS/failback.sh"
 . "$SCRIPTS/sync-backoff.sh"
 . "$SCRIPTS/dead-links.sh"
 . "$SCRIPTS/monitor-clients.sh"

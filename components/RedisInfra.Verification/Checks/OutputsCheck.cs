@@ -9,8 +9,7 @@ namespace RedisInfra.Verification;
 /// </summary>
 /// <remarks>
 /// <para>A plain client writes and reads at the address in <c>REDIS_URL</c>, which is the primary Service if there is one. Each user writes and deletes
-/// one key under its own pattern, or only logs in if it may not <c>SET</c>. The check runs again after the drills. It only warns if the sentinels keep
-/// another primary than the node that the address names.</para>
+/// one key under its own pattern, or only logs in if it may not <c>SET</c>. The check runs again after the drills.</para>
 /// </remarks>
 internal sealed class OutputsCheck() : Check(CheckName)
 {
@@ -27,15 +26,6 @@ internal sealed class OutputsCheck() : Check(CheckName)
             ? deployment.PlannedPrimary with { Name = "the primary Service", Host = service.Host, Port = service.Port }
             : deployment.PlannedPrimary;
 
-        // Sentinels may keep any node as the primary, so this must not fail the deployment's updates.
-        if (await FindOtherPrimaryAsync(context) is { } primary)
-        {
-            var warning = $"{FixedAddress.Outputs} name {entry.Name}, which rejects writes, because {primary.Name} is the "
-                + $"primary. `redisinfra failover --node {entry.Name}` switches back. "
-                + FixedAddress.RemedyFor(context.Shape);
-            return await TryUsersAsync(context, primary) with { Warning = warning };
-        }
-
         try
         {
             return await TryUsersAsync(context, entry);
@@ -44,14 +34,6 @@ internal sealed class OutputsCheck() : Check(CheckName)
         {
             return new([], "not tested") { Warning = $"{entry.Name} cannot be tested from here: {refusal.Message} [outputs-untested]" };
         }
-    }
-
-    private static async Task<RunningNode?> FindOtherPrimaryAsync(VerificationContext context)
-    {
-        if (context.Shape is not { HasFixedAddress: true, NeedsFailback: false })
-            return null;
-        var shards = await Shard.FindAsync(context.Deployment, context.Nodes);
-        return shards is [{ Primary: { Role: not NodeRole.Primary } primary }] ? primary : null;
     }
 
     private static async Task<Finding> TryUsersAsync(VerificationContext context, RunningNode entry)

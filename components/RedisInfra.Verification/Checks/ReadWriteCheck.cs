@@ -6,8 +6,8 @@ namespace RedisInfra.Verification;
 /// <summary>Writes a key to every shard as an application does, and reads it back from the primary and from each replica. Fails during a restore.</summary>
 /// <remarks>
 /// A full primary only causes a warning, because it works as planned, and must not fail the updates that it needs.
-/// <para>An application can write a key and read it from a replica. With <c>replication</c> and no primary Service, the first node must be the primary. A
-/// full primary causes only a warning.</para>
+/// <para>An application can write a key and read it from a replica. Outside a cluster, the first node must be the primary unless there is a primary
+/// Service. A full primary causes only a warning.</para>
 /// </remarks>
 internal sealed class ReadWriteCheck() : Check("read-write")
 {

@@ -256,7 +256,7 @@ internal sealed class DrillRun(
     /// <summary>Returns the primary's role if the outputs name one node, and waits until the deployment is healthy.</summary>
     public Task ReturnRoleAsync() => StepAsync(async () =>
     {
-        if (!context.Shape.HasFixedAddress)
+        if (!context.Shape.NeedsFailback)
             return;
         await FailBackAsync(cancellation);
         await WaitUntilHealthyAsync();
@@ -311,7 +311,7 @@ internal sealed class DrillRun(
 
     private async Task FailBackAsync(CancellationToken stop)
     {
-        if (!context.Shape.HasFixedAddress)
+        if (!context.Shape.NeedsFailback)
             return;
         // There is briefly no primary if another process is switching back at the same time.
         var timeout = StepTimeoutFor(context.Shape);
@@ -319,9 +319,9 @@ internal sealed class DrillRun(
         if (found.IsEmpty)
             throw new DrillStepException("there is no primary");
         _failbackAttempted = true;
-        var wanted = context.Shape.NeedsFailback ? Deployment.PlannedPrimary : TargetNode;
+        var wanted = Deployment.PlannedPrimary;
         var failback = new Failback(context, found[0].Primary, wanted);
-        if (found[0].Primary.Name != wanted.Name && failback.IsSupported)
+        if (found[0].Primary.Name != wanted.Name)
             await failback.RunAsync(timeout);
     }
 

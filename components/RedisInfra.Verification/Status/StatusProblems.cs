@@ -108,7 +108,8 @@ internal sealed class StatusProblems(VerificationContext context, IReadOnlyList<
             yield break;
         foreach (var reading in Primaries.Where(r => r.Node.Role != NodeRole.Primary))
             yield return new(
-                $"{reading.Node.Name} is the primary, but applications write to the planned primary. Run the update to switch back",
+                $"{reading.Node.Name} is the primary, but REDIS_URL names the planned primary, which takes the role back once it has synchronized. "
+                    + "Run the update to switch back now",
                 Code: "wrong-primary",
                 reading.Node.Name);
     }

@@ -44,18 +44,17 @@ public sealed class DemotionTests(SharedDeployment shared) : IClassFixture<Share
     });
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
-    public Task A_failback_in_a_pod_closes_the_connections() => shared.OnAsync(Lab.Manual(nodes: 2), async lab =>
+    public async Task A_failback_closes_the_connections()
     {
+        using var lab = await Lab.Manual(nodes: 2).WithFailback().Up();
         var interim = lab.Nodes[1];
-        await NodeScript.Run(lab.DeploymentHome, ["handover", lab.First.Address]);
+        Assert.Equal(0, (await lab.First.Run("stop")).ExitCode);
         using var clients = new HeldClients(interim);
-        var loop = lab.First.Run(["tend", await File.ReadAllTextAsync(Path.Combine(lab.First.Home, "run", "pid"))], new() { ["POD_ROUND_SECONDS"] = "0.1" });
+        lab.First.Start();
         var saved = string.Create(CultureInfo.InvariantCulture, $"replicaof 127.0.0.1 {lab.First.Port}");
         await Eventually.Equal(true, () => interim.Role is "slave" && File.ReadLines(Path.Combine(interim.DataDirectory, "redis.conf")).Contains(saved));
         clients.AssertClosed();
-        lab.First.Kill();
-        await loop;
-    });
+    }
 
     [Fact, Runs(Tier.Thorough, Needs.Redis)]
     public async Task A_replica_that_only_gets_another_primary_keeps_its_readers()

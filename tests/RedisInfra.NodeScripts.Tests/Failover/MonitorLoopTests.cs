@@ -168,36 +168,6 @@ public sealed class MonitorLoopTests
         Assert.Equal("", await Functions.Run(shell, renewal + "NODE_KIND=sentinel LAGGING=b:1\nfor SECONDS_NOW in 0 60 120; do load_renewed_certificate; done"));
     }
 
-    [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task The_planned_primary_fails_back_because_clients_use_its_address()
-    {
-        using var lab = Lab.Manual(nodes: 2);
-        foreach (var node in lab.Nodes)
-            (node.Environment["TEND"], node.Environment["POD_ROUND_SECONDS"]) = ("yes", "0.2");
-        await lab.Up();
-        lab.Write(20);
-        Assert.Equal("OK", lab.First.Ask("FAILOVER"));
-        await Eventually.Equal(
-            (true, "master", lab.First.Address), () => (lab.First.HasLogged("[failback]"), lab.First.Role, lab.Nodes[1].PrimaryAddress), story: lab.Logs);
-        Assert.Equal(20, lab.Count());
-    }
-
-    [Theory, Runs(Needs.Redis, "busybox")]
-    [MemberData(nameof(Shells))]
-    public async Task A_stopping_node_does_not_fail_back(string shell)
-    {
-        const string rounds = """
-            FAILOVER=manual FIRST=$ME NODE_HOME=$(mktemp -d)
-            trap 'rm -r "$NODE_HOME"' EXIT
-            sleep() { :; }
-            kill() { [ "$ROUND" -lt 2 ]; }
-            fail_back() { echo takes; }
-
-            """;
-        Assert.Equal("takes\ntakes", await Functions.Run(shell, $"{rounds}monitor_pod 1"));
-        Assert.Equal("", await Functions.Run(shell, $"{rounds}: >\"$NODE_HOME/stopping\"; monitor_pod 1"));
-    }
-
     private static Task<string> RepairLinksAsync(string shell, string change) =>
         Functions.Run(shell, Cluster + change + "nodes=\"$first\n$second\n$me\"\nrepair_cluster_links");
 

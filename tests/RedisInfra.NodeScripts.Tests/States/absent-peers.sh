@@ -59,10 +59,3 @@ state_do_without_replicas() {
   tells b:1 "$(member "$A" "$ME" master,fail - 0-9; member "$B" a:1 slave,fail "$A")"; fails do_without_replicas
   tells b:1 "$(member "$A" "$ME" master,fail -; member "$B" a:1 master,fail - 0-9)"; holds do_without_replicas
 }
-
-state_must_take_role_back() {
-  FIRST=$ME; fails must_take_role_back
-  GAVE_WAY=yes; holds must_take_role_back
-  IN_POD=yes; fails must_take_role_back
-  IN_POD='' FAILOVER=sentinel; fails must_take_role_back
-}

@@ -64,7 +64,7 @@ internal static class HomeWriter
             FORM_SECONDS='{Lab.FormSeconds}'
             AUTH='{(lab.Auth ? "yes" : "no")}'
 
-            """);
+            """ + (failover is "sentinel" ? PrimaryServiceOf(lab) : ""));
         File.WriteAllText(Path.Combine(lab.DeploymentHome, "conf", ScriptPacker.Reconciler), ScriptPacker.MountedReconciler);
         WriteSecrets(lab, lab.DeploymentHome, acl: null);
         File.WriteAllText(Path.Combine(lab.DeploymentHome, "conf/redis.conf"), LiveDirectives(failover, lab));
@@ -98,7 +98,10 @@ internal static class HomeWriter
         KEEPS='{lab.PersistenceMode}'
         AUTH='{(lab.Auth ? "yes" : "no")}'
 
-        """) + (lab.FastFailover ? "" : "FAST_FAILOVER='no'\n");
+        """) + (lab.FastFailover ? "" : "FAST_FAILOVER='no'\n") + PrimaryServiceOf(lab);
+
+    // Nothing listens there.
+    private static string PrimaryServiceOf(Lab lab) => lab.FailsBack ? "" : "PRIMARY_SERVICE='127.0.0.1:1'\n";
 
     private static string RedisConf(Node node, string failover, Lab lab) => string.Create(CultureInfo.InvariantCulture, $"""
         bind 127.0.0.1

@@ -24,6 +24,9 @@ internal sealed class Lab : IDisposable, IAsyncDisposable
     /// <summary>As in the product, the default is off if the nodes elect their primary and keep an AOF.</summary>
     public bool FastFailover => _fastFailover ?? !(HasElections && KeepsAof);
 
+    /// <summary>Whether the first node takes its role back by itself. By default it does not, as behind a primary Service, so that a test sees its fault's result.</summary>
+    public bool FailsBack { get; private set; }
+
     public int NodeTimeoutMilliseconds { get; private set; } = 2000;
 
     public List<Node> Nodes { get; } = [];
@@ -38,7 +41,7 @@ internal sealed class Lab : IDisposable, IAsyncDisposable
 
     /// <summary>Equal for deployments whose plans differ only in their ports and directories.</summary>
     public string Kind =>
-        $"{(_failover, Nodes.Count, Sentinels.Count, _shell, Auth, PersistenceMode, FastFailover, NodeTimeoutMilliseconds)}";
+        $"{(_failover, Nodes.Count, Sentinels.Count, _shell, Auth, PersistenceMode, FastFailover, FailsBack, NodeTimeoutMilliseconds)}";
 
     private bool HasElections => _failover is "sentinel" or "cluster";
 
@@ -90,6 +93,14 @@ internal sealed class Lab : IDisposable, IAsyncDisposable
     public Lab WithoutFastFailover()
     {
         _fastFailover = false;
+        WriteConfiguration();
+        return this;
+    }
+
+    /// <summary>Plans no primary Service, as on <c>local</c> and Docker.</summary>
+    public Lab WithFailback()
+    {
+        FailsBack = true;
         WriteConfiguration();
         return this;
     }

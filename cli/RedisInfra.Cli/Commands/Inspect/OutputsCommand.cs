@@ -58,8 +58,6 @@ internal static class OutputsCommand
         if (selection.IsExternal)
             ExternalOutputs.Require(deployment.Name, deployment.External is not null);
         session.Services.Terminal.Out.Write(LibraryText.Code(library, deployment, user, selection.IsExternal));
-        // With sentinels, the code does not use the fixed address.
-        NoteFixedAddresses(session, deployments.Where(each => each.SentinelMaster is null));
         return ExitCodes.Done;
     }
 
@@ -95,18 +93,7 @@ internal static class OutputsCommand
             output.Write(text);
         }
 
-        NoteFixedAddresses(session, stack.Deployments.Where(each => deployment is null || each.Name == deployment));
         return ExitCodes.Done;
-    }
-
-    private static void NoteFixedAddresses(Session session, IEnumerable<RunningDeployment> deployments)
-    {
-        foreach (var deployment in deployments.Where(each => each.Shape.HasFixedAddress))
-        {
-            session.Note($"{deployment.Name}: {FixedAddress.Outputs} name the planned primary, "
-                + $"{deployment.PlannedPrimary.Name}, and do not follow a failover. "
-                + $"`redisinfra status` shows the current roles. {FixedAddress.RemedyFor(deployment.Shape)}");
-        }
     }
 
     private static async Task<StackOutputs> FromClusterAsync(Session session, DeployedStack stack, string? deployment, bool needsEnvironment, CancellationToken stop)

@@ -75,8 +75,9 @@ load() {
 }
 
 # load_facts node|deployment: sources that .env file of $NODE_HOME. Sets CONF_DIR, SECRETS_DIR, DATA_DIR, LOG_PREFIX, ME, LOOPBACK, ORDER, PERSISTENCE_MODE,
-# PLANNED_FILES and LOADED_TLS, and removes ME from PEERS and SENTINELS.
+# PLANNED_FILES, LOADED_TLS, STOPPING and FAILING_BACK, and removes ME from PEERS and SENTINELS.
 load_facts() {
+  local prefix
   NODE_HOME=${NODE_HOME:?must be set to the home directory of a node or deployment}
   CONF_DIR=${CONF_DIR:-$NODE_HOME/conf}
   SECRETS_DIR=${SECRETS_DIR:-$NODE_HOME/secrets}
@@ -88,12 +89,14 @@ load_facts() {
   ME=${HOST-}:${PORT-}
   # Reach the node's own server on the loopback interface, because the network between nodes may be cut.
   case ${HOST-} in 127.*) LOOPBACK=$HOST ;; *) LOOPBACK=127.0.0.1 ;; esac
-  # See copy_loaded_certificate. On Docker the home is read-only.
-  case $1/${AUTHORITIES:+pod}/$DATA_DIR in
-    deployment/*) LOADED_TLS='' ;;
-    node/pod/* | "node//$NODE_HOME"/*) LOADED_TLS=$NODE_HOME/loaded ;;
-    *) LOADED_TLS=/tmp/${NODE_NAME-}-loaded ;;
+  # The files of a running node. On Docker the home is read-only.
+  case ${AUTHORITIES:+pod}/$DATA_DIR in
+    pod/* | "/$NODE_HOME"/*) prefix=$NODE_HOME/ ;;
+    *) prefix=/tmp/${NODE_NAME-}- ;;
   esac
+  # See copy_loaded_certificate and fail_back.
+  LOADED_TLS=${prefix}loaded STOPPING=${prefix}stopping FAILING_BACK=${prefix}failing-back
+  [ "$1" = node ] || LOADED_TLS=''
   ORDER=${PEERS-}
   SENTINELS=$(without "$ME" "$SENTINELS")
   PEERS=$(without "$ME" "${PEERS-}")
@@ -143,6 +146,8 @@ use_data_directory() {
   CLEAN_STOP_RECORD=$1/ended
   # Exists from a stop with a switchover until the next start.
   SWITCHOVER_RECORD=$1/switched-over
+  # The time of the last attempt to take the primary role back, and the seconds to pause after it.
+  FAILBACK_RECORD=$1/failed-back
   # Exists from a stop that saves a snapshot to replace the AOF until the next start.
   SNAPSHOT_REQUEST=$1/snapshot-requested
   # The number of consecutive failed starts, and a checksum of the files that they used.

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# The background loop for Kubernetes, where pod addresses change. It reconnects cluster nodes, spreads primaries, fails back to the planned primary and
+# The background loop for Kubernetes, where pod addresses change. It reconnects cluster nodes, spreads primaries and
 # reloads certificates. It never blocks the server, and a missed round does no harm.
 
 SPREAD_ROUNDS=15
@@ -12,25 +12,17 @@ RENEWAL_ROUNDS=15
 #   HEALTHY_ROUNDS  the number of consecutive rounds with a healthy cluster
 #   BALANCED        "yes" if the primaries need no spreading
 monitor_pod() {
-  local task step
-  case $FAILOVER in
-    cluster) task=watch_cluster ;;
-    manual) task=fail_back ;;
-    *) task=: ;;
-  esac
+  local step
   ROUND=0 HEALTHY_ROUNDS=0 BALANCED=no step=1
   while sleep "${POD_ROUND_SECONDS:-$((2 * step))}" && kill -0 "$1" 2>/dev/null; do
     ROUND=$((ROUND + step))
     read_operator || :
     follow_transport
-    [ -e "$NODE_HOME/stopping" ] || "$task" || :
+    [ "$FAILOVER" != cluster ] || [ -e "$STOPPING" ] || watch_cluster || :
     [ $((ROUND % RENEWAL_ROUNDS)) -ne 0 ] || (load_renewed_certificate) || :
     # Each sleep starts a process, so an idle node sleeps through several rounds at once.
     step=$((SETTLED_ROUNDS - ROUND % SETTLED_ROUNDS))
-    case $FAILOVER in
-      cluster) [ "$HEALTHY_ROUNDS" -ge "$SETTLED_ROUNDS" ] || step=1 ;;
-      manual) [ "$FIRST" != "$ME" ] || step=1 ;;
-    esac
+    [ "$FAILOVER" != cluster ] || [ "$HEALTHY_ROUNDS" -ge "$SETTLED_ROUNDS" ] || step=1
   done
 }
 
@@ -128,23 +120,4 @@ join_shard() {
   [ -n "$primary" ] || return 0
   log "becoming a replica of this shard's primary"
   replicate_in_cluster "$ME" "${primary%% *}"
-}
-
-# has_primary_service: whether a Service follows the primary. It reads the facts again, because the Service comes and goes without a restart.
-# shellcheck disable=SC1091
-has_primary_service() (unset PRIMARY_SERVICE && . "$CONF_DIR/node.env" && [ -n "${PRIMARY_SERVICE-}" ])
-
-# fail_back: switches over to this node if it is the planned primary and is durable. Without sentinels or a primary Service, clients write only to the
-# planned primary.
-fail_back() {
-  local reply primary
-  [ "$FIRST" = "$ME" ] || return 0
-  if { read_sample && [ "$SAMPLE_ROLE" = master ]; } || has_primary_service; then return 0; fi
-  reply=$(info "$ME") && is_durable_replica "$reply" || return 0
-  primary=$(primary_of "$reply")
-  within "$primary" "$PEERS" || return 0
-  # The primary would pause its writes, and then connect to this pod's previous address.
-  [ -z "${IN_POD-}" ] || require_dns_name >/dev/null 2>&1 || return 0
-  log "taking the primary role back from $primary [failback]"
-  (PROMOTABLE=$ME && switch_over_from "$primary" "$ORDER")
 }

@@ -88,6 +88,7 @@ on_sample() {
   expire_outdated_note
   watch_lost_writes
   watch_link "$INFO_ROLE" "$INFO_LINK" "$INFO_REPLICA_OFFSET" "$INFO_PRIORITY" "$INFO_HOST:$INFO_PORT $INFO_SILENT $INFO_REPLID"
+  watch_failback
   report_alive armed
 }
 

@@ -13,7 +13,7 @@ PASSWORD_END_ROUNDS=12
 # start_supervisor PID: starts the supervisor of that server. It must not be a child of the server, which would log it as an unknown child. It must not hold
 # the lock either, or it would pass for the server.
 start_supervisor() (
-  export IS_FIRST_LOOP HOLDS_WRITES TAKES_ROLE_BACK DAMAGE REQUEST_TIMEOUT TIMEOUT_MEASURED_AT
+  export IS_FIRST_LOOP HOLDS_WRITES DAMAGE REQUEST_TIMEOUT TIMEOUT_MEASURED_AT
   exec sh "$SCRIPTS/node.sh" supervise "$1" </dev/null >/dev/null 9>&- &
 )
 
@@ -38,8 +38,6 @@ supervise() {
   # The loops come first, because a restarted primary refuses writes until they run.
   start_loops "$1"
   [ ! -e "$FAILED_STARTS" ] || finish_startup "$1"
-  if [ -n "${TAKES_ROLE_BACK-}" ]; then take_role_back "$1" & fi
-  unset TAKES_ROLE_BACK
   while :; do
     sleep "$SUPERVISOR_SECONDS" || :
     kill -0 "$1" 2>/dev/null || return 0
@@ -55,11 +53,6 @@ supervise() {
       start_loops "$1"
     fi
   done
-}
-
-# take_role_back PID: runs fail_back until that server is the primary or has exited.
-take_role_back() {
-  while sleep 1 && kill -0 "$1" 2>/dev/null && read_operator && [ "$(role_of "$ME")" != master ]; do fail_back || :; done
 }
 
 # has_new_scripts CHECKSUM: whether node.sh has changed, is complete, and is from a release that has a supervisor.

@@ -27,8 +27,8 @@ unmet_replication() {
     [ -z "$primary_info" ] || [ "$node" = "$PRIMARIES" ] || unmet_replica "$node" "$reply" "$streaming"
   done
   [ -z "$primary_info" ] || unmet_sentinels
-  # Without sentinels or a primary Service, nothing tells clients about another primary.
-  [ -z "$primary_info" ] || [ "$FAILOVER" != manual ] || [ -n "${PRIMARY_SERVICE-}" ] ||
+  # Without a primary Service, REDIS_URL names the first node.
+  [ -z "$primary_info" ] || [ -n "${PRIMARY_SERVICE-}" ] ||
     [ "$PRIMARIES" = "${NODES%% *}" ] || echo "$PRIMARIES is the primary, but clients write to ${NODES%% *} [wrong-primary]"
 }
 

@@ -99,10 +99,8 @@ hold_for_better_replica() {
 FAILOVER_ADVICE="If it is lost for good, run \`redisinfra failover\` to promote a replica"
 
 # give_way_to CANDIDATE WHY: hands the role of this former primary over to a replica with more data. The next observation shows whether that took effect.
-# Sets GAVE_WAY.
 give_way_to() {
   hand_over "$2" "$1" "$ME" || return 0
-  GAVE_WAY=yes
   log "promoted $1 because it has data that this node lacks"
 }
 

@@ -1,11 +1,11 @@
 # shellcheck shell=sh
 # Starts a node. It checks the data files, chooses the role, writes the server's configuration and runs the server.
 
-# start: implements the verb, and replaces this shell with the server. Sets SERVER, SUCCESSOR, HOLDS_WRITES, TAKES_ROLE_BACK and IS_FIRST_LOOP.
+# start: implements the verb, and replaces this shell with the server. Sets SERVER, SUCCESSOR, HOLDS_WRITES and IS_FIRST_LOOP.
 start() {
   umask 077
   mkdir -p "$DATA_DIR"
-  rm -f "$NODE_HOME/stopping" "$NODE_HOME/sample" "$NODE_HOME/ready" "$NODE_HOME/named" "$LOADED_TLS.key"
+  rm -f "$STOPPING" "$FAILING_BACK" "$NODE_HOME/sample" "$NODE_HOME/ready" "$NODE_HOME/named" "$LOADED_TLS.key"
   end_start_wait
   trap 'exit 143' TERM INT # as process 1 of a container the shell would ignore them while it waits
   SERVER=$(installed server) || { log "redis-server (or valkey-server) is not installed"; exit 127; }
@@ -30,7 +30,6 @@ start() {
   log "starting as $(describe_role)"
   ! has_no_data_files || record_empty_start
   HOLDS_WRITES=$(! must_block_writes || echo yes)
-  TAKES_ROLE_BACK=$(! must_take_role_back || echo yes)
   write_conf
   end_start_wait
   back_off_after_failed_starts
@@ -131,12 +130,6 @@ must_block_writes() {
     cluster/primary/no) had_slots_and_replica ;;
     *) return 1 ;;
   esac
-}
-
-# must_take_role_back: whether this planned primary has given way only to get the writes that its AOF lacks. Clients
-# without voters keep writing to it. A pod's own loop takes the role back after every start.
-must_take_role_back() {
-  [ "$FAILOVER/$FIRST/${GAVE_WAY-}" = "manual/$ME/yes" ] && [ "$EMPTY/$DATA_END" = no/ ] && [ -z "${IN_POD-}" ]
 }
 
 # must_start_ineligible: whether this replica must start with replica-priority 0. Sentinel would promote it even in its first sync, and nodes with

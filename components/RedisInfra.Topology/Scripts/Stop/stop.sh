@@ -65,6 +65,8 @@ stop() {
     stop_from_hook "${2:?--hook needs a log file}"
     return
   fi
+  # The server keeps running if it cannot be stopped safely.
+  trap 'rm -f "$STOPPING"' EXIT
   prepare_stop || return 1
   [ "$SWITCHOVER" != failed ] || report_unreplicated_writes
   shut_down
@@ -89,8 +91,7 @@ stop_from_hook() {
 prepare_stop() {
   local pid was_primary=no
   SWITCHOVER='' STOP_BEGAN=$(now)
-  # Keeps monitor-pod.sh from taking the primary role back while the node stops.
-  [ -z "${IN_POD-}" ] || : >"$NODE_HOME/stopping"
+  end_failbacks
   if ! await_server; then
     may_signal || { report_condition && return 1; }
     # Without a process ID, the platform sends the signal as soon as this script has failed.

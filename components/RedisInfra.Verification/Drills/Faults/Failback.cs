@@ -13,16 +13,13 @@ internal sealed class Failback(VerificationContext context, RunningNode primary,
     private RunningNode _primary = primary;
     private string? _problem;
 
-    /// <summary>False for the Sentinel nodes of an earlier release, which cannot choose the new primary.</summary>
-    public bool IsSupported => context.Shape.NeedsFailback || Command is not null;
-
-    /// <summary>The command that starts the switchover. Null if there is none to run.</summary>
+    /// <summary>The command that starts the switchover. Null if the node takes the role back by itself.</summary>
     private string? Command
     {
         get
         {
             var isPod = target.Control is not { Return: null };
-            if (context.Shape.NeedsFailback)
+            if (context.Shape.Failover == FailoverMode.Manual)
             {
                 // The planned primary's pod takes the role back by itself. A stopping primary prefers the planned one.
                 return isPod ? null : target.Control!.Switchover ?? _primary.Control!.Restart;
