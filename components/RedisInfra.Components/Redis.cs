@@ -127,9 +127,8 @@ public sealed class Redis : ComponentResource
     public Output<string> ConnectionString { get; private set; }
 
     /// <summary>
-    /// The <c>redis://</c> URI (<c>rediss://</c> with TLS) of the primary or of a seed node. With sentinels it names the initial primary and does not
-    /// follow a failover, so clients should use SENTINEL_ADDRS from <see cref="Environment"/>. With
-    /// <see cref="KubernetesPlatform.PrimaryService"/> it names that Service, which does. Secret.
+    /// The <c>redis://</c> URI (<c>rediss://</c> with TLS) of the primary or of a seed node. It names the
+    /// <see cref="KubernetesPlatform.PrimaryService"/> if there is one, and otherwise the first node, which takes its role back after a failover. Secret.
     /// </summary>
     [Output("uri")]
     public Output<string> Uri { get; private set; }
@@ -175,7 +174,7 @@ public sealed class Redis : ComponentResource
 
     /// <summary>
     /// The deployment's plan, as far as the constructor knows it. Take addresses from <see cref="Endpoints"/>: here they lack a reference that is an output,
-    /// and the choice of <see cref="DockerPlatform.Loopback"/> if that is left open.
+    /// and the choices of <see cref="DockerPlatform.Loopback"/> and <see cref="PrimaryServiceSettings.Enabled"/> if those are left open.
     /// </summary>
     public RedisPlan Plan { get; }
 

@@ -138,7 +138,7 @@ internal sealed class RedisSetup
         {
             var located = await _children.Register(references, () => deployment.Platform.LocateAsync(new(deployment, redis), _options));
             if (!references.PostponesGuards)
-                await BeginOwnUpdateAsync(redis, deployment = deployment with { Platform = located }, memory);
+                await BeginOwnUpdateAsync(redis, deployment = deployment.On(located), memory);
         }
 
         Resolved = deployment;

@@ -76,9 +76,11 @@ public sealed class RedisDeployments
             cluster.AddBackupAccount(d, options, shared);
             dockerProviders.AddTo(options, d);
             var passed = update?.Coordinator.ResultFor(d.Name);
-            var server = passed is null ? servers?.GetValueOrDefault(d.Name) ?? d.Platform.DeployedServer : new(passed.Update.Next.RedisVersion);
+            var server = passed?.Update is { } guarded
+                ? new(guarded.Next.RedisVersion) { Proxies = guarded.Proxies }
+                : servers?.GetValueOrDefault(d.Name) ?? d.Platform.DeployedServer;
             var platform = StackCluster.AfterUpdate(d.Platform with { DeployedServer = server }, config.Cluster, cluster.Kubeconfig);
-            var setup = new RedisSetup(d with { Platform = platform }, passed, secrets?.GetValueOrDefault(d.Name), ComponentResourceOptions.Merge(shared, options));
+            var setup = new RedisSetup(d.On(platform), passed, secrets?.GetValueOrDefault(d.Name), ComponentResourceOptions.Merge(shared, options));
             return (d.Name, Redis: new Redis(setup));
         }).ToList();
         var byName = deployments.ToImmutableSortedDictionary(d => d.Name, d => d.Redis, StringComparer.Ordinal);

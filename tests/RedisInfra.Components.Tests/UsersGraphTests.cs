@@ -18,7 +18,7 @@ public sealed partial class UsersGraphTests
     {
         var redis = (await Of(platform, s_auth)).Redis;
         Assert.Equal(["billing", "shop"], redis.Users.Keys);
-        var (shop, primary) = (redis.Users["shop"], redis.Plan.Nodes[0].Address);
+        var (shop, primary) = (redis.Users["shop"], redis.Plan.PrimaryService ?? redis.Plan.Nodes[0].Address);
         Assert.Equal("secret-of-orders-user.shop-password", await Deployed.Value(shop.Password));
         Assert.Contains(
             ",serviceName=mymaster,user=shop,configChannel=,tiebreaker=,password=secret-of-orders-user.shop-password,abortConnect=false",

@@ -36,6 +36,15 @@ internal record ResolvedDeployment(string Name, RedisTopology Topology, RedisPla
     /// <exception cref="SettingsException">The errors have prevented planning.</exception>
     public RedisPlan Plan { get => field ?? throw new SettingsException(Errors); init; }
 
+    /// <summary>Returns a copy on a platform that has read what runs. That can change the addresses, and so the plan.</summary>
+    public ResolvedDeployment On(RedisPlatform located) => this with
+    {
+        Platform = located,
+        Plan = located.DeployedServer?.Proxies.HasService == Platform.DeployedServer?.Proxies.HasService
+            ? Plan
+            : located.Plan(Name, new() { Topology = Topology, Platform = located, Settings = Settings }),
+    };
+
     /// <summary>Describes the deployment for the guards, with the passwords that are not outputs.</summary>
     public PlannedDeployment Describe() => References.Protect(Platform.Describe(this)) with
     {

@@ -39,6 +39,15 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
     /// <summary>Null if the settings name the image, or the platform has none.</summary>
     public ServerChoice? ServerChoice { get; init; }
 
+    /// <summary>What the plan assumes where the settings leave the proxies open.</summary>
+    public ProxyDefaults Proxies { get; init; } = ProxyDefaults.Unknown;
+
+    /// <summary>Whether the settings leave it open if there is a primary Service.</summary>
+    public bool MayKeepAddresses { get; init; }
+
+    /// <summary>The errors of settings that suit a new deployment, but not what this one keeps.</summary>
+    public ImmutableArray<SettingError> KeptDefaultErrors { get; init; } = [];
+
     /// <summary>Returns a node's revision on this platform. Null if the platform stores no record.</summary>
     public Func<NodePlan, NodeRevision>? RevisionOf { get; init; }
 

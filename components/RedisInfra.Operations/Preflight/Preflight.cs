@@ -98,6 +98,7 @@ internal sealed class Preflight
         {
             Key = await RecordKey.FindAsync(previous),
             Rules = next.Rules,
+            Proxies = next.Proxies,
         };
         if (previous is not null && update.StartsEmpty)
             return await CheckReplacementAsync(update, previous);
@@ -110,7 +111,10 @@ internal sealed class Preflight
         var ofPlatform = await next.Rules.CheckAsync(_request, update, counted);
 
         var errors = ofPlatform.Errors.ToList();
-        errors.AddRange(next.ServerChoice?.Validate(previous is { IsMissing: false } ? previous.Applied : null) ?? []);
+        var existing = previous is { IsMissing: false } ? previous.Applied : null;
+        errors.AddRange(next.ServerChoice?.Validate(existing) ?? []);
+        errors.AddRange(next.MayKeepAddresses ? next.Proxies.Validate(existing?.Shape, spec.Shape) : []);
+        errors.AddRange(next.KeptDefaultErrors);
         List<SettingAdvice> advice = [.. next.ServerChoice?.Advise() ?? []];
         if (previous is not null)
         {

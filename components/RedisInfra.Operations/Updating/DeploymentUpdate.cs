@@ -24,6 +24,9 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
     /// <inheritdoc cref="PlannedDeployment.Rules"/>
     public PlatformChangeRules Rules { get; init; } = new();
 
+    /// <inheritdoc cref="PlannedDeployment.Proxies"/>
+    public ProxyDefaults Proxies { get; init; } = ProxyDefaults.Unknown;
+
     /// <summary>The key of the previous record's hashes. Null if it is not known.</summary>
     public RecordKey? Key { get; init; }
 

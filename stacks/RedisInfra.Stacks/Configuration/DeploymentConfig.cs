@@ -28,6 +28,9 @@ internal sealed record DeploymentConfig : ResolvedDeployment
     /// <summary>Returns the settings of a deployment for which the stack file sets nothing.</summary>
     public static RedisSettings CreateDefaults() => new() { Monitoring = new StackMonitoring() };
 
+    /// <inheritdoc cref="ResolvedDeployment.On"/>
+    public new DeploymentConfig On(RedisPlatform located) => (DeploymentConfig)base.On(located);
+
     /// <summary>Returns the path of a changed setting that stops updated nodes from reaching the nodes not yet updated, or null if there is none.</summary>
     public string? FindSettingRequiringFullRestart(RunningDeployment now) =>
         ChangeAdvice.FindSettingRequiringFullRestart(DeploymentSpec.Of(now), Describe().ToSpec());

@@ -84,6 +84,6 @@ internal sealed record StackConfig(
     /// <summary>Returns a copy whose deployments know the servers that they run.</summary>
     internal StackConfig With(IReadOnlyDictionary<string, DeployedServer> servers) => this with
     {
-        Deployments = [.. Deployments.Select(d => servers.TryGetValue(d.Name, out var server) ? d with { Platform = d.Platform with { DeployedServer = server } } : d)],
+        Deployments = [.. Deployments.Select(d => servers.TryGetValue(d.Name, out var server) ? d.On(d.Platform with { DeployedServer = server }) : d)],
     };
 }

@@ -42,7 +42,7 @@ internal sealed class StackCluster(KubernetesCluster? cluster)
     public async Task<StackConfig> AddToAsync(StackConfig config)
     {
         async Task<DeploymentConfig> LocateAsync(DeploymentConfig deployment) => deployment.Platform is KubernetesPlatform platform
-            ? deployment with { Platform = await platform.InClusterAsync(cluster, deployment.Name) }
+            ? deployment.On(await platform.InClusterAsync(cluster, deployment.Name))
             : deployment;
 
         return config with { Deployments = [.. await Task.WhenAll(config.Deployments.Select(LocateAsync))] };

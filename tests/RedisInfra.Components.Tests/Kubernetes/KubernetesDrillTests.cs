@@ -35,7 +35,7 @@ public sealed class KubernetesDrillTests
     public async Task The_drill_role_may_run_commands_in_the_deployments_pods_only_to_send_a_signal_or_to_switch_back(
         DrillKind drill, bool granted, string topology = "sentinel 2 3")
     {
-        var deployed = await Of(topology, WithDrills(drill), s_granted);
+        var deployed = await Of(topology, WithDrills(drill), s_granted with { PrimaryService = NoPrimaryService });
         var rules = Assert.Single(Manifests(deployed, "Role"))["rules"]!.AsArray();
         string[] expected = granted ? ["pods: get delete", "pods/exec: get create"] : ["pods: get delete"];
         Assert.Equal(expected, rules.Select(rule => $"{Assert.Single(Texts(rule!["resources"]))}: {string.Join(' ', Texts(rule["verbs"]))}"));

@@ -55,7 +55,7 @@ public sealed class KubernetesExternalAccessTests
     [InlineData("cluster 3 1", 1, 8)]
     public async Task Each_pod_that_clients_are_sent_to_has_a_load_balancer_with_its_name_and_port(string size, int draining, int count)
     {
-        var deployed = await Of(size, s_allowed, new() { Service = s_balanced, DrainingShards = draining, ClusterDomain = "k8s.example.com" });
+        var deployed = await Of(size, s_allowed, new() { Service = s_balanced, DrainingShards = draining, ClusterDomain = "k8s.example.com", PrimaryService = NoPrimaryService });
         var balancers = Manifests(deployed, "Service").Where(s => (string?)s["spec"]!["type"] == "LoadBalancer").ToList();
         Assert.Equal(count, balancers.Count);
         Assert.Equal(
@@ -84,7 +84,7 @@ public sealed class KubernetesExternalAccessTests
     [MemberData(nameof(Impossible))]
     public void Unsupported_external_access_settings_are_refused(ServiceSettings service, string refusal) => MessageAssert.Verify(
         $"platform.service.{refusal}",
-        Assert.Single(new KubernetesPlatform { Service = service }.Validate(new SentinelTopology(), s_allowed)).ToString());
+        Assert.Single(new KubernetesPlatform { Service = service, PrimaryService = NoPrimaryService }.Validate(new SentinelTopology(), s_allowed)).ToString());
 
     [Theory]
     [InlineData("standalone")]

@@ -11,6 +11,9 @@ internal static class KubernetesGraph
 {
     public static RedisSettings Monitored { get; } = new() { Monitoring = new() { Enabled = true } };
 
+    /// <summary>The setting for a deployment without proxies.</summary>
+    public static PrimaryServiceSettings NoPrimaryService { get; } = new() { Enabled = false };
+
     public static ImmutableSortedDictionary<string, string> Text { get; } = ImmutableSortedDictionary<string, string>.Empty.Add("team", "shop");
 
     public static Task<Deployed> Of(

@@ -119,7 +119,7 @@ public sealed partial class KubernetesGraphTests
     [MemberData(nameof(Sizes))]
     public async Task Selectors_match_only_their_own_pods(string size)
     {
-        var deployed = await Of(size);
+        var deployed = await Of(size, platform: new() { PrimaryService = NoPrimaryService });
         var pods = PodOwners(deployed).Select(w => (
             Owner: (string)w["metadata"]!["name"]!, Labels: w["spec"]!["template"]!["metadata"]!["labels"]!)).ToList();
         Assert.All(Manifests(deployed, "StatefulSet"), set => Assert.Equal(

@@ -207,7 +207,7 @@ public sealed partial class KubernetesSettingsTests
     [InlineData("sentinel 2 3", false)]
     public async Task The_alias_Service_needs_a_fixed_primary(string size, bool isSupported)
     {
-        var platform = new KubernetesPlatform { Alias = "redis-master" };
+        var platform = new KubernetesPlatform { Alias = "redis-master", PrimaryService = NoPrimaryService };
         if (isSupported)
         {
             Assert.Contains(Manifests(await Of(size, platform: platform), "Service"), s => (string?)s["metadata"]!["name"] == "redis-master");

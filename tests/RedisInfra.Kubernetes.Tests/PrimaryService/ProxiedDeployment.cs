@@ -5,6 +5,7 @@ internal static class ProxiedDeployment
 {
     public const string Image = "redisinfra-test/haproxy:3.0";
     public const string ProxySetting = $"primaryService: {{ enabled: true, image: {Image} }}";
+    public const string NoProxySetting = "primaryService: { enabled: false }";
     public const string Service = "data-primary";
     public const string ProxyPods = "app.kubernetes.io/component=proxy";
 

@@ -15,7 +15,7 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
     [Fact, Runs(Tier.Thorough, Needs.Cluster)]
     public async Task A_manual_failover_reaches_clients_with_and_without_primaryService()
     {
-        await using var data = await TestDeployment.UpAsync(Stacks.Of(OneReplica));
+        await using var data = await TestDeployment.UpAsync(Stacks.Of(OneReplica, platform: NoProxySetting));
         var ns = data.Namespace;
         await ns.WithDiagnosticsAsync(async () =>
         {
@@ -56,7 +56,7 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
             $"{Stacks.Small}, auth: {{ rotation: {rotation} }}, tls: {{ enabled: true, clientCertificates: required, rotation: {rotation} }}",
             platform);
 
-        await using var data = await TestDeployment.UpAsync(Stack(0, Stacks.NoPlatformSettings));
+        await using var data = await TestDeployment.UpAsync(Stack(0, NoProxySetting));
         var ns = data.Namespace;
         await ns.WithDiagnosticsAsync(async () =>
         {
@@ -83,7 +83,7 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
             await ns.UntilAsync(() => ns.RedisCliAsync(First, "ACL", "LOG"), log => log.Length == 0);
             Assert.All(await ns.ListAsync("pods", ProxyPods), proxy => Assert.Equal(0, proxy.Restarts()));
 
-            Assert.Equal(0, (await client.WriteWhileAsync(() => data.DeployAsync(Stack(2, Stacks.NoPlatformSettings)))).Lost);
+            Assert.Equal(0, (await client.WriteWhileAsync(() => data.DeployAsync(Stack(2, NoProxySetting)))).Lost);
             Assert.StartsWith("master", await ns.RedisCliAsync(First, "ROLE"), StringComparison.Ordinal);
             await client.AssertNoWriteLostAsync();
         });

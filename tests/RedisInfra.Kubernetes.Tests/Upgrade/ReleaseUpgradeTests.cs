@@ -20,6 +20,7 @@ public sealed class ReleaseUpgradeTests
             await client.WriteAsync(50);
             var volumes = await UidsAsync("persistentvolumeclaims");
             var statefulSets = await UidsAsync("statefulsets");
+            var services = await UidsAsync("services");
             Assert.NotEmpty(volumes);
 
             // The client keeps the password that the release generated.
@@ -31,6 +32,7 @@ public sealed class ReleaseUpgradeTests
             await data.UntilFormedAsync();
             Assert.Equal(volumes, await UidsAsync("persistentvolumeclaims"));
             Assert.Equal(statefulSets, await UidsAsync("statefulsets"));
+            Assert.Equal(services, await UidsAsync("services"));
             await data.AssertNoDiffAsync();
 
             // The API server refuses to evict a pod that two budgets cover.

@@ -47,6 +47,9 @@ internal sealed class StubApiServer : IDisposable
     /// <summary>If set, the answer to a request for events.</summary>
     public string? Events { get; set; }
 
+    /// <summary>Other statuses, for the requests whose path contains a key.</summary>
+    public Dictionary<string, int> StatusByPath { get; } = new(StringComparer.Ordinal);
+
     public string Authority => _certificate.ExportCertificatePem();
 
     /// <summary>The header lines of all requests.</summary>
@@ -75,10 +78,11 @@ internal sealed class StubApiServer : IDisposable
                 await stream.AuthenticateAsServerAsync(_certificate);
                 using var reader = new StreamReader(stream, leaveOpen: true);
                 var body = Body;
-                var length = 0;
+                var (length, status) = (0, _status);
                 while (await reader.ReadLineAsync() is { Length: > 0 } line)
                 {
                     Received.Enqueue(line);
+                    status = StatusByPath.Where(path => line.Contains(path.Key, StringComparison.Ordinal)).Select(path => path.Value).FirstOrDefault(status);
                     if (line.Contains("/log?", StringComparison.Ordinal))
                         body = PodLog ?? body;
                     if (line.Contains("/events?", StringComparison.Ordinal))
@@ -93,7 +97,7 @@ internal sealed class StubApiServer : IDisposable
                 if (length > 0)
                     await reader.ReadBlockAsync(new char[length]);
 
-                var response = $"HTTP/1.1 {_status} Status\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\nConnection: close\r\n\r\n{body}";
+                var response = $"HTTP/1.1 {status} Status\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\nConnection: close\r\n\r\n{body}";
                 await stream.WriteAsync(Encoding.ASCII.GetBytes(BrokenAnswers-- > 0 ? response[..8] : response));
             }
             catch (Exception e) when (e is IOException or AuthenticationException)

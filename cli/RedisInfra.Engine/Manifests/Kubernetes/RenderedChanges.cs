@@ -19,6 +19,14 @@ internal sealed class RenderedChanges(string directory)
     /// <summary>Returns the server's image in each of a deployment's earlier StatefulSets.</summary>
     public IReadOnlyList<string?> ImagesOf(string deployment) => [.. EarlierStatefulSets[deployment].Select(manifest => StatefulSetFacts.Of(manifest).Image)];
 
+    /// <summary>Returns which proxies a deployment's earlier manifests have.</summary>
+    public ProxyDefaults ProxiesOf(string ns, string deployment)
+    {
+        bool Has(string kind, string component) => Directory.GetFiles(directory, $"*-{kind}-{ns}-{deployment}-{component}.yaml").Length > 0;
+
+        return new(Has("deployment", KubernetesLayout.Proxy), Has("daemonset", KubernetesLayout.NodeProxy));
+    }
+
     /// <summary>Returns the deployments that are rendered as Kubernetes manifests, each with its cluster and its earlier manifests.</summary>
     /// <param name="cluster">Null if the stack's cluster cannot be read from here.</param>
     /// <param name="whyNoCluster">The cause of that, and the remedy.</param>

@@ -100,7 +100,7 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <example>[{ "name": "logs", "path": "/etc/logs", "configMap": "fluent-bit" }]</example>
     public SettingsList<PodVolume> Volumes { get; init; } = [];
 
-    /// <summary>A Service that follows the primary of <c>sentinel</c> or <c>replication</c>. Default: none.</summary>
+    /// <summary>A Service that follows the primary of <c>sentinel</c> or <c>replication</c>.</summary>
     public PrimaryServiceSettings PrimaryService { get; init; } = new();
 
     /// <summary>The user and group ids of all pods. Default 999.</summary>
@@ -281,6 +281,16 @@ public sealed record KubernetesPlatform : NodePlatform
 
     private bool HasImage { get; init; }
 
+    private ProxyDefaults ProxyDefaults => DeployedServer?.Proxies ?? ProxyDefaults.Unknown;
+
+    /// <summary>Returns whether a deployment of this shape has the proxies of a primary Service.</summary>
+    internal bool HasProxies(ExpectedShape shape) =>
+        shape.Failover is FailoverMode.Manual or FailoverMode.Sentinel && (PrimaryService.Enabled ?? ProxyDefaults.HasService ?? true);
+
+    /// <summary>Returns whether it also has one on every Kubernetes node.</summary>
+    internal bool HasNodeProxies(ExpectedShape shape) =>
+        HasProxies(shape) && (PrimaryService.EveryNode ?? (ProxyDefaults.OnEveryNode && NodeSelector.IsEmpty));
+
     internal override bool VerifiesInside => VerificationImage is not null;
 
     internal override bool NeedsPulumi => true;
@@ -342,6 +352,11 @@ public sealed record KubernetesPlatform : NodePlatform
             DataName = plan.Deployment,
             RedisVersion = DeployedServer.VersionOf(Image),
             ServerChoice = ServerChoice,
+            Proxies = ProxyDefaults,
+            MayKeepAddresses = PrimaryService.Enabled is null,
+            KeptDefaultErrors = PrimaryService.Enabled is null && ProxyDefaults.HasService is false
+                ? [.. PrimaryServiceRules.ErrorsWithoutService(this, plan.Shape, settings)]
+                : [],
             PlatformSettings = $"{release} {JobRevision.TextOf(this, settings)} {string.Concat(Patches)}",
             RevisionOf = revisions.Of,
             ProxyRevision = revisions.OfProxies,
@@ -375,12 +390,16 @@ public sealed record KubernetesPlatform : NodePlatform
         return request.Deployment.References.PostponesGuards ? this with { Cluster = cluster } : await InClusterAsync(cluster, request.Name);
     }
 
-    /// <summary>Returns a copy whose guards read this cluster, and that knows the server which the deployment runs there.</summary>
-    internal async Task<KubernetesPlatform> InClusterAsync(KubernetesCluster? cluster, string deployment) => this with
+    /// <summary>Returns a copy whose guards read this cluster, and that knows what the deployment runs there.</summary>
+    internal async Task<KubernetesPlatform> InClusterAsync(KubernetesCluster? cluster, string deployment)
     {
-        Cluster = cluster,
-        DeployedServer = cluster is null || HasImage ? null : await new KubernetesAccess(cluster, Namespace, deployment).FindServerAsync(),
-    };
+        if (cluster is null)
+            return this with { Cluster = null, DeployedServer = null };
+        var access = new KubernetesAccess(cluster, Namespace, deployment);
+        var proxies = ProxyDefaults.ReadAsync(access);
+        var server = HasImage ? DeployedServer.None : await access.FindServerAsync();
+        return this with { Cluster = cluster, DeployedServer = server with { Proxies = await proxies } };
+    }
 
     internal override PlatformAccess? AccessOf(RunningDeployment running) =>
         Cluster is not null && running.Platform == Kind ? KubernetesAccess.Of(Cluster, running) : base.AccessOf(running);
@@ -406,7 +425,7 @@ public sealed record KubernetesPlatform : NodePlatform
         [.. KubernetesProductionRules.Validate(this, consent), .. GatewayRules.ProductionErrors(Service, settings)];
 
     private protected override Addressing AddressingFor(string deployment, RedisTopology topology, RedisSettings settings) =>
-        new KubernetesAddressing(new KubernetesNames(deployment, Namespace, ClusterDomain), settings, PrimaryService.Enabled);
+        new KubernetesAddressing(new KubernetesNames(deployment, Namespace, ClusterDomain), settings, HasProxies(topology.Shape(settings)));
 
     private protected override ExternalAccess? ExternalAccessOf(RedisPlan plan) => ExternalRoute.AccessOf(this, plan);
 

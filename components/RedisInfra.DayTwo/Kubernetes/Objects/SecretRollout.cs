@@ -96,7 +96,7 @@ internal sealed class SecretRollout(KubernetesAccess access, TimeProvider time)
         const string Print = $"""cd "$SECRETS_DIR" && cat {AclUsers.Replication} ca.crt 2>/dev/null; true""";
         var files = await MountedSecrets.ReadAsync(access);
         var current = files.GetValueOrDefault(AclUsers.Replication) + files.GetValueOrDefault("ca.crt");
-        var selector = $"{access.Selector},{KubernetesLabels.Component}={KubernetesLayout.Proxy}";
+        var selector = $"{access.Selector},{KubernetesLabels.ProxiesSelector}";
         var pods = await access.Cluster.ListPodsAsync(access.Namespace, selector, stop);
         await WaitForPodsAsync(pods, "has not received the current Secrets", async (pod, isFirstTry) =>
         {

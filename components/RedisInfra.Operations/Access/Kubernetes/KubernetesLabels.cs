@@ -16,6 +16,12 @@ internal static class KubernetesLabels
     /// <summary>The label of pods that may connect as clients. Its value is the deployment's name.</summary>
     public const string Client = "redisinfra.io/client";
 
+    /// <summary>The label of both kinds of the primary Service's proxies.</summary>
+    public const string PrimaryProxy = "redisinfra.io/primary-proxy";
+
+    /// <summary>Selects both kinds, also the pods of a release without <see cref="PrimaryProxy"/>.</summary>
+    public const string ProxiesSelector = $"{Component} in ({KubernetesLayout.Proxy},{KubernetesLayout.NodeProxy})";
+
     /// <summary>A Kubernetes node's zone. Kubernetes 1.35 and later copy it to each pod that they schedule.</summary>
     public const string Zone = "topology.kubernetes.io/zone";
 

@@ -21,6 +21,9 @@ internal static class KubernetesLayout
     /// <summary>The component behind the Service that follows the primary.</summary>
     public const string Proxy = "proxy";
 
+    /// <summary>The further proxies on every Kubernetes node. As a component of their own, they stay out of the others' budget and spreading.</summary>
+    public const string NodeProxy = "proxy-local";
+
     public static string GatewayService(string deployment) => $"{deployment}-{Gateway}";
 
     /// <summary>Returns the name of the headless Service that gives data pods their names.</summary>

@@ -20,20 +20,20 @@ public sealed class GatewayTests
 
     [Theory]
     [InlineData("standalone", "orders-node-0")]
-    [InlineData("replication 1", "orders-node-0")]
-    [InlineData("sentinel 2 3", "orders-node-0")]
+    [InlineData("replication 1", "orders-primary", 30000)]
+    [InlineData("sentinel 2 3", "orders-primary", 30000)]
     [InlineData("cluster 3 1", "orders-shard-0-0")]
-    public async Task It_adds_outputs_and_changes_neither_the_pods_nor_the_outputs_inside(string size, string firstPod)
+    public async Task It_adds_outputs_and_changes_neither_the_pods_nor_the_outputs_inside(string size, string entry, int port = 30010)
     {
         var (closed, open) = (await Of(size, s_settings), await Of(size, s_settings, s_on));
 
         Assert.Equal(string.Concat(Manifests(closed, "StatefulSet")), string.Concat(Manifests(open, "StatefulSet")));
         Assert.Equal(await Deployed.Value(closed.Redis.ConnectionString), await Deployed.Value(open.Redis.ConnectionString));
         Assert.Null(closed.Redis.External);
-        Assert.EndsWith($"@{firstPod}.redis.example.com:30010", await Deployed.Value(open.Redis.External!.Uri));
+        Assert.EndsWith($"@{entry}.redis.example.com:{port}", await Deployed.Value(open.Redis.External!.Uri));
         Assert.Equal(open.Redis.Variables.Keys.Where(name => name != "REDIS_SEED"), open.Redis.External.Variables.Keys);
         Assert.Equal("orders-gateway", (string?)Exposed(open)["metadata"]!["name"]);
-        Assert.Equal(size is "standalone" or "replication 1", $"{Exposed(open)}".Contains("tcp-primary", StringComparison.Ordinal));
+        Assert.Equal(size is not "cluster 3 1", $"{Exposed(open)}".Contains("tcp-primary", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Pulumi;
+using RedisInfra.Operations;
 using RedisInfra.Topology;
 using static RedisInfra.Components.Tests.KubernetesGraph;
 
@@ -10,7 +11,9 @@ public sealed class PrimaryServiceTests
 {
     private const string Host = "orders-primary.redis.svc.cluster.local";
 
-    private static readonly KubernetesPlatform s_on = new() { PrimaryService = new() { Enabled = true } };
+    private static readonly KubernetesPlatform s_on = new();
+    private static readonly KubernetesPlatform s_off = new() { PrimaryService = NoPrimaryService };
+    private static readonly KubernetesPlatform s_stated = new() { PrimaryService = new() { Enabled = true } };
     private static readonly RedisSettings s_secured = Monitored with
     {
         Tls = new() { Enabled = true },
@@ -39,6 +42,63 @@ public sealed class PrimaryServiceTests
     }
 
     [Theory]
+    [InlineData(null, null, true, "Deployment DaemonSet")]
+    [InlineData(null, null, false, "Deployment")]
+    [InlineData(null, false, true, "")]
+    [InlineData(null, true, false, "Deployment")]
+    [InlineData(true, false, true, "Deployment DaemonSet")]
+    [InlineData(false, true, true, "")]
+    public async Task A_setting_decides_and_otherwise_what_the_cluster_has(bool? enabled, bool? runsWithService, bool onEveryNode, string kinds)
+    {
+        var platform = new KubernetesPlatform
+        {
+            PrimaryService = new() { Enabled = enabled },
+            DeployedServer = DeployedServer.None with { Proxies = new(runsWithService, onEveryNode) },
+        };
+        var deployed = await Of("sentinel 2 3", platform: platform);
+
+        Assert.Equal(kinds, string.Join(' ', Manifests(deployed).Select(m => (string?)m["kind"]).Where(kind => kind is "Deployment" or "DaemonSet")));
+        Assert.StartsWith(kinds.Length == 0 ? "orders-node-0." : Host, await Deployed.Value(deployed.Redis.Host), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Proxies_on_every_node_serve_their_own_node_first_and_block_neither_an_update_nor_a_drain()
+    {
+        var platform = new KubernetesPlatform
+        {
+            PrimaryService = new() { EveryNode = true }, NodeSelector = { ["pool"] = "redis" }, PriorityClass = "high", Alias = "redis-master",
+        };
+        var deployed = await Of("sentinel 2 3", platform: platform);
+        var everywhere = Named(deployed, "DaemonSet", "orders-proxy-local");
+        var pods = PodOwners(deployed).Append(Named(deployed, "Deployment", "orders-proxy")).Append(everywhere)
+            .Select(m => (NameOf(m), m["spec"]!["template"]!["metadata"]!["labels"]!))
+            .ToList();
+
+        foreach (var service in new[] { "orders-primary", "redis-master" }.Select(name => Named(deployed, "Service", name)["spec"]!))
+        {
+            Assert.Equal(["orders-proxy", "orders-proxy-local"], Matching(pods, service["selector"]!));
+            Assert.Equal("PreferSameNode", (string?)service["trafficDistribution"]);
+        }
+
+        Assert.Equal(["orders-proxy"], Matching(pods, Named(deployed, "PodDisruptionBudget", "orders-proxy")["spec"]!["selector"]!["matchLabels"]!));
+        Assert.Equal("true", (string?)everywhere["metadata"]!["annotations"]!["pulumi.com/skipAwait"]);
+        Assert.NotNull(Named(deployed, "ConfigMap", "orders-proxy")["metadata"]!["annotations"]![ProxyDefaults.EveryNodeAnnotation]);
+        var pod = everywhere["spec"]!["template"]!["spec"]!;
+        Assert.Equal(("""{"kubernetes.io/os":"linux"}""", null), (pod["nodeSelector"]!.ToJsonString(), (string?)pod["priorityClassName"]));
+    }
+
+    [Fact]
+    public async Task Pods_that_are_confined_to_some_nodes_do_not_spread_unasked()
+    {
+        var platform = new KubernetesPlatform
+        {
+            NodeSelector = { ["pool"] = "redis" }, DeployedServer = DeployedServer.None with { Proxies = new(HasService: null, OnEveryNode: true) },
+        };
+
+        Assert.Empty(Manifests(await Of("sentinel 2 3", platform: platform), "DaemonSet"));
+    }
+
+    [Theory]
     [InlineData("replication 2")]
     [InlineData("sentinel 2 3")]
     public async Task Turning_it_on_changes_no_Redis_pod_and_no_certificate(string size)
@@ -51,7 +111,7 @@ public sealed class PrimaryServiceTests
                 .Order(StringComparer.Ordinal),
         ];
 
-        Assert.Equal(Facts(await Of(size, s_secured)), Facts(await Of(size, s_secured, s_on)));
+        Assert.Equal(Facts(await Of(size, s_secured, s_off)), Facts(await Of(size, s_secured, s_on)));
     }
 
     [Fact]
@@ -110,11 +170,14 @@ public sealed class PrimaryServiceTests
         static string Errors(KubernetesPlatform platform, RedisTopology topology) =>
             string.Join('\n', platform.Check(topology, new()).Select(e => e.Describe()));
 
-        MessageAssert.Contains("platform.primaryService.enabled: true ... [needs-other-setting]", Errors(s_on, new ClusterTopology()));
-        MessageAssert.Contains("platform.primaryService.enabled: true ... [needs-other-setting]", Errors(s_on, new StandaloneTopology()));
+        MessageAssert.Contains("platform.primaryService.enabled: true ... [needs-other-setting]", Errors(s_stated, new ClusterTopology()));
+        MessageAssert.Contains("platform.primaryService.enabled: true ... [needs-other-setting]", Errors(s_stated, new StandaloneTopology()));
         MessageAssert.Contains(
             "platform.service.perPod: false ... [needs-other-setting]",
-            Errors(new() { Service = new() { PerPod = false } }, new SentinelTopology()));
+            Errors(s_off with { Service = new() { PerPod = false } }, new SentinelTopology()));
+        MessageAssert.Contains(
+            "platform.primaryService.everyNode: true ... [needs-other-setting]",
+            Errors(new() { PrimaryService = new() { EveryNode = true } }, new ClusterTopology()));
         var wrong = Errors(new() { PrimaryService = new() { Enabled = true, Replicas = 1, Image = "haproxy" } }, new SentinelTopology());
         MessageAssert.Contains("platform.primaryService.replicas: 1 ... [out-of-range]", wrong);
         MessageAssert.Contains("platform.primaryService.image: haproxy", wrong);

@@ -34,7 +34,7 @@ public sealed class ServiceAliasTests
     [InlineData("sentinel 2 3", "old", null, "Platform.Alias: old: ... Platform.SentinelAlias")]
     public async Task An_alias_that_cannot_work_is_refused(string size, string? alias, string? sentinelAlias, string error)
     {
-        var platform = new KubernetesPlatform { Alias = alias, SentinelAlias = sentinelAlias };
+        var platform = new KubernetesPlatform { Alias = alias, SentinelAlias = sentinelAlias, PrimaryService = NoPrimaryService };
 
         MessageAssert.Contains(error, (await Assert.ThrowsAnyAsync<Exception>(() => Of(size, platform: platform))).Message);
     }

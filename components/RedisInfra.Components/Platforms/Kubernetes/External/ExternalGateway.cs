@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using Pulumi;
-using Pulumi.Kubernetes.Apps.V1;
-using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Topology;
 
@@ -37,8 +35,6 @@ internal sealed class ExternalGateway
     private readonly ProxyPods _pods;
     private readonly KubernetesPlatform _platform;
     private readonly SecretSources _secrets;
-    private readonly KubernetesNames _names;
-    private readonly Metadata _metadata;
 
     public ExternalGateway(
         RedisSettings settings,
@@ -48,7 +44,7 @@ internal sealed class ExternalGateway
         Metadata metadata,
         ImmutableArray<ExternalRoute> routes)
     {
-        (_platform, _secrets, _names, _metadata) = (platform, new(settings, names), names, metadata);
+        (_platform, _secrets) = (platform, new(settings, names));
         var healthPorts = HealthPortsOf(platform, plan);
         var byKind = routes.ToLookup(route => route.Kind);
         GatewayConfiguration ProgramFor(NodeKind kind, int healthPort) =>
@@ -82,23 +78,8 @@ internal sealed class ExternalGateway
 
     public Resource Register(ChildRequest request, IEnumerable<Resource> after)
     {
-        if (!_pods.RunsOnEveryNode)
-            return _pods.RegisterDeployment(request, after, s_rolloutTimeout);
-
-        var name = _names.With(Component);
-        var spec = new DaemonSetSpecArgs
-        {
-            MinReadySeconds = ProxyPods.MinReadySeconds,
-            // Each Kubernetes node keeps its old pod until the new one serves, because no other pod can stand in.
-            UpdateStrategy = new DaemonSetUpdateStrategyArgs
-            {
-                RollingUpdate = new RollingUpdateDaemonSetArgs { MaxSurge = "100%", MaxUnavailable = 0 },
-            },
-            Selector = _metadata.SelectorArgs(Component),
-            Template = Template(),
-        };
-        var options = request.Child([.. after, _pods.RegisterConfigMap(request)]);
-        return new DaemonSet(name, new() { Metadata = _metadata.Of(name, Component), Spec = spec }, options);
+        Resource[] before = [.. after, _pods.RegisterConfigMap(request)];
+        return _pods.RunsOnEveryNode ? _pods.RegisterDaemonSet(request, before) : _pods.RegisterDeployment(request, before, s_rolloutTimeout);
     }
 
     private ProxyContainer ContainerOf(GatewayConfiguration program, MemorySize request)

@@ -20,15 +20,16 @@ internal static class PatchRules
     public static IEnumerable<SettingAdvice> Advise(KubernetesPlatform platform, ExpectedShape shape, RedisSettings settings)
     {
         var gateway = platform.Service.Domain is null ? (ServiceAccess?)null : platform.Service.Type;
-        var hasDeployment = platform.PrimaryService.Enabled || settings.Backup.Continuous || gateway == ServiceAccess.LoadBalancer;
+        var hasDeployment = platform.HasProxies(shape) || settings.Backup.Continuous || gateway == ServiceAccess.LoadBalancer;
+        var mayHaveNodeProxies = platform.HasProxies(shape) && platform.PrimaryService.EveryNode is not false;
         foreach (var (index, patch) in platform.Patches.Index())
         {
             var lacking = patch switch
             {
                 { Role: PatchRole.Sentinel } when shape.Sentinels == 0 => "sentinels",
-                { Role: PatchRole.Proxy } when !platform.PrimaryService.Enabled && gateway is null => "proxies",
+                { Role: PatchRole.Proxy } when !platform.HasProxies(shape) && gateway is null => "proxies",
                 { Kind: PatchKind.Deployment } when !hasDeployment => "proxies",
-                { Kind: PatchKind.DaemonSet } when gateway != ServiceAccess.NodePort => "DaemonSet",
+                { Kind: PatchKind.DaemonSet } when gateway != ServiceAccess.NodePort && !mayHaveNodeProxies => "DaemonSet",
                 { Role: PatchRole.Backup } or { Kind: PatchKind.CronJob } when settings.Backup.Schedule is null => "scheduled backups",
                 { Kind: PatchKind.NetworkPolicy } when !platform.NetworkPolicy.Enabled => "NetworkPolicy",
                 _ => null,

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Pulumi;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Components.Kubernetes;
@@ -15,8 +16,29 @@ internal static class PrimaryProxy
     /// <summary>Runs HAProxy, and reloads it when its TLS files change.</summary>
     public static ImmutableArray<string> Command { get; } = ["sh", $"{ProxyPods.ConfigurationPath}/proxy.sh"];
 
+    /// <summary>The label of the proxies in the Deployment and of those on every Kubernetes node.</summary>
+    public static ImmutableSortedDictionary<string, string> Labels { get; } =
+        ImmutableSortedDictionary<string, string>.Empty.Add(KubernetesLabels.PrimaryProxy, "true");
+
+    /// <summary>Registers the proxies, and returns their Deployment.</summary>
+    /// <param name="timeout">How long its pods may take to become ready.</param>
+    public static CustomResource Register(
+        PlatformRequest request, RedisPlan plan, KubernetesPlatform platform, KubernetesNames names, Metadata metadata, IEnumerable<Resource> after, TimeSpan timeout)
+    {
+        var pods = PodsOf(request.Settings, plan, platform, names, metadata);
+        var isOnEveryNode = platform.HasNodeProxies(plan.Shape);
+        var choice = isOnEveryNode ? ImmutableSortedDictionary<string, string>.Empty.Add(ProxyDefaults.EveryNodeAnnotation, "true") : null;
+        var deployment = pods.RegisterDeployment(request, [.. after, pods.RegisterConfigMap(request, choice)], timeout);
+
+        // They come last, so that they cannot use up a quota before the servers have started. In a shared cluster some node is always down or full,
+        // so nothing waits for them.
+        if (isOnEveryNode)
+            PodsOf(request.Settings, plan, platform, names, metadata, isOnEveryNode: true).RegisterDaemonSet(request, [deployment], Metadata.NotAwaited);
+        return deployment;
+    }
+
     public static ProxyPods PodsOf(
-        RedisSettings settings, RedisPlan plan, KubernetesPlatform platform, KubernetesNames names, Metadata metadata)
+        RedisSettings settings, RedisPlan plan, KubernetesPlatform platform, KubernetesNames names, Metadata metadata, bool isOnEveryNode = false)
     {
         var configuration = new ProxyConfiguration(plan, settings, names);
         var secrets = new Pods(platform, settings, names)
@@ -35,9 +57,18 @@ internal static class PrimaryProxy
         };
         return new(settings, platform, names, metadata)
         {
-            Component = Component,
+            Component = isOnEveryNode ? KubernetesLayout.NodeProxy : Component,
+            ConfigurationComponent = Component,
+            Labels = Labels,
+            RunsOnEveryNode = isOnEveryNode,
+            FollowsClients = isOnEveryNode,
             Files = configuration.Files,
-            Containers = [container],
+            Containers =
+            [
+                isOnEveryNode
+                    ? container with { DefaultMemory = MemorySize.Mebibytes(32), DefaultMemoryLimit = container.DefaultMemory, DefaultCpu = "10m" }
+                    : container,
+            ],
         };
     }
 }

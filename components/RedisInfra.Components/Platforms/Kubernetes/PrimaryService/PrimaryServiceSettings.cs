@@ -10,14 +10,30 @@ namespace RedisInfra.Components;
 /// </summary>
 public sealed record PrimaryServiceSettings
 {
-    /// <summary>Whether the Service follows the primary. Default: no.</summary>
+    /// <summary>Whether the Service follows the primary. Default: yes for a new deployment, and a running one keeps what it has.</summary>
     /// <remarks>
     /// <para>
     /// The proxies restart one at a time if you change the number of replicas or sentinels, <c>failover.downAfter</c> or <c>redis.maxclients</c>. When you
-    /// turn it off for <c>replication</c>, the form Job switches over to the first pod, and new connections get <c>READONLY</c> until then.
+    /// turn it off, the form Job switches over to the first pod. With <c>replication</c>, new connections get <c>READONLY</c> until then.
     /// </para>
     /// </remarks>
-    public bool Enabled { get; init; }
+    public bool? Enabled { get; init; }
+
+    /// <summary>
+    /// Whether a further proxy runs on every Kubernetes node, and serves the clients there, so that the loss of another node cannot hang them. It needs
+    /// Kubernetes 1.34. Default: yes for a new primary Service in a cluster of up to 20 nodes, and a running one keeps what it has.
+    /// </summary>
+    /// <remarks>
+    /// <para>
+    /// The default is also no with <c>platform.nodeSelector</c>, if the cluster does not exist yet, and if you may not list its nodes or create DaemonSets.
+    /// </para>
+    /// <para>
+    /// These pods ignore <c>platform.nodeSelector</c> and <c>platform.priorityClass</c>, and by default request 32Mi and 10m. Each has the password of the
+    /// user <c>replication</c>. An update does not wait for them, because a client whose node has no ready proxy gets another one.
+    /// </para>
+    /// </remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool? EveryNode { get; init; }
 
     /// <summary>The number of proxy pods, 2 to 10. It also applies to the gateway behind a load balancer. Default 2.</summary>
     [Between(2, 10, Because = "with one proxy, every restart of it would be an outage")]

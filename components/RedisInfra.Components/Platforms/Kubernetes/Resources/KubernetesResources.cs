@@ -54,9 +54,7 @@ internal sealed class KubernetesResources
             .. files.Register(),
             .. services.Register(Groups()),
         ];
-        var proxies = _plan.Shape.HasPrimaryService
-            ? PrimaryProxy.PodsOf(_request.Settings, _plan, _platform, _names, _metadata).RegisterDeployment(_request, before, RolloutTimeout)
-            : null;
+        var proxies = _plan.Shape.HasPrimaryService ? PrimaryProxy.Register(_request, _plan, _platform, _names, _metadata, before, RolloutTimeout) : null;
         if (proxies is not null)
             StartProgress.Show(_request, _platform, proxies, $"{KubernetesLabels.Component}={PrimaryProxy.Component}");
         // Neither the nodes nor the form Job wait for these Services, because the proxies become ready only once there is a primary.

@@ -66,7 +66,7 @@ internal sealed class KubernetesServices(
 
         var selector = proxies is null
             ? metadata.Selector("data").SetItem(PodLabel, plan.DataNodes.First().Name)
-            : metadata.Selector(PrimaryProxy.Component);
+            : platform.HasNodeProxies(plan.Shape) ? metadata.Selector().SetItems(PrimaryProxy.Labels) : metadata.Selector(PrimaryProxy.Component);
         var selectsOnePod = plan.DataNodes.Count() == 1;
         // Force the patch if there are no proxies. After a manual failover, kubectl owns the selector, and Pulumi would otherwise refuse to change it.
         var force = proxies is null ? [] : new[] { KeyValuePair.Create("pulumi.com/patchForce", "true") };
@@ -209,6 +209,8 @@ internal sealed class KubernetesServices(
         Resource? after = null)
     {
         var spec = Spec(selector, ports);
+        if (selector.ContainsKey(KubernetesLabels.PrimaryProxy))
+            spec.TrafficDistribution = "PreferSameNode";
         if (selectsOnePod)
         {
             // A Service with one pod has no alternative to route to. Without this, a failing exporter would cut clients off from a healthy server.

@@ -10,6 +10,9 @@ internal sealed class Metadata(KubernetesPlatform platform, RedisPlan plan, Kube
 {
     private static readonly ImmutableSortedDictionary<string, string> s_none = ImmutableSortedDictionary<string, string>.Empty;
 
+    /// <summary>The annotation with which Pulumi does not wait for an object to become ready.</summary>
+    public static ImmutableSortedDictionary<string, string> NotAwaited { get; } = s_none.Add("pulumi.com/skipAwait", "true");
+
     /// <param name="name">Null lets the provider generate a name.</param>
     /// <param name="annotations">Added to those of the platform's settings.</param>
     public ObjectMetaArgs Of(string? name, string component, ImmutableSortedDictionary<string, string>? annotations = null)
@@ -28,12 +31,13 @@ internal sealed class Metadata(KubernetesPlatform platform, RedisPlan plan, Kube
 
     /// <summary>Returns a Service's metadata. Pulumi must not wait for its endpoints, because the pods are deployed after the Service.</summary>
     public ObjectMetaArgs OfService(string name, string component, ImmutableSortedDictionary<string, string>? annotations = null) =>
-        Of(name, component, (annotations ?? s_none).SetItem("pulumi.com/skipAwait", "true"));
+        Of(name, component, (annotations ?? s_none).SetItems(NotAwaited));
 
     /// <summary>Returns a pod template's metadata.</summary>
-    public ObjectMetaArgs OfPod(string component, int? shard, ImmutableSortedDictionary<string, string> annotations) => new()
+    public ObjectMetaArgs OfPod(
+        string component, int? shard, ImmutableSortedDictionary<string, string> annotations, ImmutableSortedDictionary<string, string>? labels = null) => new()
     {
-        Labels = Map(Labels(component).SetItems(Selector(component, shard))),
+        Labels = Map(Labels(component).SetItems(Selector(component, shard)).SetItems(labels ?? s_none)),
         Annotations = Map(platform.Annotations.Entries.SetItems(annotations)),
     };
 

@@ -14,7 +14,7 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
 
     /// <summary>Whether the deployment has the Service <c>NAME-primary</c>.</summary>
     public static bool HasPrimaryService(KubernetesPlatform platform, ExpectedShape shape) =>
-        !NodesRedirectClients(shape) || (shape.Failover == FailoverMode.Sentinel && platform.PrimaryService.Enabled);
+        !NodesRedirectClients(shape) || platform.HasProxies(shape);
 
     /// <summary>Whether each pod has its own load balancer.</summary>
     public static bool ExposesEachPod(KubernetesPlatform platform, ExpectedShape shape) =>
@@ -50,7 +50,7 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
         yield return new("platform.service.type",
             $"creates a load balancer for each pod. External clients must resolve the pods' names to them in the DNS zone {platform.Namespace}.svc.{platform.ClusterDomain} "
             + "(maintained by external-dns or by you). `platform.service.domain` needs neither; see docs/how-to/external-clients.md"
-            + (platform.PrimaryService.Enabled ? ". To expose only the primary Service, set `platform.service.perPod: false`" : ""),
+            + (platform.HasProxies(shape) ? ". To expose only the primary Service, set `platform.service.perPod: false`" : ""),
             IsWarning: false);
     }
 

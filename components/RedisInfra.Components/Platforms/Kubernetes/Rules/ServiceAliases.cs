@@ -19,7 +19,7 @@ internal static class ServiceAliases
     public static IEnumerable<SettingError> Errors(KubernetesPlatform platform, ExpectedShape shape)
     {
         var hasSentinels = shape.Failover == FailoverMode.Sentinel;
-        if (platform.Alias is { } alias && hasSentinels && !platform.PrimaryService.Enabled)
+        if (platform.Alias is { } alias && hasSentinels && !platform.HasProxies(shape))
         {
             yield return new(Alias, alias,
                 "needs a Service that follows the primary; set `platform.primaryService.enabled: true`. If the clients ask the sentinels (SENTINEL_ADDRS), "
