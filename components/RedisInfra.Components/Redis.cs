@@ -86,6 +86,7 @@ public sealed class Redis : ComponentResource
             : Output.Tuple(bootstrapped, CertificateAuthority?.Apply(pem => (string?)pem) ?? Output.Create((string?)null))
                 .Apply(t => Components.TeamAccess.Of(t.Item1.Plan, settings, t.Item2).ToJson());
         Users = settings.Auth.Users.Keys.ToImmutableSortedDictionary(user => user, user => new RedisUser(running, user, ViewOf), StringComparer.Ordinal);
+        platform.DeliverOutputs(this);
         PartialError = Registered.Apply(d => PartialUpdate.FindErrorAsync(Engine, Checked, d));
         _ = Registered.Apply(d =>
         {

@@ -21,5 +21,6 @@ config:
   redisinfra:deployments:
     sessions:
       topology: { kind: sentinel, replicas: 2, sentinels: 3 }
-      # Makes REDIS_URL follow the primary. Remove it for `standalone` or `cluster`.
-      platform: { primaryService: { enabled: true } }
+      # The NetworkPolicy blocks every application. To admit one, uncomment the line below, with your application's existing namespace.
+      # That namespace gets the Secret sessions-redis-shop for a container's `envFrom`. Give staging the same user.
+      # auth: { users: { shop: { keys: ["*"], channels: ["*"], namespaces: [shop] } } }

@@ -45,21 +45,11 @@ internal static class OutputsFormat
         return value.All(IsPlain) ? $"{name}={value}\n" : $"{name}={ShellWord.Of(value)}\n";
     }
 
-    // Each user's Secret has its own name, so that applying one does not overwrite another application's login.
-    private static string SecretNameOf(string deployment, JsonObject variables) =>
-        variables["REDIS_USERNAME"] is { } user ? $"{deployment}-redis-{AsObjectName(user.ToString())}" : $"{deployment}-redis";
-
-    private static string AsObjectName(string user)
-    {
-        var name = string.Concat(user.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) ? c : '-')).TrimEnd('-');
-        return name == user ? name : $"{name}-{Digest.Of(user)[..6]}";
-    }
-
     private static JsonObject SecretOf(string deployment, JsonObject variables) => new()
     {
         ["apiVersion"] = "v1",
         ["kind"] = "Secret",
-        ["metadata"] = new JsonObject { ["name"] = SecretNameOf(deployment, variables) },
+        ["metadata"] = new JsonObject { ["name"] = ConnectionSecretLayout.NameOf(deployment, variables["REDIS_USERNAME"]?.ToString()) },
         ["type"] = "Opaque",
         ["stringData"] = variables.DeepClone(),
     };

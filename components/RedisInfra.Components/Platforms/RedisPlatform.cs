@@ -111,6 +111,13 @@ public abstract record RedisPlatform
             { Code = "unsupported-on-platform" };
         }
 
+        foreach (var (name, user) in settings.Auth.Users.Where(user => !user.Value.Namespaces.IsEmpty && !ReadsExistingSecrets))
+        {
+            yield return new($"auth.users.{name}.namespaces", string.Join(", ", user.Namespaces),
+                $"the platform `{Kind}` has no namespaces; set this only for deployments on Kubernetes, and get this user's variables from `redisinfra outputs --user {name}`")
+            { Code = "unsupported-on-platform" };
+        }
+
         if (settings.Auth.DefaultGrants.Any() && !TakesPassword)
         {
             yield return new("auth.defaultCommands", Found: null, "the managed service decides which commands are allowed; remove this setting")
@@ -256,6 +263,11 @@ public abstract record RedisPlatform
 
     /// <summary>Registers what a component in a user's program needs before it, as its sibling. A stack file does that once for all deployments.</summary>
     internal virtual Resource? RegisterPrerequisite(string name, ComponentResourceOptions? options) => null;
+
+    /// <summary>Registers the children that give a component's outputs to its applications.</summary>
+    internal virtual void DeliverOutputs(Redis redis)
+    {
+    }
 
     /// <summary>Returns whether ordinary updates replace a child, so that it must not inherit the component's protection.</summary>
     internal virtual bool IsReplacedByUpdates(Resource child) => false;

@@ -36,8 +36,8 @@ internal sealed record StarterSettings
     /// <summary>Whether <c>platform.name</c> must differ from that of every other project.</summary>
     public bool HasGlobalName { get; init; }
 
-    /// <summary>Whether the platform can keep one address pointed at the primary.</summary>
-    public bool OffersPrimaryService { get; init; }
+    /// <summary>Whether applications are blocked until a setting names their namespaces.</summary>
+    public bool HasNamespaces { get; init; }
 
     /// <summary>The default of <c>platform.storage.size</c>. Null if the platform's volumes have no size.</summary>
     public MemorySize? VolumeSize { get; init; }

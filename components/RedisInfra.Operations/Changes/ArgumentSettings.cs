@@ -20,11 +20,11 @@ internal static class ArgumentSettings
             .Append(Plain("platform.kind", platformKind))
             .ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    /// <summary>Returns every value that differs from its default as <c>PATH=VALUE</c>, including the secrets.</summary>
+    /// <summary>Returns every value that differs from its default as <c>PATH=VALUE</c>, including the secrets. The users' namespaces are left out.</summary>
     public static IEnumerable<string> TextsOf(RedisTopology topology, object platform, RedisSettings settings)
     {
         static IEnumerable<string> Texts(string path, object section) =>
-            from entry in new SettingEntry(path, section).Walk()
+            from entry in new SettingEntry(path, section).Walk(enters: entry => !IsNamespacesOfUser(entry))
             where entry is { Shape: SettingShape.Scalar, Value: not null }
             select $"{entry.Path}={WireName.OfValue(entry.Value!)}";
 
@@ -69,6 +69,8 @@ internal static class ArgumentSettings
     private static IEnumerable<KeyValuePair<string, SettingValue>> Recorded(SettingEntry entry) => entry.Value switch
     {
         null => [],
+        // A user has no default to compare with, so the records of earlier releases would differ by an empty list.
+        IEnumerable<string> namespaces when IsNamespacesOfUser(entry) => namespaces.Any() ? [ComparedByHash(entry.Path, string.Join(", ", namespaces))] : [],
         _ when entry.Setting is { IsSecret: true } => [Secret(entry.Path)],
         bool or Enum or TimeSpan or MemorySize or int or long or double => [Plain(entry.Path, WireName.OfValue(entry.Value))],
         DirectiveValue { Text: var text } when IsFlagOrNumber(text) => [Plain(entry.Path, text)],
@@ -78,6 +80,9 @@ internal static class ArgumentSettings
         _ when entry.Shape == SettingShape.List => [Secret(entry.Path, WireName.OfValue(entry.Children.Count()))],
         _ => [],
     };
+
+    private static bool IsNamespacesOfUser(SettingEntry entry) =>
+        entry.Setting is { Key: "namespaces" } && entry.Path.StartsWith("auth.users.", StringComparison.Ordinal);
 
     // The paths are compared because changing one restarts the nodes. A module's arguments may be secrets.
     private static string ModulePaths(IEnumerable<string> modules) => string.Join('\n', modules.Select(module => module.Split(' ')[0]));

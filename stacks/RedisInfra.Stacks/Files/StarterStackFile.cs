@@ -23,7 +23,7 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
     /// <summary>The next step, which is printed after the file is written.</summary>
-    public string Next => HasProductionSettings ? $"{HowToDeploy}\n{_settings.BackupSteps}" : HowToDeploy;
+    public string Next => string.Join('\n', NextSteps());
 
     public string Text => string.Join('\n', Lines().Append(""));
 
@@ -47,6 +47,32 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
         setting.Value is JsonObject group
             ? BlockOf(group, $"{indent}  ").Prepend($"{indent}{YamlFlow.Text(setting.Key)}:")
             : [$"{indent}{YamlFlow.Text(setting.Key)}: {YamlFlow.Of(setting.Value)}"]);
+
+    private IEnumerable<string> NextSteps()
+    {
+        yield return HowToDeploy;
+        if (_settings.HasNamespaces)
+        {
+            yield return "The NetworkPolicy blocks every application until the stack file names its namespace under `auth.users.USER.namespaces`. "
+                + $"That namespace then gets the Secret {Deployment}-redis-USER for `envFrom`. The stack file shows how.";
+        }
+
+        if (HasProductionSettings)
+            yield return _settings.BackupSteps;
+    }
+
+    private string[] LinesOnApplications() => Adopted?["auth"]?["users"] is null
+        ?
+        [
+            "The NetworkPolicy blocks every application. To admit one, uncomment the line below, with your application's existing namespace.",
+            $"That namespace gets the Secret {Deployment}-redis-shop, which has REDIS_URL and the other variables for a container's `envFrom`.",
+            "auth: { users: { shop: { keys: [\"*\"], channels: [\"*\"], namespaces: [shop] } } }",
+        ]
+        :
+        [
+            "The NetworkPolicy blocks every application. To admit one, add `namespaces: [NAMESPACE]` to its user below.",
+            $"That namespace gets the Secret {Deployment}-redis-USER, which has REDIS_URL and the other variables for a container's `envFrom`.",
+        ];
 
     private IEnumerable<string> Lines()
     {
@@ -83,20 +109,19 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
             yield return $"    backup: {{ schedule: \"0 3 * * *\", to: {_settings.BackupTarget} }}";
         }
 
+        foreach (var line in _settings.HasNamespaces ? LinesOnApplications() : [])
+            yield return $"    # {line}";
         yield return "  redisinfra:deployments: # by name";
         if (_settings.HasGlobalName)
             yield return "    # The service's name is part of its host name, so each deployment of each stack needs its own. It cannot change later.";
-        var hasPrimaryService = _settings.OffersPrimaryService && Topology is "sentinel" or "replication";
-        if (hasPrimaryService)
-            yield return "    # The primary Service makes REDIS_URL follow the primary.";
-        var deployment = DeploymentSettings(hasPrimaryService);
+        var deployment = DeploymentSettings();
         foreach (var warning in Warnings)
             yield return $"    # Review: {Printable(warning)}";
         foreach (var line in Adopted is null ? [$"    {Deployment}: {YamlFlow.Of(deployment)}"] : BlockOf(new() { [Deployment] = deployment }, "    "))
             yield return line;
     }
 
-    private JsonObject DeploymentSettings(bool hasPrimaryService)
+    private JsonObject DeploymentSettings()
     {
         var topology = new JsonObject { ["kind"] = Topology };
         if (_settings.IsManaged && Topology == "replication")
@@ -104,8 +129,6 @@ internal sealed record StarterStackFile(string Name, string Platform, string Top
         var deployment = Adopted?.DeepClone().AsObject() ?? new() { ["topology"] = topology };
         if (_settings.HasGlobalName)
             (deployment["platform"] ??= new JsonObject())["name"] = _globalName;
-        if (hasPrimaryService)
-            (deployment["platform"] ??= new JsonObject())["primaryService"] = new JsonObject { ["enabled"] = true };
         return deployment;
     }
 }

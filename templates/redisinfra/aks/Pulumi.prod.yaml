@@ -33,6 +33,7 @@ config:
   redisinfra:deployments:
     sessions:
       topology: { kind: sentinel, replicas: 2, sentinels: 3 }
-      # Makes REDIS_URL follow the primary. Remove it for `standalone` or `cluster`.
-      platform: { primaryService: { enabled: true } }
+      # The NetworkPolicy admits only `clientNamespaces`. Once the cluster has your application's namespace, uncomment the line below.
+      # That namespace is admitted, and gets the Secret sessions-redis-shop for a container's `envFrom`. Give staging the same user.
+      # auth: { users: { shop: { keys: ["*"], channels: ["*"], namespaces: [shop] } } }
   redisinfra:verification: { drills: [graceful] }

@@ -27,8 +27,6 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
             Edit("prod", "{ kind: sentinel, replicas: 2, sentinels: 3 }", topology);
         }
 
-        if (!variant.HasPrimaryService)
-            Edit("prod", "platform: { primaryService: { enabled: true } }", "");
         await RunAsync($"pulumi stack init {Dev} && pulumi stack init prod");
 
         // A release has a ReadyToRun CLI for each platform, but the feed of ./test has only the portable one.

@@ -33,7 +33,27 @@ internal static class StackManifests
         var resources = await engine.RecordAsync(session.Run, store: null, ManifestWriters.All);
         var differences = new Dictionary<string, IReadOnlyList<ObjectDifference>>(StringComparer.Ordinal);
         foreach (var access in accesses)
-            differences[access.Name] = await ObjectComparer.CompareAsync(access, Of(resources, access.Name), stop);
+        {
+            var byIsDelivered = Of(resources, access.Name).ToLookup(ConnectionSecretLayout.IsDelivered);
+            var ofSecrets = await Task.WhenAll(byIsDelivered[true].Select(secret => CompareIfAllowedAsync(session, access, secret, stop)));
+            differences[access.Name] = [.. await ObjectComparer.CompareAsync(access, byIsDelivered[false], stop), .. ofSecrets.SelectMany(found => found)];
+        }
+
         return differences;
+    }
+
+    // An operator's rights may end at the deployment's namespace.
+    private static async Task<IReadOnlyList<ObjectDifference>> CompareIfAllowedAsync(
+        EngineSession session, KubernetesAccess access, JsonObject secret, CancellationToken stop)
+    {
+        try
+        {
+            return await ObjectComparer.CompareAsync(access, [secret], stop);
+        }
+        catch (CommandException e) when (e.Code == ClusterErrors.Forbidden)
+        {
+            session.Warn($"{access.Name}: {LiveObjects.Describe(secret)} is not compared: {e.Message} [{e.Code}]");
+            return [];
+        }
     }
 }

@@ -41,7 +41,7 @@ internal static class PromotionRules
     ];
 
     /// <summary>The settings of a user that may differ between stacks.</summary>
-    private static readonly ImmutableArray<string> s_perStackUserSettings = ["password", "previousPassword", "passwordKey", "rotation", "acceptFormer"];
+    private static readonly ImmutableArray<string> s_perStackUserSettings = ["password", "previousPassword", "passwordKey", "rotation", "acceptFormer", "namespaces"];
 
     /// <summary>Returns every difference between two deployments' settings, including their defaults.</summary>
     public static IEnumerable<Difference> Compare(IReadOnlyDictionary<string, string> proven, IReadOnlyDictionary<string, string> next)

@@ -27,6 +27,33 @@ internal sealed record Rotation(string? Deployment, string? User, bool Certifica
         d => User is null ? [.. PasswordSource.ListUsers(d).Where(user => PasswordSource.IsGenerated(d, user))] : new[] { User },
         StringComparer.Ordinal);
 
+    /// <summary>Returns what the applications need after the rotation, as lines to print.</summary>
+    public IEnumerable<string> NextSteps(StackConfig config, string stack)
+    {
+        var rotated = UsersOf(config);
+        var hasOthers = false;
+        foreach (var deployment in Chosen(config))
+        {
+            var auth = deployment.Settings.Auth;
+            foreach (var user in auth.ApplicationUsers.Where(user => Certificates || rotated[deployment.Name].Contains(user, StringComparer.Ordinal)))
+            {
+                if (auth.Users.GetValueOrDefault(user)?.Namespaces is not { Count: > 0 } namespaces)
+                {
+                    hasOthers = true;
+                    continue;
+                }
+
+                var deadline = Certificates ? "before the next rotation" : "before the previous password expires";
+                yield return $"The Secret {ConnectionSecretLayout.NameOf(deployment.Name, user)} is current in namespace {string.Join(", ", namespaces)}. "
+                    + $"Pods read `envFrom` only when they start, so restart its pods {deadline}";
+            }
+        }
+
+        var hasDelivered = Chosen(config).Exists(d => d.Settings.Auth.Users.Values.Any(user => user.Namespaces.Count > 0));
+        if (!Certificates && (hasOthers || !hasDelivered))
+            yield return $"Get the new passwords for {(hasDelivered ? "any other" : "your")} applications with `redisinfra outputs --stack {stack} --show-secrets`";
+    }
+
     /// <summary>Returns each password's total rotation count as text, which is compared to detect a concurrent rotation.</summary>
     public string RotationCounts(StackConfig config)
     {

@@ -43,8 +43,8 @@ internal sealed class RotationRun(EngineSession session, SecretUpdate update, Ro
                 return RotationOutcome.Failed;
         }
 
-        if (!rotation.Certificates)
-            session.Output.WriteLine($"Get the new passwords for your applications with `redisinfra outputs --stack {session.Stack} --show-secrets`");
+        foreach (var step in rotation.NextSteps(ReadConfig(), session.Stack))
+            session.Output.WriteLine(step);
         return revocation is var (grace, users) ? await RevokeAsync(grace, users, closingEdits, stop) : RotationOutcome.Rotated;
     }
 
@@ -74,7 +74,8 @@ internal sealed class RotationRun(EngineSession session, SecretUpdate update, Ro
         if (changesCaBundle)
         {
             session.Output.WriteLine(
-                "Nothing is rotated yet. This machine lacked the key of the next CA, so the nodes now trust a new one. Give your applications the CA bundle from "
+                "Nothing is rotated yet. This machine lacked the key of the next CA, so the nodes now trust a new one. Restart the applications whose Secret "
+                + "the stack delivers, and give any others the CA bundle from "
                 + $"`redisinfra outputs --stack {session.Stack}`, then run this command again in this directory [ca-bundle-changed]");
         }
 

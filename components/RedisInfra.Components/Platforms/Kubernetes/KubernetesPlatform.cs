@@ -210,7 +210,7 @@ public sealed record KubernetesPlatform : NodePlatform
     /// <example>[{ "key": "redis", "operator": "Exists" }]</example>
     public SettingsList<Toleration> Tolerations { get; init; } = [];
 
-    /// <summary>Additional labels for every resource and pod, except volume claims and a C# program's connection Secrets.</summary>
+    /// <summary>Additional labels for every resource and pod, except volume claims and the Secrets of <c>AddConnectionSecret</c>.</summary>
     /// <example>{ "team": "shop" }</example>
     [Reference]
     public SettingsTextMap Labels { get; init; } = [];
@@ -240,7 +240,7 @@ public sealed record KubernetesPlatform : NodePlatform
         ProductionSettings = ["spread: required", "zoneSpread: required", $"verificationImage: \"{StarterSettings.SampleImage}\""],
         BackupTarget = $"{{ azureBlob: \"{StarterSettings.SampleContainer}\", credentials: redis-backups }}",
         BackupSteps = "Name your own storage and its Secret for the backups, and run `redisinfra image --repository REGISTRY/redis-verifier`.",
-        OffersPrimaryService = true,
+        HasNamespaces = true,
         VolumeSize = new StorageSettings().Size,
     };
 
@@ -268,6 +268,8 @@ public sealed record KubernetesPlatform : NodePlatform
 
     internal override Resource? RegisterPrerequisite(string name, ComponentResourceOptions? options) =>
         _createsNamespace is { IsStated: true, Value: true } ? KeptNamespace.RegisterBeside(name, Namespace, options) : null;
+
+    internal override void DeliverOutputs(Redis redis) => DeliveredSecret.RegisterAll(redis);
 
     internal override IChildReview CreateReview(CheckedUpdate passed, ComponentRecord record) => new ObjectReview(this, passed, record);
 
@@ -364,6 +366,7 @@ public sealed record KubernetesPlatform : NodePlatform
             HistoryLimitOf = kind => PatchRules.HistoryLimitOf(this, kind),
             CustomKinds = [.. RequiredKinds.Of(this, settings, plan)],
             Gateway = GatewayRules.NeedsOf(this, plan),
+            Applications = DeliveredSecret.NeedsOf(this, settings, plan),
             Certificate = KubernetesCertificate.NeedsOf(settings, plan, new(plan.Deployment, Namespace, ClusterDomain)),
         };
 

@@ -147,6 +147,7 @@ internal sealed class ObjectReview : IChildReview
         try
         {
             Enforce(await new AdoptionGuard(_passed.Request, _update).CheckAsync(access));
+            Enforce(await ((KubernetesNeeds)_update.Rules).Applications.CheckAsync(access, _passed.Request, _update, isRendered: false));
             return access;
         }
         catch (CommandException) when (_update.Adoption == Adoption.None)

@@ -42,6 +42,8 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
     /// <summary>Null unless the certificate comes from a Secret or from cert-manager.</summary>
     public CertificateNeeds? Certificate { get; init; }
 
+    public ApplicationNeeds Applications { get; init; } = new();
+
     /// <summary>Null unless the deployment is rendered.</summary>
     public EarlierRendering? Earlier { get; init; }
 
@@ -65,6 +67,7 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
             result = PreflightResult.Combine([result, await Gateway.CheckAsync(access)]);
         if (Certificate is not null)
             result = PreflightResult.Combine([result, await Certificate.CheckAsync(access, update)]);
+        result = PreflightResult.Combine([result, await Applications.CheckAsync(access, request, update, isRendered: Earlier is not null)]);
         var lacksCounts = counted is null && update is { StartsEmpty: false, Previous: { IsMissing: false, IsReadOnly: false, Access: KubernetesAccess } };
         return lacksCounts ? result with { Advice = [s_notCounted, .. result.Advice] } : result;
     }

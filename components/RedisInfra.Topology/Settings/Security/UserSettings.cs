@@ -66,6 +66,23 @@ public sealed record UserSettings
     public SettingsList<string> Commands { get; init; } = SettingsList<string>.Default("readwrite");
 
     /// <summary>
+    /// The Kubernetes namespaces of this user's applications. Each gets the Secret <c>DEPLOYMENT-redis-USER</c> for a container's <c>envFrom</c>, and all its
+    /// pods pass the NetworkPolicy. Kubernetes only. Default: none.
+    /// </summary>
+    /// <remarks>
+    /// <para>
+    /// The namespaces must exist. Each update keeps the Secrets current, and deletes the Secret of an entry that you remove. Pods read <c>envFrom</c> only
+    /// when they start. All users together may have 200 entries.
+    /// </para>
+    /// <para>
+    /// It cannot be combined with <c>auth.existingSecret</c>, or with a certificate from a Secret or from cert-manager, because the Secret would be incomplete.
+    /// </para>
+    /// </remarks>
+    /// <example>["shop"]</example>
+    [JsonIgnore] // the Jobs and the drills run again when this record's JSON changes, and this setting changes no node
+    public SettingsList<string> Namespaces { get; init; } = [];
+
+    /// <summary>
     /// The rotation counter for this user's password alone. It works like <c>auth.rotation</c>, which also rotates this password. Default: 0.
     /// </summary>
     [Between(0, SettingsRules.MaxRotation, Because = SettingsRules.RotationRangeReason)]

@@ -62,6 +62,10 @@ internal sealed class RenderedRotation(EngineSession session, DeployedStack stac
         foreach (var (name, own) in manifests)
             inspect(name, reuse[name].Deployed, DeployedSecrets.Among(name, OfKind(own, "Secret")));
 
+        ConnectionSecretRollout DeliveryOf(KubernetesAccess access) => new(access, [.. manifests[access.Name].Where(ConnectionSecretLayout.IsDelivered)]);
+        foreach (var access in Accesses)
+            await DeliveryOf(access).CheckAsync(stack.UpCommand, stop);
+
         secrets.Remember(resources.Where(resource => LiveObjects.LabelOf(resource.Inputs, "instance") is { } name && reuse.ContainsKey(name)));
         var view = session.CreateView(json: false);
         foreach (var access in Accesses)
@@ -71,13 +75,15 @@ internal sealed class RenderedRotation(EngineSession session, DeployedStack stac
             await view.WhileAsync($"updating the Secrets of {access.Name}", async () =>
             {
                 await rollout.ApplyAsync(OfKind(manifests[access.Name], "Secret"), job, stop);
+                await DeliveryOf(access).ApplyAsync();
                 return true;
             });
         }
     }
 
+    /// <summary>Returns the manifests of a kind, without the applications' connection Secrets.</summary>
     private static List<JsonObject> OfKind(ImmutableArray<JsonObject> manifests, string kind) =>
-        [.. manifests.Where(manifest => LiveObjects.KindOf(manifest) == kind)];
+        [.. manifests.Where(manifest => LiveObjects.KindOf(manifest) == kind && !ConnectionSecretLayout.IsDelivered(manifest))];
 
     private void RefuseOtherChanges(string name, DeployedSecrets live, DeployedSecrets rendered)
     {

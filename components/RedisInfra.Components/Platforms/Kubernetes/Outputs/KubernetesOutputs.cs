@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Components.Kubernetes;
 using RedisInfra.Topology;
@@ -47,31 +46,14 @@ public sealed class KubernetesOutputs
 
     private Output<string> RegisterConnectionSecret(string application, ConnectionSecretArgs args)
     {
-        var name = _redis.GetResourceName();
-        DeploymentRules.ThrowIfErrors(name, Validate(application, args.User));
-        var variables = new InputMap<string>();
-        foreach (var (key, value) in args.User is { } user ? _redis.Users[user].Variables : _redis.Variables)
-        {
-            variables.Add(key, value);
-        }
-
+        DeploymentRules.ThrowIfErrors(_redis.GetResourceName(), Validate(application, args.User));
         var metadata = new ObjectMetaArgs { Namespace = args.Namespace ?? Namespace, Labels = { [KubernetesLabels.ManagedBy] = KubernetesLabels.ManagedByValue } };
-        var options = new CustomResourceOptions { Parent = _redis, Protect = false };
         if (args.Name is { } fixedName)
         {
             metadata.Name = fixedName;
         }
-        else
-        {
-            // Pods read their environment only when they start. A new name changes their template, so they restart with the new values.
-            options.ReplaceOnChanges.Add("data");
-        }
 
-        var content = new SecretArgs { Metadata = metadata, Type = "Opaque", StringData = variables };
-        if (_redis.Engine.IsLive)
-            ProviderForm.Encode(content);
-        var secret = new Secret($"{name}-connection-{application}", content, options);
-        _redis.Guarded.Add(secret);
+        var secret = ConnectionSecret.Register(_redis, application, args.User, metadata, hasFixedName: args.Name is not null);
         return secret.Metadata.Apply(created => created!.Name!);
     }
 

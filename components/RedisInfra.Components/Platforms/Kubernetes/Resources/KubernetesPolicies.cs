@@ -120,7 +120,7 @@ internal sealed class KubernetesPolicies(
                 {
                     PodSelector = new LabelSelectorArgs { MatchLabels = { [KubernetesNames.ClientLabel] = names.Deployment } },
                 },
-                .. platform.NetworkPolicy.ClientNamespaces.Select(NamespacePeer),
+                .. DeliveredSecret.AdmittedNamespaces(platform.NetworkPolicy, request.Settings.Auth).Select(NamespacePeer),
                 .. request.Settings.Networking.Allow.Select(
                     network => new NetworkPolicyPeerArgs { IpBlock = new IPBlockArgs { Cidr = network } }),
             ],

@@ -59,7 +59,7 @@ internal sealed class Metadata(KubernetesPlatform platform, RedisPlan plan, Kube
         return map;
     }
 
-    private ImmutableSortedDictionary<string, string> Labels(string component) => platform.Labels.Entries
+    public ImmutableSortedDictionary<string, string> Labels(string component) => platform.Labels.Entries
         .SetItems(Selector(component))
         .SetItem(KubernetesLabels.ManagedBy, KubernetesLabels.ManagedByValue)
         .SetItem(KubernetesLabels.PartOf, platform.Labels.GetValueOrDefault(KubernetesLabels.PartOf) ?? names.Deployment)

@@ -33,7 +33,8 @@ internal sealed class ExternalAccessRules(KubernetesPlatform platform, ExpectedS
     // Without an exposed Service, the networks may be meant for pods. It is only a note, because they may also be machines beside the cluster.
     private IEnumerable<SettingAdvice> AdviceOnAllowedPods()
     {
-        var allowsOnlyNetworks = platform.NetworkPolicy is { Enabled: true, ClientNamespaces.IsEmpty: true } && !Networking.Allow.IsEmpty;
+        var allowsOnlyNetworks = platform.NetworkPolicy.Enabled && !Networking.Allow.IsEmpty
+            && !DeliveredSecret.AdmittedNamespaces(platform.NetworkPolicy, settings.Auth).Any();
         if (allowsOnlyNetworks && Service.Type == ServiceAccess.ClusterIp)
         {
             yield return new("networking.allow",

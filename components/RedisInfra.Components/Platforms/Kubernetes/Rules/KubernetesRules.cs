@@ -10,7 +10,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
     public IEnumerable<SettingError> Errors() =>
     [
         .. Names(), .. Images(), .. Storage(), .. Families(), .. Labels(), .. Tolerations(), .. Draining(), .. Allowed(),
-        .. Ephemeral(), .. EphemeralSentinels(), .. ScrapeInterval(),
+        .. Ephemeral(), .. EphemeralSentinels(), .. ScrapeInterval(), .. DeliveredSecretRules.Errors(settings),
         .. new ExternalAccessRules(platform, topology.Shape(settings), settings).Errors(),
         .. PrimaryServiceRules.Errors(platform, topology.Shape(settings)), .. PodIdentity.Errors(platform.SecurityContext),
         .. ServiceAliases.Errors(platform, topology.Shape(settings)),
@@ -37,6 +37,7 @@ internal sealed partial class KubernetesRules(KubernetesPlatform platform, Redis
                 ("platform.namespace", platform.Namespace),
                 ("platform.networkPolicy.monitoringNamespace", platform.NetworkPolicy.MonitoringNamespace),
                 .. platform.NetworkPolicy.ClientNamespaces.Select((n, i) => ($"platform.networkPolicy.clientNamespaces[{i}]", (string?)n)),
+                .. DeliveredSecret.AllOf(settings.Auth).Select(secret => (secret.Setting, (string?)secret.Namespace)),
                 .. platform.Sidecars.Select((s, i) => ($"platform.sidecars[{i}].name", (string?)s.Name)),
                 .. platform.Volumes.Select((v, i) => ($"platform.volumes[{i}].name", (string?)v.Name)),
             ]),

@@ -14,7 +14,7 @@ public sealed record NetworkPolicySettings
     /// <summary>Whether a NetworkPolicy is created. On by default.</summary>
     public bool Enabled { get; init; } = true;
 
-    /// <summary>Namespaces whose pods may all connect.</summary>
+    /// <summary>Namespaces whose pods may all connect, besides the <c>namespaces</c> of <c>auth.users</c>.</summary>
     /// <example>["shop"]</example>
     [Reference]
     public SettingsTextList ClientNamespaces { get; init; } = [];

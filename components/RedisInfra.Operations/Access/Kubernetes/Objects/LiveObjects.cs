@@ -14,11 +14,17 @@ internal sealed class LiveObjects(KubernetesAccess access)
 
     public static string NameOf(JsonObject manifest) => ClusterObjects.NameOf(manifest);
 
+    public static string NamespaceOf(JsonObject manifest) => (string)manifest["metadata"]!["namespace"]!;
+
     /// <summary>Returns the object's kind and name, for messages.</summary>
     public static string Describe(JsonObject manifest) => $"{KindOf(manifest)} {NameOf(manifest)}";
 
     public static string? LabelOf(JsonObject manifest, string name) =>
         (string?)manifest["metadata"]?["labels"]?[KubernetesLabels.StandardPrefix + name];
+
+    /// <summary>Returns the objects of the manifest's namespace. That of a connection Secret is an application's.</summary>
+    public LiveObjects Beside(JsonObject manifest) =>
+        ConnectionSecretLayout.IsDelivered(manifest) ? new(new(access.Cluster, NamespaceOf(manifest), access.Name)) : this;
 
     /// <summary>Returns the live object that has the manifest's kind and name, or null if there is none.</summary>
     public Task<JsonObject?> FindAsync(JsonObject manifest, CancellationToken stop) =>
@@ -59,6 +65,17 @@ internal sealed class LiveObjects(KubernetesAccess access)
     /// <summary>Returns the object that a server-side apply of the manifest would leave, even if other tools own its fields.</summary>
     public Task<JsonObject> DryRunAsync(JsonObject manifest, CancellationToken stop) => access.Cluster.CallAsync(
         RightToPatch(manifest), (api, token) => DryRunAsync(api, manifest, force: true, token), stop);
+
+    /// <summary>Fails if the object could not be created. It creates nothing.</summary>
+    public Task DryRunCreateAsync(JsonObject manifest)
+    {
+        var (group, version, plural) = ResourceOf((string)manifest["apiVersion"]!, KindOf(manifest));
+        var body = JsonSerializer.SerializeToElement(manifest);
+        return access.Cluster.CallAsync(
+            new ApiRight("create", plural, access.Namespace) { Group = group },
+            (api, token) => api.CustomObjects.CreateNamespacedCustomObjectAsync(
+                body, group, version, access.Namespace, plural, dryRun: "All", cancellationToken: token));
+    }
 
     /// <summary>Returns the API server's causes for each field of the manifest that a manager owns with another value.</summary>
     public Task<List<JsonNode>> ListConflictsAsync(JsonObject manifest) => access.Cluster.CallAsync(RightToPatch(manifest), async (api, token) =>

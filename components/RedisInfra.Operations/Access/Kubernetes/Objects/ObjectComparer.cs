@@ -13,14 +13,14 @@ internal static class ObjectComparer
     {
         var objects = new LiveObjects(access);
         var compared = await Task.WhenAll(manifests.Where(manifest => LiveObjects.KindOf(manifest) != "Job")
-            .Select(manifest => CompareAsync(objects, manifest, stop)));
+            .Select(manifest => CompareAsync(objects.Beside(manifest), manifest, stop)));
         return [.. compared.SelectMany(differences => differences)];
     }
 
     public static IEnumerable<ObjectDifference> Compare(JsonObject manifest, JsonObject? live)
     {
         var kind = LiveObjects.KindOf(manifest);
-        var name = LiveObjects.Describe(manifest);
+        var name = Describe(manifest);
         if (live is null)
             return [Missing(manifest)];
 
@@ -33,7 +33,11 @@ internal static class ObjectComparer
     }
 
     public static ObjectDifference Missing(JsonObject manifest) =>
-        new(DifferenceCause.Missing, $"{LiveObjects.Describe(manifest)}: does not exist [{MissingCode}]");
+        new(DifferenceCause.Missing, $"{Describe(manifest)}: does not exist [{MissingCode}]");
+
+    private static string Describe(JsonObject manifest) => ConnectionSecretLayout.IsDelivered(manifest)
+        ? $"{LiveObjects.Describe(manifest)} in namespace {LiveObjects.NamespaceOf(manifest)}"
+        : LiveObjects.Describe(manifest);
 
     // Admission may have changed the live object. A dry run shows what it makes of the manifest.
     private static async Task<List<ObjectDifference>> CompareAsync(LiveObjects objects, JsonObject manifest, CancellationToken stop)
