@@ -76,7 +76,9 @@ public sealed class RedisDeployments
             cluster.AddBackupAccount(d, options, shared);
             dockerProviders.AddTo(options, d);
             var passed = update?.Coordinator.ResultFor(d.Name);
-            var server = passed is null ? servers?.GetValueOrDefault(d.Name) ?? d.Platform.DeployedServer : new(passed.Update.Next.RedisVersion);
+            var server = passed is null
+                ? servers?.GetValueOrDefault(d.Name) ?? d.Platform.DeployedServer
+                : new(passed.Update.Next.RedisVersion) { KeepsUsersVolume = passed.Update.Rules is KubernetesNeeds { KeepsUsersVolume: true } };
             var platform = StackCluster.AfterUpdate(d.Platform with { DeployedServer = server }, config.Cluster, cluster.Kubeconfig);
             var setup = new RedisSetup(d with { Platform = platform }, passed, secrets?.GetValueOrDefault(d.Name), ComponentResourceOptions.Merge(shared, options));
             return (d.Name, Redis: new Redis(setup));

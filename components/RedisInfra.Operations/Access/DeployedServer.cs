@@ -12,6 +12,9 @@ internal sealed partial record DeployedServer(Version? Version, bool HasData = t
     /// <summary>Describes the nodes that run these images. During a rollout the oldest counts, so that reverting the setting rolls back.</summary>
     public static DeployedServer Running(IEnumerable<string?> images) => new(images.Select(VersionOf).Min());
 
+    /// <inheritdoc cref="UsersVolume.IsKeptAsync"/>
+    public bool KeepsUsersVolume { get; init; }
+
     /// <summary>Returns the version in a name such as <c>corp.example/redis:8.8.6-alpine</c>. Null for another server, and for a Redis that cannot run our nodes.</summary>
     public static Version? VersionOf(string? image) =>
         Version.TryParse(RedisTag().Match(image ?? "").Groups["version"].Value, out var version) && version.Major >= 7 ? version : null;

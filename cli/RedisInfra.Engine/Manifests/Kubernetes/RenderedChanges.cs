@@ -46,6 +46,9 @@ internal sealed class RenderedChanges(string directory)
         ];
     }
 
+    /// <summary>Returns whether a deployment's earlier StatefulSets have the <see cref="UsersVolume"/>. Null if there are none.</summary>
+    public bool? HasUsersVolume(string deployment) => EarlierStatefulSets.Contains(deployment) ? EarlierStatefulSets[deployment].Any(UsersVolume.IsIn) : null;
+
     /// <summary>Whether one of these deployments had neither a cluster nor earlier manifests to be compared with.</summary>
     public bool HasUncompared(IEnumerable<DeploymentUpdate> updates) => updates.Any(update => update.Access is null && !EarlierStatefulSets.Contains(update.Name));
 

@@ -13,24 +13,26 @@ internal static class ClusterServers
     {
         var servers = new Dictionary<string, DeployedServer>(StringComparer.Ordinal);
         foreach (var access in deployments.OfType<KubernetesAccess>())
-            servers[access.Name] = DeployedServer.Running(await access.ReadImagesAsync());
+            servers[access.Name] = DeployedServer.Running(await access.ReadImagesAsync()) with { KeepsUsersVolume = await UsersVolume.IsKeptAsync(access) };
         return servers;
     }
 
-    /// <summary>Returns the servers of the deployments without <c>platform.image</c>, from the cluster or else from the earlier manifests.</summary>
+    /// <summary>Returns the servers by deployment, from the cluster or else from the earlier manifests.</summary>
     /// <param name="cluster">Null if the stack's cluster cannot be read from here.</param>
     public static async Task<Dictionary<string, DeployedServer>> FindForRenderingAsync(StackConfig config, KubernetesCluster? cluster, RenderedChanges earlier)
     {
         var servers = new Dictionary<string, DeployedServer>(StringComparer.Ordinal);
         foreach (var deployment in config.Deployments)
         {
-            if (deployment.Platform is not { ServerChoice: not null, LookupNamespace: { } ns })
+            if (deployment.Platform is not { LookupNamespace: { } ns })
                 continue;
-            var live = cluster is null ? null : await FindAsync(new(cluster, ns, deployment.Name));
+            var access = cluster is null ? null : new KubernetesAccess(cluster, ns, deployment.Name);
+            var live = access is null || deployment.Platform.ServerChoice is null ? null : await FindAsync(access);
             var rendered = earlier.ImagesOf(deployment.Name);
 
             // With nothing to go by, the deployment may exist, and only the first default cannot be an upgrade.
-            servers[deployment.Name] = live?.Version is null && rendered.Count > 0 ? DeployedServer.Running(rendered) : live ?? new(ServerImage.Patches[0]);
+            var server = live?.Version is null && rendered.Count > 0 ? DeployedServer.Running(rendered) : live ?? new(ServerImage.Patches[0]);
+            servers[deployment.Name] = server with { KeepsUsersVolume = await UsersVolume.IsKeptAsync(access, earlier.HasUsersVolume(deployment.Name)) };
         }
 
         return servers;

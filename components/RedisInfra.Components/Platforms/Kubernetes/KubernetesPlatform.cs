@@ -360,6 +360,7 @@ public sealed record KubernetesPlatform : NodePlatform
             IsEphemeral = Storage.Ephemeral,
             HasEphemeralSentinels = Storage.EphemeralSentinels,
             DrainingShards = DrainingShards,
+            KeepsUsersVolume = DeployedServer is { KeepsUsersVolume: true },
             IsProtected = Protect,
             RestartsOnDelete = UpdateStrategy == UpdateStrategy.OnDelete,
             RequiresZoneSpread = ZoneSpread == Spread.Required,
@@ -382,7 +383,9 @@ public sealed record KubernetesPlatform : NodePlatform
     internal async Task<KubernetesPlatform> InClusterAsync(KubernetesCluster? cluster, string deployment) => this with
     {
         Cluster = cluster,
-        DeployedServer = cluster is null || HasImage ? null : await new KubernetesAccess(cluster, Namespace, deployment).FindServerAsync(),
+        DeployedServer = cluster is not null && new KubernetesAccess(cluster, Namespace, deployment) is var access
+            ? (HasImage ? DeployedServer.None : await access.FindServerAsync()) with { KeepsUsersVolume = await UsersVolume.IsKeptAsync(access) }
+            : null,
     };
 
     internal override PlatformAccess? AccessOf(RunningDeployment running) =>

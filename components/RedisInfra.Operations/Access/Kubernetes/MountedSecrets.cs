@@ -11,7 +11,7 @@ internal static class MountedSecrets
     /// <summary>The error code for a Secret or a key that does not exist.</summary>
     public const string Missing = "secret-missing";
 
-    private static readonly string[] s_volumes = ["passwords", "applications"];
+    private static readonly string[] s_volumes = ["passwords", UsersVolume.Name];
 
     /// <summary>
     /// Returns the passwords and certificates by file name: <c>default</c>, <c>operator</c>, <c>tls.crt</c> and so on, and <see cref="SecretLayout.PasswordKeyOf"/> for

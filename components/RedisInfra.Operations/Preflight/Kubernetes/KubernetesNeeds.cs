@@ -32,6 +32,9 @@ internal sealed record KubernetesNeeds(MemorySize Size, MemorySize SentinelSize)
 
     public bool RequiresZoneSpread { get; init; }
 
+    /// <inheritdoc cref="DeployedServer.KeepsUsersVolume"/>
+    public bool KeepsUsersVolume { get; init; }
+
     public Func<NodeKind, int> HistoryLimitOf { get; init; } = _ => StatefulSetFacts.DefaultHistoryLimit;
 
     public ImmutableArray<CustomKind> CustomKinds { get; init; } = [];

@@ -77,7 +77,9 @@ internal sealed class KubernetesFiles(
             files = files.Add(ExternalAccess.FileName, external.ToJson());
         if (!Settings.Auth.Teams.IsEmpty)
             files = files.Add(KubernetesLayout.TeamsKey, string.Join(' ', Settings.Auth.Teams.Keys));
-        if (!Settings.Auth.Users.IsEmpty)
+
+        // With an empty list, the Job removes the last user from the running nodes.
+        if (Pods.HasUsersVolume(request.Deployment.Platform, Settings.Auth))
         {
             foreach (var kind in Enum.GetValues<NodeKind>())
                 files = files.Add($"{WireName.Of(kind)}.users", AclUsers.ApplicationsRules(kind, Settings.Auth));
