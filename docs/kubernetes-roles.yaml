@@ -93,3 +93,10 @@ rules:
   - { apiGroups: [""], resources: [secrets, pods], verbs: [patch] }
   - { apiGroups: [""], resources: [pods/exec], verbs: [get, create] }
   - { apiGroups: [batch], resources: [jobs], verbs: [get, list, create] }
+---
+# pulumi up, rotate and revoke, in each namespace that `auth.users.NAME.namespaces` names. It can read all Secrets there.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: redisinfra-deliver }
+rules:
+  - { apiGroups: [""], resources: [secrets], verbs: [get, list, watch, create, patch, delete] }

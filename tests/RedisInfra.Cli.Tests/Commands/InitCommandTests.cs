@@ -35,6 +35,17 @@ public sealed class InitCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_Kubernetes_stack_says_that_applications_are_blocked_and_shows_the_edit_that_admits_one()
+    {
+        Assert.Equal(0, await _rig.RunAsync("init", "--stack", "shop", "--platform", "kubernetes"));
+        MessageAssert.Contains("NetworkPolicy ... auth.users.USER.namespaces", _rig.Out);
+
+        await File.WriteAllTextAsync(_rig.PathOf("Pulumi.shop.yaml"), _rig["Pulumi.shop.yaml"].Replace("# auth:", "auth:", StringComparison.Ordinal));
+        var config = StackDefinition.Redis.Read(StackFile.Read(ProjectFile.Find(_rig.PathOf("")), "shop", [], decrypt: null).Values, _rig.PathOf(""), "shop");
+        Assert.Equal("shop", Assert.Single(config.Deployments.Single().Settings.Auth.Users["shop"].Namespaces));
+    }
+
+    [Fact]
     public async Task Two_projects_get_different_names_for_their_Azure_services()
     {
         var names = new List<string>();

@@ -28,6 +28,26 @@ public sealed class RotationTests
     public void One_users_password_can_be_rotated_alone() =>
         Assert.Equal(["cache.auth.users.shop.rotation=2", "cache.auth.users.shop.acceptFormer=true"], Edits(new("cache", "shop", Certificates: false)));
 
+    [Theory]
+    [InlineData(null, false, true, true)]
+    [InlineData("shop", false, true, false)]
+    [InlineData("web", false, false, true)]
+    [InlineData(null, true, true, false)]
+    public void A_delivered_Secret_needs_a_restart_and_not_the_outputs(string? user, bool certificates, bool namesSecret, bool namesOutputs)
+    {
+        const string OnKubernetes = """
+            { "cache": {
+              "topology": { "kind": "standalone" }, "platform": { "kind": "kubernetes" }, "tls": { "enabled": true },
+              "auth": { "users": { "shop": { "keys": ["*"], "namespaces": ["shop"] }, "web": { "keys": ["*"] } } } } }
+            """;
+        var config = StackConfig.Read(new Dictionary<string, string>(StringComparer.Ordinal) { ["redisinfra:deployments"] = OnKubernetes }, "/tmp", "dev");
+
+        var steps = string.Concat(new Rotation(null, user, certificates).NextSteps(config, "dev"));
+
+        Assert.Equal(namesSecret, steps.Contains("cache-redis-shop", StringComparison.Ordinal));
+        Assert.Equal(namesOutputs, steps.Contains("redisinfra outputs", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void A_grace_period_revokes_the_rotated_passwords_and_restores_the_settings()
     {

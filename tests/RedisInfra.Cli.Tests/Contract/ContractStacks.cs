@@ -48,6 +48,9 @@ internal static class ContractStacks
         ["kubernetes-teams"] = Of(""" "cluster": { "context": "test" }, "deployments": { "sentinel": { "topology": { "kind": "sentinel" } } } """, """
             "platform": { "kind": "kubernetes" }, "auth": { "teams": { "orders": { "keys": ["orders:*"] } } }
             """),
+        ["kubernetes-applications"] = Of(""" "cluster": { "context": "test" }, "deployments": { "standalone": { "topology": { "kind": "standalone" } } } """, """
+            "platform": { "kind": "kubernetes" }, "auth": { "users": { "shop": { "keys": ["shop:*"], "namespaces": ["web"] } } }
+            """),
         ["kubernetes-outside"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" } """, """
             "platform": { "kind": "kubernetes", "scrape": "serviceMonitor", "service": { "type": "loadBalancer" } }, "networking": { "allow": ["10.0.0.0/8"] },
             "tls": { "enabled": true, "issuer": "certManager", "source": "issuer" }, "monitoring": { "enabled": true }

@@ -104,6 +104,15 @@ public sealed class PromotionTests
         Assert.NotEmpty(promotion.Differences["cache"]);
     }
 
+    [Fact]
+    public void A_users_namespaces_need_no_proof()
+    {
+        var onKubernetes = Replaced("\"docker\"", "\"kubernetes\"");
+        var next = onKubernetes.Replace("[\"shop:*\"]", "[\"shop:*\"], \"namespaces\": [\"shop\", \"web\"]", StringComparison.Ordinal);
+
+        Assert.Empty(Evaluate(s_proof, next).Refusals);
+    }
+
     [Theory]
     [InlineData("8.8.0", null, true)]
     [InlineData("7.2.17", "7.2.17", true)]
