@@ -64,7 +64,7 @@ public sealed class ConnectionSecretTests
             await data.UpAsync(StackWith(shop.Name));
             var first = await UrlAsync(shop);
 
-            // No update applies this directive again, so the checks find it changed.
+            // A change of the namespaces runs no form Job, so the checks find this directive changed.
             var planned = (await ns.RedisCliAsync(Pod, "CONFIG", "GET", "maxmemory")).Split('\n')[1];
             await ns.RedisCliAsync(Pod, "CONFIG", "SET", "maxmemory", "0");
             (await data.UpFailsAsync(StackWith(ns.Name))).AssertPrints("[verification-failed]");
