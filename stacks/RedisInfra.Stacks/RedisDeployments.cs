@@ -77,7 +77,7 @@ public sealed class RedisDeployments
             dockerProviders.AddTo(options, d);
             var passed = update?.Coordinator.ResultFor(d.Name);
             var server = passed?.Update is { } guarded
-                ? new(guarded.Next.RedisVersion) { Proxies = guarded.Proxies }
+                ? guarded.Found with { Version = guarded.Next.RedisVersion, HasData = true }
                 : servers?.GetValueOrDefault(d.Name) ?? d.Platform.DeployedServer;
             var platform = StackCluster.AfterUpdate(d.Platform with { DeployedServer = server }, config.Cluster, cluster.Kubeconfig);
             var setup = new RedisSetup(d.On(platform), passed, secrets?.GetValueOrDefault(d.Name), ComponentResourceOptions.Merge(shared, options));

@@ -39,8 +39,8 @@ internal sealed record PlannedDeployment(string Platform, RedisTopology Topology
     /// <summary>Null if the settings name the image, or the platform has none.</summary>
     public ServerChoice? ServerChoice { get; init; }
 
-    /// <summary>What the plan assumes where the settings leave the proxies open.</summary>
-    public ProxyDefaults Proxies { get; init; } = ProxyDefaults.Unknown;
+    /// <summary>What the plan assumes about the pods that run.</summary>
+    public DeployedServer Found { get; init; } = DeployedServer.None;
 
     /// <summary>Whether the settings leave it open if there is a primary Service.</summary>
     public bool MayKeepAddresses { get; init; }

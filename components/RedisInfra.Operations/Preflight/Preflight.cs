@@ -98,7 +98,7 @@ internal sealed class Preflight
         {
             Key = await RecordKey.FindAsync(previous),
             Rules = next.Rules,
-            Proxies = next.Proxies,
+            Found = next.Found,
         };
         if (previous is not null && update.StartsEmpty)
             return await CheckReplacementAsync(update, previous);
@@ -113,7 +113,7 @@ internal sealed class Preflight
         var errors = ofPlatform.Errors.ToList();
         var existing = previous is { IsMissing: false } ? previous.Applied : null;
         errors.AddRange(next.ServerChoice?.Validate(existing) ?? []);
-        errors.AddRange(next.MayKeepAddresses ? next.Proxies.Validate(existing?.Shape, spec.Shape) : []);
+        errors.AddRange(next.MayKeepAddresses ? next.Found.Proxies.Validate(existing?.Shape, spec.Shape) : []);
         errors.AddRange(next.KeptDefaultErrors);
         List<SettingAdvice> advice = [.. next.ServerChoice?.Advise() ?? []];
         if (previous is not null)

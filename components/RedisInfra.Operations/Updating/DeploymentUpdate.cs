@@ -24,8 +24,8 @@ internal sealed class DeploymentUpdate(PreflightRequest request, DeploymentSpec 
     /// <inheritdoc cref="PlannedDeployment.Rules"/>
     public PlatformChangeRules Rules { get; init; } = new();
 
-    /// <inheritdoc cref="PlannedDeployment.Proxies"/>
-    public ProxyDefaults Proxies { get; init; } = ProxyDefaults.Unknown;
+    /// <inheritdoc cref="PlannedDeployment.Found"/>
+    public DeployedServer Found { get; init; } = DeployedServer.None;
 
     /// <summary>The key of the previous record's hashes. Null if it is not known.</summary>
     public RecordKey? Key { get; init; }

@@ -13,7 +13,7 @@ internal static class ClusterServers
     {
         var servers = new Dictionary<string, DeployedServer>(StringComparer.Ordinal);
         foreach (var access in deployments.OfType<KubernetesAccess>())
-            servers[access.Name] = DeployedServer.Running(await access.ReadImagesAsync()) with { Proxies = await ProxyDefaults.ReadAsync(access) };
+            servers[access.Name] = await DeployedServer.Running(await access.ReadImagesAsync()).WithPodsOfAsync(access);
         return servers;
     }
 
@@ -33,7 +33,11 @@ internal static class ClusterServers
             // With nothing to go by, the deployment may exist, and only the first default cannot be an upgrade.
             var server = live?.Version is null && rendered.Count > 0 ? DeployedServer.Running(rendered) : live ?? new(ServerImage.Patches[0]);
             var proxies = access is null ? ProxyDefaults.Unknown : await ProxyDefaults.ReadAsync(access);
-            servers[deployment.Name] = server with { Proxies = proxies.HasService is null && rendered.Count > 0 ? earlier.ProxiesOf(ns, deployment.Name) : proxies };
+            servers[deployment.Name] = server with
+            {
+                Proxies = proxies.HasService is null && rendered.Count > 0 ? earlier.ProxiesOf(ns, deployment.Name) : proxies,
+                KeepsUsersVolume = await UsersVolume.IsKeptAsync(access, earlier.HasUsersVolume(deployment.Name)),
+            };
         }
 
         return servers;
