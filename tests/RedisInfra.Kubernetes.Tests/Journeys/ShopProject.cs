@@ -27,6 +27,9 @@ internal sealed class ShopProject(PackageWorkspace workspace, TestNamespace ns) 
             Edit("prod", "{ kind: sentinel, replicas: 2, sentinels: 3 }", topology);
         }
 
+        // The last release, which deploys first, needs the setting.
+        if (variant.HasPrimaryService)
+            Edit("prod", "spread: required, zone", "primaryService: { enabled: true }, spread: required, zone");
         await RunAsync($"pulumi stack init {Dev} && pulumi stack init prod");
 
         // A release has a ReadyToRun CLI for each platform, but the feed of ./test has only the portable one.
