@@ -6,13 +6,11 @@ namespace RedisInfra.Cli.Commands;
 /// <summary>The options that select the project and the stack, and override settings.</summary>
 internal sealed class CommonOptions
 {
-    public const string DefaultStack = "local";
-
     private readonly Option<string> _stack = new("--stack", "-s")
     {
-        Description = "The stack to use, configured in Pulumi.NAME.yaml",
+        Description = "The stack to use, configured in Pulumi.NAME.yaml. A project with only one stack uses that stack",
         HelpName = "NAME",
-        DefaultValueFactory = _ => DefaultStack,
+        DefaultValueFactory = _ => DefaultStack.Name,
     };
 
     private readonly Option<string[]> _config = new("--config", "-c")
@@ -55,6 +53,11 @@ internal sealed class CommonOptions
     public Session Open(ParseResult parsed, Services services, ProjectFile? project = null, string? stack = null)
     {
         var overrides = (parsed.GetValue(_config) ?? []).Select(ConfigOverride.Parse).ToList();
-        return new(services, project ?? FindProject(parsed, services), stack ?? parsed.GetValue(_stack)!, overrides);
+        project ??= FindProject(parsed, services);
+        stack ??= IsStackGiven(parsed) ? parsed.GetValue(_stack) : null;
+        var session = new Session(services, project, stack ?? DefaultStack.Of(project, services), overrides);
+        if (stack is null && session.Stack != DefaultStack.Name)
+            session.Note($"using '{session.Stack}', the project's only stack");
+        return session;
     }
 }

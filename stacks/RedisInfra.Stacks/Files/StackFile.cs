@@ -87,7 +87,8 @@ internal sealed record StackFile
     public static IEnumerable<string> NamesIn(ProjectFile project)
     {
         var directory = Path.GetDirectoryName(project.StackFile("any"))!;
-        return Directory.EnumerateFiles(directory, "Pulumi.*.yaml").Select(path => Path.GetFileNameWithoutExtension(path)["Pulumi.".Length..]);
+        var files = Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "Pulumi.*.yaml") : [];
+        return files.Select(path => Path.GetFileNameWithoutExtension(path)["Pulumi.".Length..]);
     }
 
     /// <summary>Returns the error for an unknown stack, which suggests similar names.</summary>

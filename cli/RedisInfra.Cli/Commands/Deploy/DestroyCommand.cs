@@ -24,6 +24,11 @@ internal static class DestroyCommand
         command.SetAction(async (parsed, stop) =>
         {
             var session = common.Open(parsed, services);
+
+            // A script that cleans up `local` must not destroy another stack in a checkout that has no `local`.
+            var mayNotAsk = parsed.GetValue(yes) || parsed.GetValue(data);
+            if (mayNotAsk && !common.IsStackGiven(parsed) && session.Stack != DefaultStack.Name)
+                throw CommandException.Usage("stack-required", $"with --yes or --delete-data, `destroy` needs the stack's name. Add --stack {session.Stack}");
             return await PulumiDelegation.ForDestroyAsync(session, parsed, stop) is { } pulumi
                 ? await pulumi.DestroyAsync(parsed.GetValue(yes), stop)
                 : await RunAsync(session, parsed.GetValue(yes), parsed.GetValue(data), parsed.GetValue(showResources), stop);

@@ -120,7 +120,7 @@ internal sealed class TerminalUpdate : EmbeddedUpdate
 
     private void PrintConnectionHint(string deployment)
     {
-        var stack = _session.Stack == CommonOptions.DefaultStack ? "" : $"--stack {_session.Stack} ";
+        var stack = _session.Stack == DefaultStack.Name ? "" : $"--stack {_session.Stack} ";
         View.Print("");
         View.Print("To open redis-cli, or to get the connection settings for your application, run:");
         View.Print($"  redisinfra connect {stack}--deployment {deployment}");

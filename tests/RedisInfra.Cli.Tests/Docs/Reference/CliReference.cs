@@ -17,7 +17,8 @@ internal static class CliReference
         var shared = root.Subcommands.Single(command => command.Name == "status").Options.Where(option => s_sharedOptions.Contains(option.Name, StringComparer.Ordinal)).ToList();
 
         var page = new ReferencePage("CLI reference", "the commands in cli/RedisInfra.Cli");
-        page.Add("Commands use the stack `local` unless you pass `--stack NAME`. For tab completion in bash, run `source <(./redisinfra completion bash)`.");
+        page.Add("Without `--stack NAME`, commands use the project's only stack, or `local` if it has several. They ignore `pulumi stack select`.\n"
+            + "For tab completion in bash, run `source <(./redisinfra completion bash)`.");
         page.AddTable(["Task", "Commands"], CommandCatalog.Groups.Select(Row));
         page.Add("## Exit codes");
         page.AddTable(["Exit code", "Meaning"],
