@@ -32,8 +32,7 @@ internal sealed class ClientView(
     public Output<ImmutableDictionary<string, ImmutableArray<string>>> Endpoints => target.Apply(t => t.Endpoints.ToImmutableDictionary(
         e => e.Key, e => e.Value.Select(a => a.ToString()).ToImmutableArray(), StringComparer.Ordinal));
 
-    public Output<string> Uri => WithPassword((t, p) => (t.Tls ? "rediss" : "redis")
-        + $"://{Login(p)}{t.Entry}");
+    public Output<string> Uri => WithPassword((t, p) => ClientConnection.WithLogin($"{(t.Tls ? "rediss" : "redis")}://{t.Entry}", user, p));
 
     public Output<string> ConnectionString =>
         WithPassword((t, p) => ClientConnection.StringOf(t.Addresses, t.SentinelMaster, user, p, t.Tls, t.FailsOver));
@@ -113,14 +112,6 @@ internal sealed class ClientView(
     public static Output<ImmutableDictionary<string, string>> Join(IReadOnlyDictionary<string, Output<string>> variables) =>
         Output.All(variables.Values.Select(v => (Input<string>)v)).Apply(
             values => variables.Keys.Zip(values).ToImmutableDictionary(v => v.First, v => v.Second, StringComparer.Ordinal));
-
-    private string Login(string? password) => (user, password) switch
-    {
-        (null, null) => "",
-        (_, null) => $"{System.Uri.EscapeDataString(user)}@",
-        // Always name the user, because redis-cli takes the text before the colon as the user name even if it is empty.
-        _ => $"{System.Uri.EscapeDataString(user ?? AclUsers.Application)}:{System.Uri.EscapeDataString(password)}@",
-    };
 
     private Output<string> WithPassword(Func<ClientTarget, string?, string> render) =>
         Output.CreateSecret(Output.Tuple(target, password).Apply(t => render(t.Item1, t.Item2)));

@@ -1,6 +1,6 @@
 namespace RedisInfra.Topology;
 
-/// <summary>The connection string for StackExchange.Redis (docs/how-to/clients.md).</summary>
+/// <summary>The URI, and the connection string for StackExchange.Redis (docs/how-to/clients.md).</summary>
 internal static class ClientConnection
 {
     /// <summary>Builds a connection string.</summary>
@@ -30,5 +30,24 @@ internal static class ClientConnection
         if (failsOver)
             parts.Add(ConnectionStringOptions.Failover);
         return string.Join(',', parts);
+    }
+
+    /// <summary>Adds the password to a connection string that was built without one.</summary>
+    public static string WithPassword(string connectionString, string password) => $"{connectionString},password={password}";
+
+    /// <summary>Sets the login of a <c>redis://</c> or <c>rediss://</c> URI.</summary>
+    /// <param name="user">The user name. Null for the default user.</param>
+    /// <param name="password">Null with auth off, and if it is not known.</param>
+    public static string WithLogin(string uri, string? user, string? password)
+    {
+        var login = (user, password) switch
+        {
+            (null, null) => "",
+            (_, null) => $"{Uri.EscapeDataString(user)}@",
+            // Always name the user, because redis-cli takes the text before the colon as the user name even if it is empty.
+            _ => $"{Uri.EscapeDataString(user ?? AclUsers.Application)}:{Uri.EscapeDataString(password)}@",
+        };
+        var parts = uri.Split("://", count: 2);
+        return $"{parts[0]}://{login}{parts[1].Split('@')[^1]}";
     }
 }

@@ -23,6 +23,10 @@ public sealed class PasswordNewlineTests
             var status = await data.RunAsync("status");
             Assert.True(status.ExitCode == 1 && status.ToString().Contains(Code, StringComparison.Ordinal), status.ToString());
 
+            var variables = ChildProcess.AssertSucceeded(await data.RunAsync("outputs", "--format", "dotenv", "--show-secrets"), ["outputs"]);
+            Assert.Contains($"REDIS_PASSWORD={Password}\n", variables, StringComparison.Ordinal);
+            Assert.Contains($"REDIS_URL=redis://default:{Password}@", variables, StringComparison.Ordinal);
+
             await WriteSecretAsync(Password);
             ChildProcess.AssertSucceeded(await data.RunAsync("status"), ["status"]);
             Assert.Equal("OK", await ns.RedisCliAsync("data-node-0", "AUTH", "default", Password));
