@@ -6,6 +6,7 @@ namespace RedisInfra.Topology;
 /// <remarks>
 /// Each library has a text file in this folder: <c>field: value</c> lines, an empty line, and the code. A line of code is
 /// <c>CONDITIONS | TEXT</c>, and is printed if all its <see cref="ConnectionTraits"/> hold. <c>!</c> negates a condition.
+/// A framework that has an ACL preset of its name gives its client library in the field <c>extends</c>. Its code offers the same <c>connect</c>.
 /// </remarks>
 internal sealed class ClientLibrary
 {
@@ -56,6 +57,11 @@ internal sealed class ClientLibrary
     /// <summary>Returns null if there is no library of that name.</summary>
     public static ClientLibrary? Find(string name) =>
         Names.FirstOrDefault(known => known.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } found ? new(found) : null;
+
+    /// <summary>Returns the framework on top of this library whose preset the user has. Null if there is none that can use the deployment.</summary>
+    public ClientLibrary? FindFramework(UserSettings user, ConnectionTraits traits) => user.Commands
+        .Select(Find)
+        .FirstOrDefault(framework => framework?._fields.GetValueOrDefault("extends") == Name && framework.Supports(traits));
 
     public bool Supports(ConnectionTraits traits) => !_fields.TryGetValue("refuses", out var trait) || !traits.Holds(trait);
 

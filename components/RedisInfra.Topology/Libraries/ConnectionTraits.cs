@@ -32,7 +32,7 @@ internal sealed record ConnectionTraits
         HasSentinels = deployment.SentinelMaster is not null,
         IsCluster = deployment.Shape.Slots > 0,
         HasReplicas = deployment.Shape.ReplicasPerPrimary > 0,
-        HasPassword = deployment.Password is not null,
+        HasPassword = deployment.Password is not null || deployment.HasOperator, // the outputs lack the password of an existing Secret
         HasTls = deployment.Tls,
         HasPrivateCa = deployment.Tls && deployment.Service is null,
         NeedsClientCertificate = deployment.Tls

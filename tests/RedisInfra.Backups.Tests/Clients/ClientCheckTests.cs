@@ -21,7 +21,7 @@ public sealed class ClientCheckTests(TestDeployments deployments) : IDisposable
         var (source, target) = (await EmptyAsync(deployments.StandaloneAsync()), await EmptyAsync(deployments.ClusterAsync()));
         await using var data = await Data.OfAsync(target);
         await data.WriteAsync(1);
-        var celery = Start(source, [await Python.GetAsync("redis-py=7.4.0", "celery=5.6.3"), "-uB", "celery_app.py"], "jobs");
+        var celery = Start(source, [await Python.GetAsync("redis-py=7.4.0", "celery=5.6.3", "rq=2.4.1"), "-uB", "celery_app.py"], "jobs");
         var bullmq = await StartNodeAsync(source, "bullmq.cjs", ["bullmq@6.9.14", Ioredis], "plain", "tagged");
         await Task.WhenAll(celery.WaitUntilPastAsync(0, "the start"), bullmq.WaitUntilPastAsync(0, "the start"));
         var (cleaner, aware) = (await ConnectAsync(source, "cleaner"), await ConnectAsync(source, "aware"));

@@ -17,7 +17,7 @@ public sealed class LibraryTextTests
         RedisTopology[] topologies = [new StandaloneTopology(), new SentinelTopology(), new ClusterTopology(), new ClusterTopology { ReplicasPerShard = 0 }];
         var deployments =
             from topology in topologies
-            where library != "celery" || topology is not ClusterTopology
+            where library is not ("celery" or "rq") || topology is not ClusterTopology
             from hasPassword in (bool[])[true, false]
             from hasTls in (bool[])[true, false]
             select Deployment(topology) with { Password = hasPassword ? "the-password" : null, Tls = hasTls };
@@ -54,6 +54,14 @@ public sealed class LibraryTextTests
     }
 
     [Fact]
+    public void The_code_logs_in_although_only_an_existing_Secret_has_the_password()
+    {
+        var deployment = Deployment(new StandaloneTopology()) with { OperatorPassword = "the-operators" };
+
+        Assert.Contains("REDIS_PASSWORD", LibraryText.Code(ClientLibrary.Find("ioredis")!, deployment, "shop"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_deployment_to_which_the_code_could_not_connect_is_refused()
     {
         static string RefusalOf(string library, RunningDeployment deployment) =>
@@ -61,6 +69,7 @@ public sealed class LibraryTextTests
 
         var cluster = Deployment(new ClusterTopology());
         MessageAssert.Contains("--library celery: ... `cluster` ... [library-not-supported]", RefusalOf("celery", cluster));
+        MessageAssert.Contains("--library rq: ... `cluster` ... [library-not-supported]", RefusalOf("rq", cluster));
         MessageAssert.Contains("IP address ... [library-not-supported]", RefusalOf("jedis", cluster with { Service = new() }));
         MessageAssert.Contains("token ... [library-not-supported]", RefusalOf("jedis", cluster with { Service = new() { NeedsToken = true } }));
     }

@@ -19,7 +19,7 @@ public sealed class ApplicationsOnRealServers(ITestOutputHelper output)
     public async Task A_held_freeze_reports_each_application_as_it_saw_itself()
     {
         var modules = $"{await Npm.GetAsync("ioredis@6.2.0")}:{await Npm.GetAsync("redis@5.12.5")}";
-        var python = await Python.GetAsync("redis-py=7.4.0", "celery=5.6.3");
+        var python = await Python.GetAsync("redis-py=7.4.0", "celery=5.6.3", "rq=2.4.1");
         await using var real = await RealDeployment.StartAsync(new SentinelTopology(), new() { Auth = Auth, Tls = new() { Enabled = true } }, 21600);
         var deployment = real.Running;
         var environment = EnvironmentOf(deployment, modules);

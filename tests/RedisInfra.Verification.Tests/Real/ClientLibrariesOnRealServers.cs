@@ -10,30 +10,52 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
 {
     private const string User = "shop";
 
+    // Each framework has a user with the name of its preset.
+    private const string BullMq = "bullmq";
+    private const string Rq = "rq";
+
     /// <summary>More than twice the socket timeout. A subscriber that reconnects while it is idle, and so loses messages, never gets this old.</summary>
     private const int IdleSeconds = 7;
+
+    /// <summary>Longer than BullMQ's blocking reads and its socket timeout.</summary>
+    private const int IdleWorkerSeconds = 13;
 
     private readonly DirectoryInfo _code = Directory.CreateTempSubdirectory("redisinfra-libraries-");
 
     [Theory, Runs(Tier.Ci, Needs.Redis, "node", "micromamba")]
     [InlineData(true)]
     [ThoroughData(false)]
-    public async Task Writers_blocking_reads_and_subscribers_continue_after_every_kind_of_failover(bool withSentinels)
+    public async Task Writers_blocking_reads_subscribers_and_workers_continue_after_every_kind_of_failover(bool withSentinels)
     {
-        string[] modules = [await Npm.GetAsync("ioredis@6.2.0"), await Npm.GetAsync("redis@6.4.0")];
-        var python = await Python.GetAsync("redis-py=7.4.0", "celery=5.6.3");
+        string[] modules = [await Npm.GetAsync("ioredis@6.2.0"), await Npm.GetAsync("redis@6.4.0"), await Npm.GetAsync("bullmq@6.9.14")];
+        var python = await Python.GetAsync("redis-py=7.4.0", "celery=5.6.3", "rq=2.4.1");
         RealFixture fixture = withSentinels ? sentinel : cluster;
         var deployment = await fixture.RunningAsync();
         var code = WriteConnectionCode(deployment);
-        var environment = VariablesOf(deployment);
-        environment["NODE_PATH"] = string.Join(':', [code, .. modules]);
-        environment["PYTHONPATH"] = code;
+        Dictionary<string, string> EnvironmentOf(string user) => new(VariablesOf(deployment, user), StringComparer.Ordinal)
+        {
+            ["NODE_PATH"] = string.Join(':', [code, .. modules]),
+            ["PYTHONPATH"] = code,
+        };
+
+        var environment = EnvironmentOf(User);
+        using var bullMq = new ClientProgram(["node", "bullmq.cjs"], EnvironmentOf(BullMq), "producer", "worker", "events");
+        using var rq = withSentinels ? new ClientProgram([python, "-uB", "rq_app.py"], EnvironmentOf(Rq), "producer", "worker", "scheduler") : null;
         using var ioredis = new ClientProgram(["node", "ioredis.cjs"], environment, "writer", "reader", "subscriber");
         using var nodeRedis = new ClientProgram(["node", "node-redis.cjs"], environment, "writer", "reader", "subscriber");
         using var redisPy = new ClientProgram([python, "-uB", "redis_py.py"], environment, "writer", "reader", "subscriber");
         using var client = await ApplicationClient.OpenAsync(deployment);
         List<ClientProgram> programs = [ioredis, nodeRedis, redisPy];
-        var subscribed = await WaitForIdleSubscribersAsync(deployment, programs.Count);
+        var subscribed = await WaitForIdleClientsAsync(deployment, programs.Count, IdleSeconds, $"user={User}", "flags=P");
+        var blocked = await WaitForIdleClientsAsync(deployment, 1, IdleWorkerSeconds, $"user={BullMq}", "cmd=bzpopmin");
+        Assert.Empty(bullMq.Errors);
+        programs.Add(bullMq);
+        if (rq is not null)
+        {
+            await WaitForIdleClientsAsync(deployment, 1, IdleSeconds, $"user={Rq}", "cmd=blmove");
+            Assert.Empty(rq.Errors);
+            programs.Add(rq);
+        }
 
         async Task AssertAllContinueAsync(string after)
         {
@@ -48,7 +70,8 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
             programs.Add(sender);
         await AssertAllContinueAsync("an idle start");
         var shards = await RetryAsync(deployment, nodes => Shard.FindAsync(deployment, nodes));
-        foreach (var node in subscribed.Prepend(shards.Single(shard => shard.Holds(client.Multiplexer.HashSlot("counter"))).Primary).DistinctBy(node => node.Name))
+        var written = shards.Single(shard => shard.Holds(client.Multiplexer.HashSlot("counter"))).Primary;
+        foreach (var node in subscribed.Concat(blocked).Prepend(written).DistinctBy(node => node.Name))
             await fixture.WhileFrozenAsync(node, () => AssertAllContinueAsync($"{node.Name} hung"));
 
         using var celery = withSentinels ? new ClientProgram([python, "-uB", "celery_worker.py"], environment, "worker") : null;
@@ -73,21 +96,23 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
     /// <summary>Returns the directory with each library's code.</summary>
     private string WriteConnectionCode(RunningDeployment deployment)
     {
-        (string Library, string File)[] files =
+        (string Library, string File, string User)[] files =
         [
-            ("ioredis", "ioredis-connection.cjs"),
-            ("node-redis", "node-redis-connection.cjs"),
-            ("redis-py", "redis_connection.py"),
-            ("celery", "celeryconfig.py"),
+            ("ioredis", "ioredis-connection.cjs", User),
+            ("node-redis", "node-redis-connection.cjs", User),
+            ("redis-py", "redis_connection.py", User),
+            ("celery", "celeryconfig.py", User),
+            (BullMq, "bullmq-connection.cjs", BullMq),
+            (Rq, "rq_connection.py", Rq),
         ];
-        foreach (var (library, file) in files)
-            File.WriteAllText(Path.Combine(_code.FullName, file), ClientLibrary.Find(library)!.CodeFor(ConnectionTraits.Of(deployment), User));
+        foreach (var (library, file, user) in files)
+            File.WriteAllText(Path.Combine(_code.FullName, file), ClientLibrary.Find(library)!.CodeFor(ConnectionTraits.Of(deployment), user));
         return _code.FullName;
     }
 
-    private static Dictionary<string, string> VariablesOf(RunningDeployment deployment) => new(StringComparer.Ordinal)
+    private static Dictionary<string, string> VariablesOf(RunningDeployment deployment, string user) => new(StringComparer.Ordinal)
     {
-        ["REDIS_PASSWORD"] = deployment.Users![User].Password!,
+        ["REDIS_PASSWORD"] = deployment.Users![user].Password!,
         ["REDIS_CA"] = deployment.Certificates!.Authority,
         ["REDIS_CLIENT_CERT"] = deployment.Certificates.Certificate,
         ["REDIS_CLIENT_KEY"] = deployment.Certificates.Key,
@@ -96,8 +121,8 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
         ["SENTINEL_MASTER_NAME"] = deployment.SentinelMaster ?? "",
     };
 
-    /// <summary>Returns the node of each subscriber, once all have kept their connection for <see cref="IdleSeconds"/>.</summary>
-    private static async Task<List<RunningNode>> WaitForIdleSubscribersAsync(RunningDeployment deployment, int count)
+    /// <summary>Returns the node of each client that has these fields in <c>CLIENT LIST</c>, once all have kept their connection for that long.</summary>
+    private static async Task<List<RunningNode>> WaitForIdleClientsAsync(RunningDeployment deployment, int count, int seconds, params string[] fields)
     {
         List<RunningNode> found = [];
         async Task<bool> FindAsync(RedisNodes nodes)
@@ -106,9 +131,9 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
             foreach (var node in deployment.DataNodes)
             {
                 found.AddRange(
-                    from line in (await nodes.TextAsync(node, Login.Operator, "CLIENT", "LIST", "TYPE", "pubsub")).Split('\n')
-                    where line.Contains($" user={User}", StringComparison.Ordinal)
-                    where int.Parse(line.Split(" age=")[1].Split(' ')[0], CultureInfo.InvariantCulture) >= IdleSeconds
+                    from line in (await nodes.TextAsync(node, Login.Operator, "CLIENT", "LIST")).Split('\n')
+                    where fields.All(field => line.Contains($" {field}", StringComparison.Ordinal))
+                    where int.Parse(line.Split(" age=")[1].Split(' ')[0], CultureInfo.InvariantCulture) >= seconds
                     select node);
             }
 
@@ -116,7 +141,10 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
         }
 
         await Eventually.PollAsync(
-            () => RetryAsync(deployment, FindAsync), TimeSpan.FromSeconds(90), TimeSpan.FromSeconds(1), () => Task.FromResult($"{found.Count} idle subscribers kept their connection"));
+            () => RetryAsync(deployment, FindAsync),
+            TimeSpan.FromSeconds(90),
+            TimeSpan.FromSeconds(1),
+            () => Task.FromResult($"{found.Count} idle clients with {string.Join(' ', fields)} kept their connection"));
         return found;
     }
 
@@ -151,7 +179,13 @@ public sealed class ClientLibrariesOnRealServers(ClientLibrariesOnRealServers.Fi
     private static RedisSettings Secured(RedisSettings settings) => settings with
     {
         Tls = new() { Enabled = true, ClientCertificates = ClientCertificates.Required },
-        Auth = new() { Users = settings.Auth.Users.Entries.Add(User, new() { Keys = ["*"], Channels = ["*"] }) },
+        Auth = new()
+        {
+            Users = settings.Auth.Users.Entries
+                .Add(User, new() { Keys = ["*"], Channels = ["*"] })
+                .Add(BullMq, new() { Keys = ["bull:{mail}:*", "counter"], Commands = [BullMq] })
+                .Add(Rq, new() { Keys = ["rq:*", "counter"], Channels = ["rq:*"], Commands = [Rq] }),
+        },
     };
 
     public sealed class Fixture() : RealFixture(new SentinelTopology(), Secured(Quick), 21900);

@@ -17,7 +17,7 @@ internal static class OutputsCommand
         var format = new Option<string?>("--format") { Description = "Print as shell variables, an env file, JSON or Kubernetes Secrets", HelpName = string.Join('|', OutputsFormat.All) };
         format.AcceptOnlyFromAmong([.. OutputsFormat.All]);
         var deployment = new Option<string?>("--deployment") { Description = "Show only this deployment", HelpName = "NAME" };
-        var secrets = new Option<bool>("--show-secrets") { Description = "Print passwords instead of [secret]" };
+        var secrets = new Option<bool>("--show-secrets") { Description = "Print passwords instead of [secret]. Those of auth.existingSecret are read from the cluster" };
         var user = new Option<string?>("--user") { Description = "Show the login of this user from auth.users, and no other", HelpName = "NAME" };
         var external = new Option<bool>("--external") { Description = "Show the addresses for applications outside Kubernetes, and no others" };
         var library = new Option<string?>("--library")
@@ -39,9 +39,25 @@ internal static class OutputsCommand
             var selection = new Selection(parsed.GetValue(deployment), parsed.GetValue(user), parsed.GetValue(external));
             if (chosenLibrary is not null)
                 return PrintCode(session, stack, chosenLibrary, selection);
+            if (parsed.GetValue(secrets))
+                stack = await ReadExistingSecretsAsync(stack, new(session, common.ReadCluster(parsed, services)), selection.Deployment, stop);
             return await RunAsync(session, stack, chosenFormat, selection, parsed.GetValue(secrets), stop);
         });
         return command;
+    }
+
+    /// <summary>Replaces each chosen deployment whose passwords only the cluster has by the cluster's description.</summary>
+    private static async Task<DeployedStack> ReadExistingSecretsAsync(DeployedStack stack, ClusterSource cluster, string? deployment, CancellationToken stop)
+    {
+        var incomplete = stack.Deployments.RemoveAll(each => !SecretPasswordOutputs.AreMissing(each) || (deployment is not null && each.Name != deployment));
+        var live = await cluster.ConnectAsync(stack with { Deployments = incomplete }, stop);
+        if (incomplete.FirstOrDefault(each => live.Unreachable.ContainsKey(each.Name)) is { Name: var name })
+        {
+            throw CommandException.Failed(
+                $"--show-secrets: the passwords of {name} are in the Secret of `auth.existingSecret`, which could not be read: {live.Unreachable[name].Message}");
+        }
+
+        return stack with { Deployments = [.. stack.Deployments.Select(known => live.Deployments.FirstOrDefault(each => each.Name == known.Name) ?? known)] };
     }
 
     private static int PrintCode(Session session, DeployedStack stack, ClientLibrary library, Selection selection)
@@ -57,11 +73,22 @@ internal static class OutputsCommand
         UserOutputs.RequireUser(deployment.Name, deployment.Users?.Keys ?? [], user);
         if (selection.IsExternal)
             ExternalOutputs.Require(deployment.Name, deployment.External is not null);
+        if (SettingsOf(session, stack, deployment, user) is { } settings && library.FindFramework(settings, ConnectionTraits.Of(deployment)) is { } framework)
+        {
+            session.Note($"user {user} has the preset `{framework.Name}`, so this is the code for {framework.Title}. The code for plain {library.Name} would break its workers");
+            library = framework;
+        }
+
         session.Services.Terminal.Out.Write(LibraryText.Code(library, deployment, user, selection.IsExternal));
         // With sentinels, the code does not use the fixed address.
         NoteFixedAddresses(session, deployments.Where(each => each.SentinelMaster is null));
         return ExitCodes.Done;
     }
+
+    // The cluster has only a preset's rules, and not its name.
+    private static UserSettings? SettingsOf(Session session, DeployedStack stack, RunningDeployment deployment, string user) => stack.Source == StackSource.Cluster
+        ? session.ReadSettings().Config.Deployments.First(planned => planned.Name == deployment.Name).Settings.Auth.Users.GetValueOrDefault(user)
+        : deployment.Users?.GetValueOrDefault(user)?.Settings;
 
     private static async Task<int> RunAsync(
         Session session, DeployedStack stack, string? format, Selection selection, bool showSecrets, CancellationToken stop)
@@ -75,7 +102,9 @@ internal static class OutputsCommand
         var outputs = stack.Source == StackSource.Cluster
             ? await FromClusterAsync(session, stack, deployment, needsEnvironment, stop)
             : await OutputsOfAsync(session, stack, stop);
-        var shown = selection.Narrow(showSecrets ? outputs.Plain : outputs.Masked);
+        var chosen = stack.Deployments.Where(each => deployment is null || each.Name == deployment);
+        var onlyUser = selection.User ?? (needsEnvironment ? AclUsers.Application : null);
+        var shown = selection.Narrow(showSecrets ? SecretPasswordOutputs.Of(outputs.Plain, chosen, onlyUser) : outputs.Masked);
         var output = session.Services.Terminal.Out;
         if (format is null)
         {

@@ -213,6 +213,35 @@ public sealed class PulumiStackLookupTests : IDisposable
     }
 
     [Theory]
+    [InlineData("bullmq", "ioredis", 0, "BullMQ")]
+    [InlineData("rq", "redis-py", 0, "RQ")]
+    [InlineData("rq", "redis-py", 16384, "redis-py")]
+    [InlineData("bullmq", "redis-py", 0, "redis-py")]
+    [InlineData("readwrite", "ioredis", 0, "ioredis")]
+    public async Task A_user_with_a_frameworks_preset_gets_that_frameworks_code(string preset, string library, int slots, string title)
+    {
+        var users = ImmutableSortedDictionary<string, RunningUser>.Empty.Add("mail", new() { Settings = new() { Commands = ["+scan", preset] } });
+        Deploy(Cache with { Users = users, Shape = Cache.Shape with { Slots = slots } });
+
+        Assert.Equal(0, await _rig.RunAsync("outputs", "--user", "mail", "--library", library));
+        Assert.Contains($" for {title} ", _rig.Out.Split('\n')[0]);
+        Assert.Equal(title != library, _rig.Error.Contains($"`{preset}`", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Secrets_are_not_shown_without_the_password_of_an_existing_Secret()
+    {
+        var node = Cache.Nodes[0] with { Host = "cache-node-0.cache-nodes.shop.svc.cluster.local" };
+        Deploy(Cache with { Stack = "cloud", Platform = "kubernetes", Password = null, OperatorPassword = "the-operators", Nodes = [node] });
+        string[] outputs = ["outputs", "--stack", "cloud", "--kubeconfig", _rig.PathOf("missing")];
+
+        Assert.Equal(0, await _rig.RunAsync(outputs));
+        Assert.Equal(1, await _rig.RunAsync([.. outputs, "--show-secrets"]));
+        MessageAssert.Contains("--show-secrets: ... `auth.existingSecret` ... missing", _rig.Error);
+        Assert.Empty(_rig.Out);
+    }
+
+    [Theory]
     [InlineData("backup --to backups")]
     [InlineData("backups --from backups")]
     [InlineData("restore --deployment cache --from backups")]

@@ -25,6 +25,9 @@ internal sealed class ClientProgram : IDisposable
         _process.BeginErrorReadLine();
     }
 
+    /// <summary>The lines of standard error so far.</summary>
+    public IReadOnlyCollection<string> Errors => _errors;
+
     public long HighestOf(string part) => _highest[part];
 
     public Task WaitUntilWritingAsync() => Eventually.Equal(true, () => _highest["writes"] > 5, story: () => $"\n{string.Join('\n', _errors.TakeLast(30))}");
