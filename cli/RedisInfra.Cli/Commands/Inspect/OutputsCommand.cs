@@ -17,7 +17,10 @@ internal static class OutputsCommand
         var format = new Option<string?>("--format") { Description = "Print as shell variables, an env file, JSON or Kubernetes Secrets", HelpName = string.Join('|', OutputsFormat.All) };
         format.AcceptOnlyFromAmong([.. OutputsFormat.All]);
         var deployment = new Option<string?>("--deployment") { Description = "Show only this deployment", HelpName = "NAME" };
-        var secrets = new Option<bool>("--show-secrets") { Description = "Print passwords instead of [secret]. Those of auth.existingSecret are read from the cluster" };
+        var secrets = new Option<bool>("--show-secrets")
+        {
+            Description = "Print passwords instead of [secret]. Those of auth.existingSecret are read from the cluster",
+        };
         var user = new Option<string?>("--user") { Description = "Show the login of this user from auth.users, and no other", HelpName = "NAME" };
         var external = new Option<bool>("--external") { Description = "Show the addresses for applications outside Kubernetes, and no others" };
         var library = new Option<string?>("--library")
@@ -54,7 +57,8 @@ internal static class OutputsCommand
         if (incomplete.FirstOrDefault(each => live.Unreachable.ContainsKey(each.Name)) is { Name: var name })
         {
             throw CommandException.Failed(
-                $"--show-secrets: the passwords of {name} are in the Secret of `auth.existingSecret`, which could not be read: {live.Unreachable[name].Message}");
+                $"--show-secrets: the passwords of {name} are in the Secret of `auth.existingSecret`, which could not be read: "
+                + live.Unreachable[name].Message);
         }
 
         return stack with { Deployments = [.. stack.Deployments.Select(known => live.Deployments.FirstOrDefault(each => each.Name == known.Name) ?? known)] };
@@ -75,7 +79,8 @@ internal static class OutputsCommand
             ExternalOutputs.Require(deployment.Name, deployment.External is not null);
         if (SettingsOf(session, stack, deployment, user) is { } settings && library.FindFramework(settings, ConnectionTraits.Of(deployment)) is { } framework)
         {
-            session.Note($"user {user} has the preset `{framework.Name}`, so this is the code for {framework.Title}. The code for plain {library.Name} would break its workers");
+            session.Note($"user {user} has the preset `{framework.Name}`, so this is the code for {framework.Title}. "
+                + $"The code for plain {library.Name} would break its workers");
             library = framework;
         }
 
@@ -86,9 +91,10 @@ internal static class OutputsCommand
     }
 
     // The cluster has only a preset's rules, and not its name.
-    private static UserSettings? SettingsOf(Session session, DeployedStack stack, RunningDeployment deployment, string user) => stack.Source == StackSource.Cluster
-        ? session.ReadSettings().Config.Deployments.First(planned => planned.Name == deployment.Name).Settings.Auth.Users.GetValueOrDefault(user)
-        : deployment.Users?.GetValueOrDefault(user)?.Settings;
+    private static UserSettings? SettingsOf(Session session, DeployedStack stack, RunningDeployment deployment, string user) =>
+        stack.Source == StackSource.Cluster
+            ? session.ReadSettings().Config.Deployments.First(planned => planned.Name == deployment.Name).Settings.Auth.Users.GetValueOrDefault(user)
+            : deployment.Users?.GetValueOrDefault(user)?.Settings;
 
     private static async Task<int> RunAsync(
         Session session, DeployedStack stack, string? format, Selection selection, bool showSecrets, CancellationToken stop)
