@@ -47,7 +47,7 @@ public sealed class ApplicationJourneyTests(ITestOutputHelper output)
         var path = Path.Combine(_stack.Pulumi.Project.Root, "Pulumi.test.yaml");
         var withSalt = await File.ReadAllTextAsync(path);
         File.Delete(path);
-        ChildProcess.AssertSucceeded(await _stack.RunAsync("init", "--stack", "test", "--platform", "kubernetes", "--memory", "256Mi"), ["init"]);
+        ChildProcess.AssertSucceeded(await _stack.RunAsync("init", "--platform", "kubernetes", "--memory", "256Mi"), ["init"]);
         var written = await File.ReadAllTextAsync(path);
         await File.WriteAllTextAsync(path, withSalt);
 
@@ -86,7 +86,7 @@ public sealed class ApplicationJourneyTests(ITestOutputHelper output)
         async Task<string?> UrlAsync() => (string?)(await _shop.GetAsync("secrets", Secret))!["data"]!["REDIS_URL"];
 
         var url = await UrlAsync();
-        await RunJobsDuringAsync(async () => ChildProcess.AssertSucceeded(await _stack.RunAsync("rotate", "--stack", "test"), ["rotate"]));
+        await RunJobsDuringAsync(async () => ChildProcess.AssertSucceeded(await _stack.RunAsync("rotate"), ["rotate"]));
         Assert.NotEqual(url, await UrlAsync());
 
         (_previous, _mailer) = (_mailer, await StartMailerAsync("mailer-restarted"));
