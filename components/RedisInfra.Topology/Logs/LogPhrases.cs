@@ -49,6 +49,7 @@ internal static partial class LogPhrases
 
     // Replication, in a replica's log
     public static readonly LogPhrase ConnectingToPrimary = new("* Connecting to ", "* Reconnecting to ");
+    public static readonly LogPhrase PrimaryAddress = new("onnecting to MASTER ", "onnecting to PRIMARY ");
     public static readonly LogPhrase SyncStep = new("REPLICA sync started", "Non blocking connect", "replied to PING");
     public static readonly LogPhrase FullSyncLoading = new("sync: Flushing old data", "sync: Discarding old DB");
     public static readonly LogPhrase FullSyncDone = new("sync: Finished with success");
@@ -64,6 +65,7 @@ internal static partial class LogPhrases
     public static readonly LogPhrase ConnectionRefused = new("Connection refused");
 
     // Replication, in a primary's log
+    public static readonly LogPhrase SyncRequested = new("Replica ... asks for synchronization");
     public static readonly LogPhrase ReplicaSynced = new("Synchronization with replica...succeeded");
     public static readonly LogPhrase ReplicaLost = new("Connection with replica...lost");
     public static readonly LogPhrase ReplicaBufferFull = new(" flags=S...output buffer limits");

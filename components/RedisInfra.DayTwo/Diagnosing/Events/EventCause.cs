@@ -24,4 +24,7 @@ internal enum EventCause
 
     /// <summary>The primary answered with errors, because it could not write to its disk.</summary>
     DiskError,
+
+    /// <summary>The primary has been unreachable since, as it is when its Kubernetes node is down.</summary>
+    PrimaryLost,
 }

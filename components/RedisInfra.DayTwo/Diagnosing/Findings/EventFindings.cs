@@ -22,7 +22,12 @@ internal static class EventFindings
         var main = promotion ?? events[^1];
         var failed = promotion is null ? main.Node : promotion.Replaced;
         var namesCause = main.Cause is EventCause.SlowCommand or EventCause.OomKill or EventCause.DiskError;
-        var cause = main.Cause is EventCause.SlowCommand ? main.Evidence : EventText.Because(main.Cause);
+        var cause = main.Cause switch
+        {
+            EventCause.SlowCommand => main.Evidence,
+            EventCause.PrimaryLost => $"{EventText.Because(main.Cause)} ({main.Evidence})",
+            _ => EventText.Because(main.Cause),
+        };
         var summary = $"{main.Node} {EventText.Of(main.Kind)} at {Time(main.At)}, because {cause}";
         return new(Severity.Critical, promotion is null ? "node-restarted" : "failed-over", summary)
         {

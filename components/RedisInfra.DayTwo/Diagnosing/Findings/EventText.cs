@@ -23,6 +23,7 @@ internal static class EventText
         EventCause.Unresponsive => "the primary did not answer",
         EventCause.SlowCommand => "of a slow command",
         EventCause.DiskError => "the primary could not save to its disk",
+        EventCause.PrimaryLost => "the primary was lost",
         _ => "of a cause that the logs do not show",
     };
 }
