@@ -14,6 +14,7 @@ rules:
   - { apiGroups: [apps], resources: [deployments, daemonsets], verbs: [get] }
   - { apiGroups: [batch], resources: [cronjobs], verbs: [get] }
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }
+  - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get] }
 ---
 # drift, verify --proof
 apiVersion: rbac.authorization.k8s.io/v1
@@ -23,7 +24,6 @@ rules:
   - { apiGroups: [""], resources: [serviceaccounts], verbs: [get] }
   - { apiGroups: [apps], resources: [statefulsets], verbs: [get] }
   - { apiGroups: [batch], resources: [jobs], verbs: [list] }
-  - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get] }
   - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get] }
   - { apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [get] }
   - { apiGroups: [cert-manager.io], resources: [certificates], verbs: [get] }

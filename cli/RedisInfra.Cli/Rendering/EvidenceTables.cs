@@ -99,7 +99,7 @@ internal sealed class EvidenceTables(DeploymentEvidence evidence, int maxRows)
         new("Node", group => group.Node),
         new("Name", group => group.Name),
         new("User", group => group.User),
-        new("Address", group => group.Address),
+        new("From", group => group.Place),
         new("Connections", group => Number(group.Connections), IsNumber: true),
         new("Idle", group => IfAny(group.Idle), IsNumber: true),
         new("Buffers", group => BytesIfAny(group.BufferBytes), IsNumber: true));

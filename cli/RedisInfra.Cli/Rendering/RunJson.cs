@@ -64,6 +64,7 @@ internal static class RunJson
         ["name"] = clients.Name,
         ["user"] = clients.User,
         ["address"] = clients.Address,
+        ["pod"] = clients.Pod,
         ["connections"] = clients.Connections,
     };
 

@@ -54,9 +54,18 @@ internal sealed class EvidenceReader(RunningDeployment deployment, TimeProvider 
         var slowLog = await slowLogs;
         var keys = ExactKeys ?? await SampleAsync(queried, second, hot.Keys, slowLog, stop);
         var events = await history;
-        var slowCommands = StallSelection.OfCommands(slowLog, events);
+        var traces = new ClientTraces
+        {
+            Replies = await clients,
+            Logged = [.. silent.SelectMany(node => LoggedClientsOf(node, events, beganAt))],
+            SlowCommands = [.. StallSelection.OfCommands(slowLog, events)],
+            Denials = await denials,
+            Faults = [.. events.FaultsUntil(beganAt)],
+        };
+        var origins = await new ClientOriginReader(queried, time).ReadAsync(traces.Listed, [.. traces.Connections], stop);
+        ImmutableArray<SlowCommand> slowCommands = [.. traces.SlowCommands.Select(command => command.With(origins))];
         var latencyEvents = StallSelection.OfEvents(await stalls, slowLog, events);
-        var loggedClients = silent.SelectMany(node => LoggedClientsOf(node, events, beganAt));
+        var changes = SlowCommandBlame.Apply(deployment, events.Events, slowCommands);
         var observed = intervals.Select(each => each.Interval.PeriodOf(each.Node.Name, beganAt + elapsed) with { IsObserved = true });
         var periods = first
             .SelectMany(reading => CounterHistory.Of(reading.Node.Name, events.LogOf(reading.Node.Name), reading.Info, beganAt))
@@ -69,12 +78,12 @@ internal sealed class EvidenceReader(RunningDeployment deployment, TimeProvider 
             Status = await status,
             Nodes = [.. intervals.Select(each => each.Interval.ActivityOf(each.Node))],
             Counters = [.. CounterHistory.WithOwnFlushes(periods, events.TimesOf(LogNote.LoadFlushed))],
-            Faults = [.. events.FaultsUntil(beganAt)],
-            Events = SlowCommandBlame.Apply(deployment, events.Events, slowCommands),
+            Faults = [.. traces.Faults.Select(fault => fault.With(origins))],
+            Events = LostPrimaryBlame.Apply(deployment, changes, events, (await status).CodedProblems),
             SlowCommands = [.. slowCommands.OrderByDescending(command => command.Milliseconds)],
             LatencyEvents = [.. latencyEvents.OrderByDescending(stall => stall.Milliseconds)],
-            Clients = [.. (await clients).Concat(loggedClients).OrderByDescending(group => group.Connections)],
-            Denials = await denials,
+            Clients = [.. traces.GroupBy(origins).OrderByDescending(group => group.Connections)],
+            Denials = [.. traces.Denials.Select(denial => denial.With(origins))],
             HotKeys = hot.Keys,
             Keys = keys,
             Shards = queried.DataNodes.ToImmutableDictionary(node => node.Name, node => node.Shard, StringComparer.Ordinal),
@@ -115,19 +124,19 @@ internal sealed class EvidenceReader(RunningDeployment deployment, TimeProvider 
 
     private Task<NodeReading[]> ReadInfoAsync(IEnumerable<RunningNode> nodes) => NodeReading.OfAsync(_nodes, nodes, "all");
 
-    private async Task<ImmutableArray<ClientGroup>> ReadClientsAsync(RunningNode node, CancellationToken stop)
+    private async Task<ImmutableArray<ClientReply>> ReadClientsAsync(RunningNode node, CancellationToken stop)
     {
         Task<string> ListAsync() => _nodes.TextAsync(node, Login.Operator, "CLIENT", "LIST");
 
         var first = await ListAsync();
         if (!ClientList.HasLongTransaction(first))
-            return ClientList.Parse(node.Name, first);
+            return [new(node.Name, first)];
         await Task.Delay(s_observation, time, stop);
-        return ClientList.Parse(node.Name, await ListAsync(), first);
+        return [new(node.Name, await ListAsync(), first)];
     }
 
     private async Task<ImmutableArray<Denial>> ReadDenialsAsync(RunningNode node) =>
-        Denial.Parse(deployment, node.Name, await _nodes.TableAsync(node, Login.Operator, "ACL", "LOG", "128"));
+        Denial.Parse(deployment, node.Name, await _nodes.TableAsync(node, Login.Operator, "ACL", "LOG", "128"), time.GetUtcNow());
 
     private static ImmutableArray<ClientGroup> LoggedClientsOf(RunningNode node, EventHistory history, DateTimeOffset now) =>
         history.LogOf(node.Name)

@@ -16,8 +16,14 @@ public sealed record ApplicationResult
     /// <summary>The library's version; null if it is unknown.</summary>
     public string? Version { get; init; }
 
-    /// <summary>Up to 20 of the addresses that the servers saw. Behind the primary Service, they are the proxies' addresses.</summary>
+    /// <summary>Up to 20 of the clients' addresses. The address of a gateway, or of a proxy that did not answer, stands for the clients behind it.</summary>
     public ImmutableArray<string> Hosts { get; init; } = [];
+
+    /// <summary>
+    /// Up to 20 of its pods as <c>namespace/name</c>, with <c>*</c> for what differs within a workload, and then the addresses whose pods are unknown.
+    /// Null if it connects directly and no pod is known.
+    /// </summary>
+    public ImmutableArray<string>? Origins { get; init; }
 
     /// <summary>The number of connections to all data nodes before the fault.</summary>
     public required int Connections { get; init; }
@@ -30,6 +36,9 @@ public sealed record ApplicationResult
     public required string Detail { get; init; }
 
     internal ApplicationDoubt Doubt { get; init; }
+
+    /// <summary>The worst among its connections before the fault.</summary>
+    internal ProxyHop Hop { get; init; }
 
     /// <summary>The milliseconds until the last of its kinds of work that came back did so, even if another is unknown.</summary>
     internal double? SlowestPartMs { get; init; }

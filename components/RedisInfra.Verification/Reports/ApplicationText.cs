@@ -7,6 +7,7 @@ namespace RedisInfra.Verification;
 internal static class ApplicationText
 {
     private const int MaxLines = 20;
+    private const int MaxOrigins = 2;
 
     public static string Seconds(double milliseconds) => (milliseconds / 1000).ToString("0.0 s", CultureInfo.InvariantCulture);
 
@@ -17,12 +18,17 @@ internal static class ApplicationText
         return $"{drill.Name}: {promotion}{hold}";
     }
 
-    /// <summary>Describes the library and the connections. An application without a name is also known by its address.</summary>
+    /// <summary>Describes the library, the connections and their pods. Without pods, an application that has no name is known by its address.</summary>
     public static string ClientOf(ApplicationResult application)
     {
         var library = application.Library is null ? "unknown library" : $"{application.Library} {application.Version}".TrimEnd();
         var connections = application.Connections == 1 ? "1 connection" : string.Create(CultureInfo.InvariantCulture, $"{application.Connections:#,0} connections");
-        var origin = application is { Name: null, Library: null, Hosts: [var host] } ? $" from {host}" : "";
+        var origin = application switch
+        {
+            { Origins: { } origins } => $" from {string.Join(", ", origins.Take(MaxOrigins))}{(origins.Length > MaxOrigins ? ", ..." : "")}",
+            { Name: null, Library: null, Hosts: [var host] } => $" from {host}",
+            _ => "",
+        };
         return $"{library}, {connections}{origin}";
     }
 

@@ -141,6 +141,8 @@ public sealed class JourneyTests(PackageWorkspace workspace, ITestOutputHelper o
             output.WriteLine($"      {name}: {writes}; the drill measured {drill["writeGapMs"]} of {limit} ms");
             output.WriteLine($"      {name}: applications: {drill["applications"]?.ToJsonString()}");
             Assert.Equal("passed", (string?)drill["status"]);
+            var origins = drill["applications"]!.AsArray().SelectMany(application => application!["origins"]?.AsArray() ?? []);
+            Assert.Contains($"{_prod.Name}/{_application.Pod}", origins.Select(origin => (string?)origin));
             Assert.InRange(writes.LongestGap.TotalMilliseconds, 0, limit);
             Assert.InRange(writes.Lost, 0, name == "graceful" ? 0 : RecentWrites);
         }

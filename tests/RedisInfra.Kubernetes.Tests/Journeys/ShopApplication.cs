@@ -24,6 +24,8 @@ internal sealed class ShopApplication(TestClient client, Variant variant)
     private List<string> _checksums = [];
     private int _ordersPerList;
 
+    public string Pod => client.Pod;
+
     /// <summary>Stores 60 MB.</summary>
     public Task StoreOrdersAsync() => AppendOrdersAsync(megabytesPerList: 20);
 

@@ -76,6 +76,8 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
             }
 
             Assert.False(subscriber.IsCompleted);
+            // The subscriber belongs to a worker from before both reloads.
+            await ns.UntilAsync(() => ConnectedPodsAsync(ns), connected => connected == $"{ns.Name}/{client.Pod}");
             client = await data.StartClientAsync();
             Assert.Equal(0, (await client.WriteWhileAsync(() => ns.KubectlAsync("delete", "pod", First))).Lost);
             await data.UntilFormedAsync();
@@ -122,6 +124,13 @@ public sealed class ReplicationServiceTests(ITestOutputHelper output)
         }
 
         return gaps.Order().ElementAt(gaps.Count / 2);
+    }
+
+    private static async Task<string> ConnectedPodsAsync(TestNamespace ns)
+    {
+        var access = new KubernetesAccess(KubernetesCluster.FromFile(ns.Cluster.Kubeconfig, context: null), ns.Name, "data");
+        var connected = await ConnectedApplications.ReadAsync((await access.DescribeAsync())!, TimeProvider.System);
+        return string.Join(' ', connected?.Groups.Select(clients => clients.Pod ?? clients.Address) ?? []);
     }
 
     private static async Task UntilRenewedAsync(TestNamespace ns, int times)

@@ -186,7 +186,7 @@ public sealed class FindingRulesTests
             s_healthy with
             {
                 Denials = Denial.Parse(
-                    s_withTeam, "node-0", ["count 90 reason key object prices:1 username orders.worker age-seconds 1".Split(' ')]),
+                    s_withTeam, "node-0", ["count 90 reason key object prices:1 username orders.worker age-seconds 1".Split(' ')], s_now),
             },
             "Critical commands-rejected ... user orders.worker ... prices:1"),
         ["delayed fsyncs"] = (s_healthy with { Faults = [.. s_healthy.Faults, .. s_healthy.Faults] }, "Warning slow-disk ... node-0"),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 using RedisInfra.Topology;
 
 namespace RedisInfra.Verification.Tests;
@@ -183,6 +184,32 @@ public sealed class ApplicationJudgeTests
         At(8, node: 1, $"{Writer} addr=10.0.0.2:2");
 
         Assert.Equal(ApplicationState.Back, Judge().State);
+    }
+
+    // The proxy runs on k1. A machine of "" stands for a pod that may not be listed.
+    [Theory]
+    [InlineData("k1", "from shop/web-0", "")]
+    [InlineData("k1 k2", "from shop/web-*", "shop connected ... socket timeout ... everyNode ... [proxy-on-other-node]")]
+    [InlineData("k1 ", "from shop/web-0, 10.0.1.1", "shop may have connected ... [proxy-on-other-node]")]
+    public void An_application_behind_a_proxy_is_named_and_warned_of_another_node(string machines, string origin, string warning)
+    {
+        var clients = machines.Split(' ').Index().ToList();
+        var time = new JumpingTime();
+        var answer = string.Join('\n', clients.Select(client => $"d-0 {client.Index} 6379 10.0.1.{client.Index} 60"));
+        var pods = clients.Where(client => client.Item.Length > 0).ToDictionary(
+            client => IPAddress.Parse($"10.0.1.{client.Index}"), client => new ClientPod($"shop/web-{client.Index}", "shop/web-*", client.Item));
+        pods[IPAddress.Parse("10.0.0.1")] = new("redis/d-proxy-a", "redis/d-proxy-*", "k1");
+        var origins = new ClientOrigins(ProxyQuery.Parse("10.0.0.1", answer, time.GetUtcNow())) { Proxies = ["10.0.0.1"], Pods = pods };
+        Before([(0, $"{Proxy} addr=10.0.0.1:9"), .. clients.Select(client => (0, $"{Writer} addr=10.0.0.1:{client.Index}"))]);
+        At(8, node: 1, Writer, Writer);
+
+        var report = new WitnessReport { Applications = new ApplicationJudge(_tracker, Period, time) { Origins = origins }.Judge() };
+
+        var budget = new DrillBudget { ApplicationGap = TimeSpan.FromSeconds(10) };
+        Assert.EndsWith(origin, ApplicationText.ClientOf(Assert.Single(report.Applications)), StringComparison.Ordinal);
+        Assert.Equal(warning.Length == 0 ? 0 : 1, report.Warnings(budget).Count());
+        Assert.All(report.Warnings(budget), text => MessageAssert.Contains(warning, text));
+        Assert.Empty(report.Problems(budget));
     }
 
     [Fact]

@@ -17,6 +17,9 @@ internal sealed record Denial(string Node, bool IsLogin, string User, string Add
     /// <summary>The denied channel, if that was the reason.</summary>
     public string? Channel { get; init; }
 
+    /// <summary>The client's pod as <c>namespace/name</c>; null if it is unknown.</summary>
+    public string? Pod => Origin?.Pod?.Name;
+
     /// <summary>The client's name; empty if it has none.</summary>
     public string Client { get; init; } = "";
 
@@ -29,14 +32,22 @@ internal sealed record Denial(string Node, bool IsLogin, string User, string Add
     /// <summary>Whether a team's stack declares the user, so that this stack has neither its password nor its rules.</summary>
     internal bool IsOfTeam { get; init; }
 
+    /// <summary>The connection of the last of these denials.</summary>
+    internal SeenConnection? Connection { get; init; }
+
+    internal string Place => Origin?.Place ?? Address;
+
+    private ClientOrigin? Origin { get; init; }
+
     /// <param name="entries">The reply to <c>ACL LOG</c>, in which names and values alternate.</param>
-    public static ImmutableArray<Denial> Parse(RunningDeployment deployment, string node, string[][] entries)
+    public static ImmutableArray<Denial> Parse(RunningDeployment deployment, string node, string[][] entries, DateTimeOffset now)
     {
         var denials =
             from entry in entries
             let fields = InfoReply.Parse(string.Join('\n', entry.Chunk(2).Select(FieldLine)))
             where fields.Real("age-seconds") <= Recency.Remembered.TotalSeconds
             let client = InfoReply.ParseClient(fields["client-info"])
+            let age = fields.Real("age-seconds") ?? 0
             select new Denial(
                 node,
                 IsLogin: fields["reason"] is "auth",
@@ -48,12 +59,17 @@ internal sealed record Denial(string Node, bool IsLogin, string User, string Add
                 Key = ObjectOf(fields, "key"),
                 Channel = ObjectOf(fields, "channel"),
                 Client = PrintableText.Of(client["name"]),
-                AgeSeconds = fields.Real("age-seconds") ?? 0,
+                AgeSeconds = age,
+                Connection = SeenConnection.Of(node, client["addr"]) with { At = now.AddSeconds(-age) },
                 IsOfTeam = deployment.IsTeamUser(fields["username"]),
                 IsOwn = IsOwnEntry(fields) || ConnectedClient.IsOwnName(client["name"]),
             };
         return [.. denials.OrderByDescending(denial => denial.Count)];
     }
+
+    /// <summary>Names the real client in place of the node's peer.</summary>
+    public Denial With(ClientOrigins origins) =>
+        Connection is not null && origins.Of(Connection) is var origin ? this with { Address = PrintableText.Of(origin.Host), Origin = origin } : this;
 
     private static string? ObjectOf(InfoReply fields, string reason) =>
         fields["reason"] == reason ? PrintableText.Of(fields["object"]) : null;

@@ -29,6 +29,11 @@ internal sealed record LoggedFault(DateTimeOffset At, string Node, LoggedFaultKi
         is LoggedFaultKind.HandshakeFailed or LoggedFaultKind.FullSync or LoggedFaultKind.LinkLost
         or LoggedFaultKind.PrimarySuspected or LoggedFaultKind.FailoverAborted or LoggedFaultKind.Tilt;
 
+    /// <summary>The connection of the client that the line describes. Null for any other line.</summary>
+    internal SeenConnection? Connection => Client is null ? null : SeenConnection.Of(Node, Client) with { At = At };
+
+    private ConnectedClient? Client { get; init; }
+
     /// <summary>Returns null if the line reports no fault, or one of our own connections.</summary>
     public static LoggedFault? Of(string node, LogEntry entry)
     {
@@ -42,6 +47,9 @@ internal sealed record LoggedFault(DateTimeOffset At, string Node, LoggedFaultKi
         };
     }
 
+    /// <summary>Names the real client in place of the node's peer.</summary>
+    public LoggedFault With(ClientOrigins origins) => Client is null ? this : this with { Detail = ClientList.Describe(Client, origins.Of(Connection!)) };
+
     // The line itself is not kept, because it may end with the start of a request.
     private static LoggedFault? OfClient(string node, LogEntry entry, LoggedFaultKind kind)
     {
@@ -50,6 +58,7 @@ internal sealed record LoggedFault(DateTimeOffset At, string Node, LoggedFaultKi
             return new(entry.At, node, LoggedFaultKind.ReplicaDropped, $"the replica at {PrintableText.Of(client.Host)}");
         if (client.IsOwn)
             return null;
-        return new(entry.At, node, client.IsSubscriber ? LoggedFaultKind.SubscriberDropped : kind, ClientList.Describe(client));
+        var fault = new LoggedFault(entry.At, node, client.IsSubscriber ? LoggedFaultKind.SubscriberDropped : kind, Detail: "") { Client = client };
+        return fault.With(ClientOrigins.None);
     }
 }

@@ -73,7 +73,7 @@ internal static class AccessFindings
         _ => $"the command {CommandName.Of(denial.Command ?? "")}",
     };
 
-    private static string ClientOf(Denial denial) => $"{(denial.Client is "" ? "a client" : denial.Client)} at {denial.Address}";
+    private static string ClientOf(Denial denial) => $"{(denial.Client is "" ? "a client" : denial.Client)} at {denial.Place}";
 
     private static string List(List<Denial> denials, Func<Denial, string> name)
     {

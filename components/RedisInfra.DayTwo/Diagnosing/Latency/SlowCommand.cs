@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using RedisInfra.Verification;
 
 namespace RedisInfra.DayTwo;
 
@@ -6,7 +7,7 @@ namespace RedisInfra.DayTwo;
 /// <param name="At">When the command ended.</param>
 /// <param name="Command">The command's name, with a subcommand, a function's name or a script's digest.</param>
 /// <param name="Key">The first key, or the pattern of <c>KEYS</c>.</param>
-/// <param name="Client">The client's name if it has one, and its address.</param>
+/// <param name="Client">The client's name if it has one, and its pod or its address.</param>
 internal sealed record SlowCommand(
     DateTimeOffset At, string Node, double Milliseconds, string Command, string? Key, string Client)
 {
@@ -20,9 +21,23 @@ internal sealed record SlowCommand(
     /// <summary>Whether the deployment's own scripts or the CLI sent the command.</summary>
     internal bool IsOwn { get; init; }
 
+    /// <summary>Null for a replicated command.</summary>
+    internal SeenConnection? Connection { get; init; }
+
+    internal string ClientName { get; init; } = "";
+
     internal bool IsFlush => Command is "FLUSHALL" or "FLUSHDB";
 
     internal string Description => Key is null ? Command : $"{Command} {Key}";
 
     internal string Sentence => $"{Description} from {Client} blocked {Node} for {Figures.Milliseconds(Milliseconds)}";
+
+    /// <summary>Names the real client in place of the node's peer.</summary>
+    public SlowCommand With(ClientOrigins origins)
+    {
+        if (Connection is null)
+            return this;
+        var place = origins.Of(Connection).Place;
+        return this with { Client = ClientName.Length > 0 ? $"{ClientName} at {place}" : place };
+    }
 }

@@ -41,15 +41,16 @@ internal sealed record SlowLogEntry(long Seconds, long Microseconds, byte[][] Ar
     public SlowCommand ToCommand(string node, int firstKey, bool isFast)
     {
         var key = KeyOf(firstKey);
-        var host = ConnectedClient.HostOf(Address);
-        var client = PrintableText.Of(ClientName.Length > 0 ? $"{ClientName} at {host}" : host);
         var at = DateTimeOffset.FromUnixTimeSeconds(Seconds);
-        return new(at, node, Microseconds / 1000.0, Title(), key, IsReplicated ? "replication" : client)
+        var command = new SlowCommand(at, node, Microseconds / 1000.0, Title(), key, Client: "replication")
         {
+            Connection = IsReplicated ? null : SeenConnection.Of(node, Address) with { At = at },
+            ClientName = PrintableText.Of(ClientName),
             IsOwn = IsOwn(key),
             IsReplicated = IsReplicated,
             TakesConstantTime = isFast || s_stringWrites.Contains(Name),
         };
+        return command.With(ClientOrigins.None);
     }
 
     private bool IsOwn(string? key) =>

@@ -1,12 +1,16 @@
 using System.Collections.Immutable;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
 /// <summary>A node's connections that have the same name, user and address.</summary>
 /// <param name="Name">Empty for connections without a name. A final number is replaced by <c>*</c>.</param>
-/// <param name="Address">The client's address, without its port.</param>
+/// <param name="Address">The client's address, without its port. It is a proxy's if the client behind that is unknown.</param>
 internal sealed record ClientGroup(string Node, string Name, string User, string Address, long Connections)
 {
+    /// <summary>The client's pod as <c>namespace/name</c>; null if it is unknown.</summary>
+    public string? Pod => Origin?.Pod?.Name;
+
     /// <summary>Whether the group is from the log of a node at <c>maxclients</c>, which has only the count.</summary>
     public bool IsFromLog { get; init; }
 
@@ -33,7 +37,11 @@ internal sealed record ClientGroup(string Node, string Name, string User, string
     /// <summary>Known only in <see cref="ConnectedApplications"/>.</summary>
     internal bool UsesTls { get; init; }
 
-    internal string Description => $"{(Name.Length > 0 ? Name : "a client without a name")} (user {User}, at {Address})";
+    internal ClientOrigin? Origin { get; init; }
+
+    internal string Place => Origin?.Place ?? Address;
+
+    internal string Description => $"{(Name.Length > 0 ? Name : "a client without a name")} (user {User}, at {Place})";
 
     internal bool LastSent(string command) => Command == command || OtherCommands.Contains(command);
 }

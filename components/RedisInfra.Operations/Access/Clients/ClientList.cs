@@ -5,7 +5,7 @@ using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
-/// <summary>Groups a node's clients by name, user and address, largest group first.</summary>
+/// <summary>Groups a node's clients by name, user and origin, largest group first.</summary>
 internal static partial class ClientList
 {
     private const int IdleSeconds = 60;
@@ -14,9 +14,14 @@ internal static partial class ClientList
     /// <summary>Returns whether only a second reading can tell a client's transaction from a forgotten one.</summary>
     public static bool HasLongTransaction(string reply) => ConnectedClient.ParseAll(reply).Any(IsInLongTransaction);
 
+    /// <summary>Returns the connections in a reply to <c>CLIENT LIST</c> that are not the deployment's own.</summary>
+    public static IEnumerable<SeenConnection> ConnectionsOf(string node, string reply) =>
+        ConnectedClient.ParseAll(reply).Where(client => !client.IsOwn).Select(client => SeenConnection.Of(node, client));
+
     /// <summary>Groups the reply to <c>CLIENT LIST</c>, without the deployment's own connections.</summary>
+    /// <param name="origins">The origins of the reply's <see cref="ConnectionsOf"/>.</param>
     /// <param name="earlierReply">The reply a moment before, if it had a long transaction.</param>
-    public static ImmutableArray<ClientGroup> Parse(string node, string reply, string earlierReply = "")
+    public static ImmutableArray<ClientGroup> Parse(string node, string reply, ClientOrigins origins, string earlierReply = "")
     {
         var earlier = ConnectedClient.ParseAll(earlierReply).Where(IsInLongTransaction).ToLookup(client => client.Id);
 
@@ -24,12 +29,14 @@ internal static partial class ClientList
         bool IsStuck(ConnectedClient client) => earlier[client.Id]
             .Any(before => client.CommandCount == before.CommandCount && client.QueuedCommands >= before.QueuedCommands);
 
+        ClientOrigin OriginOf(ConnectedClient client) => origins.Of(SeenConnection.Of(node, client));
+
         var groups =
             from client in ConnectedClient.ParseAll(reply)
             where !client.IsOwn
-            group client by (Name: ConnectedClient.WithoutNumber(client.Name), client.User, client.Host) into same
+            group client by (Name: ConnectedClient.WithoutNumber(client.Name), client.User, OriginOf(client).Host) into same
             let usual = same.CountBy(CommandOf).MaxBy(command => command.Value).Key
-            select Create(node, same.Key.Name, same.Key.User, same.Key.Host, same.Count()) with
+            select Create(node, same.Key.Name, same.Key.User, OriginOf(same.First()), same.Count()) with
             {
                 Idle = same.Count(client => client.IdleSeconds >= IdleSeconds && !client.IsWaiting),
                 BufferBytes = same.Sum(client => client.BufferBytes),
@@ -53,22 +60,22 @@ internal static partial class ClientList
             let name = match.Groups["name"].Value
             let user = match.Groups["user"].Value
             where !ConnectedClient.IsOwnName(name) && !ConnectedClient.IsOwnUser(user)
-            select Create(node, name, user, match.Groups["host"].Value, count) with { IsFromLog = true };
+            select Create(node, name, user, new(match.Groups["host"].Value), count) with { IsFromLog = true };
         return [.. groups];
     }
 
     /// <summary>Names one client as its group is named, with its last command.</summary>
-    public static string Describe(ConnectedClient client)
+    public static string Describe(ConnectedClient client, ClientOrigin origin)
     {
-        var group = Create("", ConnectedClient.WithoutNumber(client.Name), client.User, client.Host, connections: 1);
+        var group = Create("", ConnectedClient.WithoutNumber(client.Name), client.User, origin, connections: 1);
         return client.Command is "" or "NULL" ? group.Description : $"{group.Description} after {PrintableText.Of(CommandOf(client))}";
     }
 
     private static bool IsInLongTransaction(ConnectedClient client) =>
         client is { QueuedCommands: >= LongTransaction } or { QueuedCommands: > 0, IdleSeconds: >= IdleSeconds };
 
-    private static ClientGroup Create(string node, string name, string user, string address, long connections) =>
-        new(node, PrintableText.Of(name), PrintableText.Of(user), PrintableText.Of(address), connections);
+    private static ClientGroup Create(string node, string name, string user, ClientOrigin origin, long connections) =>
+        new(node, PrintableText.Of(name), PrintableText.Of(user), PrintableText.Of(origin.Host), connections) { Origin = origin };
 
     private static string CommandOf(ConnectedClient client) => CommandName.Of(client.Command);
 

@@ -15,38 +15,49 @@ internal sealed record ConnectedApplications(ImmutableArray<ClientGroup> Groups,
         if (!running.ReachableFromHere)
             return null;
         using var nodes = new RedisNodes(running, time);
-        var listings = await Task.WhenAll(running.Nodes.Select(node => ListAsync(nodes, node, running)));
+        var listings = await Task.WhenAll(running.Nodes.Select(node => ListAsync(nodes, node)));
         if (Array.TrueForAll(listings, listing => listing is null))
             return null;
 
+        var ports = running.Nodes.SelectMany((node, index) => SplitByPort(node, listings[index] ?? "", running)).ToList();
+        var origins = await new ClientOriginReader(running, time).ReadAsync(
+            listings.OfType<string>().SelectMany(ConnectedClient.ParseAll),
+            [.. ports.SelectMany(port => ClientList.ConnectionsOf(port.Node, port.Lines))],
+            CancellationToken.None);
         var groups =
-            from clients in listings.SelectMany(listing => listing ?? [])
-            group clients.Connections by (clients.Name, clients.User, clients.Address, clients.UsesTls) into same
-            orderby same.Sum() descending
-            select new ClientGroup(Node: "", same.Key.Name, same.Key.User, same.Key.Address, same.Sum()) { UsesTls = same.Key.UsesTls };
+            from port in ports
+            from clients in ClientList.Parse(port.Node, port.Lines, origins)
+            group clients by (clients.Name, clients.User, clients.Address, port.UsesTls) into same
+            let count = same.Sum(clients => clients.Connections)
+            orderby count descending
+            select new ClientGroup(Node: "", same.Key.Name, same.Key.User, same.Key.Address, count)
+            {
+                Origin = same.First().Origin,
+                UsesTls = same.Key.UsesTls,
+            };
         var silent = running.Nodes.Where((_, index) => listings[index] is null).Select(node => node.Name);
         return new([.. groups], [.. silent]);
     }
 
-    private static async Task<ImmutableArray<ClientGroup>?> ListAsync(RedisNodes nodes, RunningNode node, RunningDeployment running)
+    private static async Task<string?> ListAsync(RedisNodes nodes, RunningNode node)
     {
         try
         {
-            var reply = await nodes.TextAsync(node, Login.Operator, "CLIENT", "LIST");
-            var groups =
-                from line in reply.Split('\n')
-                from client in ConnectedClient.ParseAll(line)
-                where (running.OperatorPassword is not null || !MayBeMonitorLoop(client)) && !MayBeScript(client, running)
-                group line by node.BothPorts is { } both ? client.LocalPort == both.Tls : running.Tls into ofPort
-                from clients in ClientList.Parse(node.Name, string.Join('\n', ofPort))
-                select clients with { UsesTls = ofPort.Key };
-            return [.. groups];
+            return await nodes.TextAsync(node, Login.Operator, "CLIENT", "LIST");
         }
         catch (RedisNodeException)
         {
             return null;
         }
     }
+
+    /// <summary>Returns the applications' lines of a reply, for each of the node's ports.</summary>
+    private static IEnumerable<(string Node, bool UsesTls, string Lines)> SplitByPort(RunningNode node, string reply, RunningDeployment running) =>
+        from line in reply.Split('\n')
+        from client in ConnectedClient.ParseAll(line)
+        where (running.OperatorPassword is not null || !MayBeMonitorLoop(client)) && !MayBeScript(client, running)
+        group line by node.BothPorts is { } both ? client.LocalPort == both.Tls : running.Tls into ofPort
+        select (node.Name, ofPort.Key, string.Join('\n', ofPort));
 
     // Each request of a probe or a node script is a short connection without a name. One that has sent no command may also be a
     // sentinel's, which tries TLS on a replica's plain-text port after a switch.

@@ -56,11 +56,14 @@ internal sealed class ApplicationBaseline
         var open = _open.Values.ToLookup(each => each.Listed.Application);
         var transient = Parts.Keys.Select(part => part.Application).Distinct().Where(application => !open.Contains(application));
         Connections = _open.Values.Concat(transient.Select(application => _sightings[application].Last()))
-            .ToLookup(each => each.Listed.Application, each => each.Listed.Client);
+            .ToLookup(each => each.Listed.Application);
     }
 
     /// <summary>Each application's connections to all data nodes, including the idle ones.</summary>
-    public ILookup<ApplicationId, ConnectedClient> Connections { get; }
+    public ILookup<ApplicationId, Sighting> Connections { get; }
+
+    /// <summary>Every line of every listing, including the deployment's own connections.</summary>
+    public IEnumerable<ConnectedClient> Listed => _listings.SelectMany(listing => listing.Clients, (_, listed) => listed.Client);
 
     public ImmutableDictionary<ApplicationPart, UsualWork> Parts { get; }
 

@@ -12,6 +12,8 @@ internal sealed class ApplicationJudge(ApplicationTracker tracker, FaultPeriod p
 
     private readonly ErrorJudge _errors = new(tracker, time);
 
+    public ClientOrigins Origins { get; init; } = ClientOrigins.None;
+
     /// <summary>Whether every part is settled or has shown that it waited, so that more listings would change no verdict.</summary>
     public bool IsDecided => tracker.Parts.All(progress =>
         progress.SettledAt <= period.Deadline || Judge(progress, "").State is ApplicationState.Stuck or ApplicationState.PartlyBack);
@@ -26,7 +28,18 @@ internal sealed class ApplicationJudge(ApplicationTracker tracker, FaultPeriod p
             .ThenBy(result => result.Title, StringComparer.Ordinal),
     ];
 
-    private ApplicationResult Judge(IGrouping<ApplicationId, ConnectedClient> connections)
+    /// <summary>Names each pod, or its workload if that has several pods here. Returns null if the servers saw all that is known.</summary>
+    private static ImmutableArray<string>? PlacesOf(List<ClientOrigin> origins)
+    {
+        if (origins.TrueForAll(origin => origin is { Pod: null, Hop: ProxyHop.None }))
+            return null;
+        var pods = origins.Select(origin => origin.Pod).OfType<ClientPod>().Distinct()
+            .GroupBy(pod => pod.Workload, (workload, same) => same.ToList() is [var only] ? only.Name : workload, StringComparer.Ordinal);
+        var others = origins.Where(origin => origin.Pod is null).Select(origin => origin.Place).Distinct(StringComparer.Ordinal);
+        return [.. pods.Order(StringComparer.Ordinal).Concat(others.Order(StringComparer.Ordinal)).Take(MaxHosts)];
+    }
+
+    private ApplicationResult Judge(IGrouping<ApplicationId, Sighting> connections)
     {
         static string? Shown(string text) => text.Length == 0 ? null : PrintableText.Of(text);
 
@@ -37,7 +50,8 @@ internal sealed class ApplicationJudge(ApplicationTracker tracker, FaultPeriod p
         var slowestMs = verdicts.Max(each => each.BackAt) is { } at
             ? Math.Round(period.Since(at, time).TotalMilliseconds, 1)
             : (double?)null;
-        var hosts = connections.Select(client => client.Host).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
+        var origins = connections.Select(sighting => Origins.Of(sighting.ToSeen(time))).ToList();
+        var hosts = origins.Select(origin => origin.Host).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
         return new()
         {
             User = PrintableText.Of(application.User),
@@ -45,6 +59,8 @@ internal sealed class ApplicationJudge(ApplicationTracker tracker, FaultPeriod p
             Library = Shown(application.Library),
             Version = Shown(application.Version),
             Hosts = [.. hosts.Take(MaxHosts).Select(host => PrintableText.Of(host))],
+            Origins = PlacesOf(origins),
+            Hop = origins.Max(origin => origin.Hop),
             Connections = connections.Count(),
             State = worst.State,
             BackMs = worst.State == ApplicationState.Back ? slowestMs : null,

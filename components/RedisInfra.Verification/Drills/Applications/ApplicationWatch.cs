@@ -78,6 +78,15 @@ internal sealed class ApplicationWatch(VerificationContext context, ImmutableArr
 
     public Task StopAsync() => _polling?.StopAsync() ?? Task.CompletedTask;
 
+    /// <summary>Finds where the connections before the fault came from. The proxies remember that, so it can wait until all is measured.</summary>
+    public async Task<ClientOrigins> FindOriginsAsync(CancellationToken cancellation)
+    {
+        if (Tracker?.Baseline is not { } baseline)
+            return ClientOrigins.None;
+        var connections = baseline.Connections.SelectMany(sightings => sightings).Select(sighting => sighting.ToSeen(context.Time));
+        return await new ClientOriginReader(context.Deployment, context.Time).ReadAsync(baseline.Listed, [.. connections], cancellation);
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (_polling is not null)

@@ -20,5 +20,9 @@ internal sealed record Sighting(ClientListing Listing, ListedClient Listed, Clie
         }
     }
 
+    /// <summary>Returns the connection as its node named it.</summary>
+    public SeenConnection ToSeen(TimeProvider time) =>
+        SeenConnection.Of(Listing.Node.Name, Listed.Client) with { At = time.GetUtcNow() - time.GetElapsedTime(At) };
+
     public bool Does(ClientActivity activity) => (Work & activity) != ClientActivity.None;
 }

@@ -8,6 +8,9 @@ internal sealed record WitnessReport
 {
     private const int MaxNamed = 5;
 
+    private const string NodeLossRisk = "and if that node loses power, which no drill can test, the client hangs for about 15 minutes unless you set "
+        + "a socket timeout, as `outputs --library` prints, or `platform.primaryService.everyNode: true` [proxy-on-other-node]";
+
     public ImmutableArray<ApplicationResult> Applications { get; init; } = [];
 
     /// <summary>Why the applications could not be judged. Null if they could.</summary>
@@ -52,6 +55,10 @@ internal sealed record WitnessReport
         // An application that has ended or paused does not count towards the budget.
         if (Name(application => application.Doubt == ApplicationDoubt.Absent) is { } absent)
             yield return ($"{absent} did less after the fault than before it, and the drill cannot tell why [client-unconfirmed]", false);
+        if (Name(application => application.Hop == ProxyHop.OtherMachine) is { } exposed)
+            yield return ($"{exposed} connected through a proxy on another Kubernetes node, {NodeLossRisk}", false);
+        if (Name(application => application.Hop == ProxyHop.Unknown) is { } unlocated)
+            yield return ($"{unlocated} may have connected through a proxy on another Kubernetes node, {NodeLossRisk}", false);
         if (WhyNotListed is { } reason)
             yield return ($"the applications were not judged, because the clients could not be listed: {reason} [clients-not-listed]", limitsApplications);
         if (ProbeProblem is { } problem)

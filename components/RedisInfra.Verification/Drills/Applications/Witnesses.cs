@@ -74,7 +74,8 @@ internal sealed class Witnesses(
         await applications.StopAsync();
 
         var period = PeriodUntilNow();
-        var results = applications.Tracker is { } tracker ? new ApplicationJudge(tracker, period, _time).Judge() : [];
+        var origins = await applications.FindOriginsAsync(cancellation);
+        var results = applications.Tracker is { } tracker ? new ApplicationJudge(tracker, period, _time) { Origins = origins }.Judge() : [];
         var hasMissedPrimary = results.Any(result => result.Doubt == ApplicationDoubt.NotListed);
         return new()
         {

@@ -10,6 +10,9 @@ internal sealed partial record ConnectedClient
     /// <summary>The name that this program gives its connections.</summary>
     public const string OwnName = "redisinfra";
 
+    /// <summary>How a proxy of the primary Service names its polls. The port on which it answers a <see cref="ProxyQuery"/> follows.</summary>
+    public const string ProxyPrefix = "redisinfra-proxy:";
+
     public required long Id { get; init; }
 
     /// <summary>The client's address, without its port.</summary>
@@ -60,6 +63,9 @@ internal sealed partial record ConnectedClient
     /// <summary>The number of patterns to which it has subscribed.</summary>
     public long Patterns { get; init; }
 
+    /// <summary>The port in the name of a proxy's poll. Null for any other name.</summary>
+    public int? ProxyPort => Name.StartsWith(ProxyPrefix, StringComparison.Ordinal) ? PortOf(Name) : null;
+
     public bool IsSubscriber => Flags.Contains('P', StringComparison.Ordinal);
 
     /// <summary>Whether the client is silent by design, as a subscriber, a blocked client or a monitor is.</summary>
@@ -79,10 +85,11 @@ internal sealed partial record ConnectedClient
     public static IEnumerable<ConnectedClient> ParseAll(string reply) =>
         reply.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => Of(InfoReply.ParseClient(line)));
 
-    /// <summary>Returns whether a client's name is one that this program or a sentinel gives its connections.</summary>
+    /// <summary>Returns whether a client's name is one that this program, a proxy or a sentinel gives its connections.</summary>
     public static bool IsOwnName(string name) =>
         name is OwnName or "redis_exporter"
         || name.StartsWith("redisinfra-monitor:", StringComparison.Ordinal)
+        || name.StartsWith(ProxyPrefix, StringComparison.Ordinal)
         || SentinelName().IsMatch(name);
 
     // People use the operator too.
@@ -90,6 +97,8 @@ internal sealed partial record ConnectedClient
 
     public static string HostOf(string address) =>
         address.LastIndexOf(':') is > 0 and var colon ? address[..colon] : address;
+
+    public static int? PortOf(string address) => ushort.TryParse(address.Split(':')[^1], CultureInfo.InvariantCulture, out var port) ? port : null;
 
     /// <summary>Replaces a name's final number by <c>*</c>, because many libraries number their connections.</summary>
     /// <remarks>monitor-clients.sh has the same rule.</remarks>
@@ -101,7 +110,7 @@ internal sealed partial record ConnectedClient
         Host = HostOf(fields["addr"]),
         Address = fields["addr"],
         Database = fields.Number("db") ?? 0,
-        LocalPort = int.TryParse(fields["laddr"].Split(':')[^1], CultureInfo.InvariantCulture, out var port) ? port : null,
+        LocalPort = PortOf(fields["laddr"]),
         User = fields["user"],
         Name = fields["name"],
         Library = fields["lib-name"],

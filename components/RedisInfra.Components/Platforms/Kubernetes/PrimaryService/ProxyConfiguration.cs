@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 using static RedisInfra.Components.Kubernetes.HaproxyText;
 using static RedisInfra.Components.Kubernetes.ProxyPods;
 
@@ -13,6 +14,9 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
     public const string LivePath = "/live";
 
     private const string DefaultMaxClients = "10000";
+
+    // A response rule runs as soon as the connection to the node is open, which is when its source port is known.
+    private const string RememberClient = "tcp-response content lua.remember_client";
 
     /// <summary>The port of the probes. It must differ from the clients' ports.</summary>
     public int HealthPort => Enumerable.Range(8404, 3).Except(ClientPorts.Select(port => port.Number)).First();
@@ -46,12 +50,13 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
             "timeout client 10s",
             $"monitor-uri {LivePath}",
             $"http-request use-service lua.ready if {{ path {ReadyPath} }}",
+            $"http-request use-service lua.clients if {{ path {ProxyQuery.Path} }}",
         ]),
-        .. plan.DataNodes.Select(node => Section($"backend {node.Name}", [ServerForClients(node)])),
+        .. plan.DataNodes.Select(node => Section($"backend {node.Name}", [RememberClient, ServerForClients(node)])),
         .. plan.Nodes.Select(
             node => Section(
                 $"listen poll-{node.Name}",
-                [$"bind unix@{RunPath}/{node.Name}", "retries 0", "option abortonclose", Server(node) + PollingTls(node)])),
+                [$"bind unix@{RunPath}/{node.Name}", "retries 0", "option abortonclose", RememberClient, Server(node) + PollingTls(node)])),
     ];
 
     private IEnumerable<string> Global()
@@ -75,7 +80,9 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
             yield return $"setenv PASSWORD_FILE {Pods.PasswordsPath}/{AclUsers.Replication}";
         }
 
+        yield return string.Create(CultureInfo.InvariantCulture, $"setenv POLL_NAME {ConnectedClient.ProxyPrefix}{HealthPort}");
         yield return $"lua-load {ConfigurationPath}/follow-primary.lua";
+        yield return $"lua-load {ConfigurationPath}/name-clients.lua";
     }
 
     private long MaxClients

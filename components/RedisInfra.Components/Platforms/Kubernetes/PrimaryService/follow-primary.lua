@@ -82,6 +82,8 @@ local function poll(node, socket, ask)
   socket:settimeout(silence_seconds)
   assert(socket:connect("unix@" .. os.getenv("RUN_DIR") .. "/" .. node.name))
   log_in(socket)
+  -- The name tells RedisInfra's commands that this address is a proxy, and where to ask for its clients. Polling works without it.
+  pcall(call, socket, "CLIENT", "SETNAME", os.getenv("POLL_NAME"))
   while not retired do
     local asked_at = now()
     local report = ask(socket)
