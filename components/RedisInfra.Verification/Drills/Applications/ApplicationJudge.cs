@@ -71,7 +71,7 @@ internal sealed class ApplicationJudge(ApplicationTracker tracker, FaultPeriod p
     }
 
     private PartVerdict Judge(PartProgress progress, string subject) =>
-        new PartJudge(progress, tracker, period, time).Judge(subject, _errors);
+        new PartJudge(progress, tracker, period, time) { Origins = Origins }.Judge(subject, _errors);
 
     /// <summary>Judges an application that showed no steady work on the disturbed shards.</summary>
     private PartVerdict JudgeUndisturbed(ApplicationId application)

@@ -42,6 +42,8 @@ internal sealed class PartJudge
         _end = Math.Min(progress.SettledAt ?? long.MaxValue, period.Deadline);
     }
 
+    public required ClientOrigins Origins { get; init; }
+
     private ApplicationPart Part => _progress.Part;
 
     private bool HasArrived => _progress.Arrivals is [var first, ..] && first <= _period.Deadline;
@@ -232,12 +234,15 @@ internal sealed class PartJudge
             : $"{subject} ended or fell idle";
     }
 
+    private string NameOf(Trait instance) =>
+        instance.Kind == TraitKind.Host ? Origins.Of(new(Node: "", instance.Value, Port: null)).Place : PrintableText.Of(instance.Value);
+
     private string Describe(Shortfall shortfall)
     {
         if (shortfall.Instances is [var first, ..] missing)
         {
             var all = _progress.Usual.Traits.Count(trait => trait.Kind == first.Kind);
-            var names = string.Join(", ", missing.Take(MaxNamed).Select(trait => PrintableText.Of(trait.Value)));
+            var names = string.Join(", ", missing.Take(MaxNamed).Select(NameOf));
             return $"only {all - missing.Length} of {all} instances (not {names}{(missing.Length > MaxNamed ? ", ..." : "")})";
         }
 
