@@ -56,7 +56,7 @@ public sealed class ApplicationJourneyTests(ITestOutputHelper output)
             .Replace("# auth: {", "auth: {", StringComparison.Ordinal)
             .Replace("namespaces: [shop]", $"namespaces: [{_shop.Name}]", StringComparison.Ordinal)
             .Replace("context: my-cluster", "context: redisinfra-test", StringComparison.Ordinal)
-            .Replace("namespace: redis", "namespace: $NAMESPACE", StringComparison.Ordinal));
+            .Replace("kind: kubernetes", "kind: kubernetes, namespace: $NAMESPACE", StringComparison.Ordinal));
 
         Assert.Contains(_shop.Name, (await _redis.GetAsync("networkpolicies", "redis"))!["spec"]!["ingress"]!.ToJsonString(), StringComparison.Ordinal);
         await image;

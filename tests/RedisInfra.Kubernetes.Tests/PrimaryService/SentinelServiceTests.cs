@@ -26,4 +26,27 @@ public sealed class SentinelServiceTests(ITestOutputHelper output)
             output.WriteLine($"node lost: {writes}");
         });
     }
+
+    [Fact, Runs(Tier.Thorough, Needs.Cluster)]
+    public Task Clients_without_a_timeout_that_connect_during_a_failover_all_get_an_answer_or_are_closed() =>
+        Deployments.OnNewAsync(Stacks.Of(Stacks.Sentinel), async data =>
+        {
+            var (ns, client) = (data.Namespace, await data.StartClientAsync());
+            await ns.UntilServingAsync(client);
+            var primary = await ns.UntilChosenAsync();
+            var connect = $$"""
+                {{ClientScripts.Functions}}
+                until [ -e /tmp/enough ]; do "${cli[@]}" -h {{client.HostOf(Service)}} -p "$PORT" PING & sleep 0.3; done
+                wait
+                """;
+            var connecting = ns.ExecAsync(client.Pod, "bash", "-c", connect);
+
+            await ns.HoldBackAsync(primary);
+            await ns.LoseAsync(primary);
+            await ns.UntilChosenAsync(except: primary);
+            await ns.ExecAsync(client.Pod, "touch", "/tmp/enough");
+
+            await ns.UntilAsync("every client to end", () => Task.FromResult(connecting.IsCompleted), seconds: 60);
+            Assert.Contains("PONG", (await connecting).Output, StringComparison.Ordinal);
+        });
 }

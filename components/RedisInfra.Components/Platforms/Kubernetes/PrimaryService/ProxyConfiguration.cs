@@ -15,6 +15,9 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
 
     private const string DefaultMaxClients = "10000";
 
+    // Time for one lost SYN. A replaced primary keeps its clients until the last attempt to connect to it has ended.
+    private const string ConnectMilliseconds = "1500";
+
     // A response rule runs as soon as the connection to the node is open, which is when its source port is known.
     private const string RememberClient = "tcp-response content lua.remember_client";
 
@@ -41,7 +44,7 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
             "tcp-request inspect-delay 300ms",
             "tcp-request content accept if { lua.primary -m len 1: }",
             "tcp-request content reject if WAIT_END",
-            "use_backend %[lua.primary]",
+            "use_backend %[lua.route]",
         ]),
         Section("frontend health",
         [
@@ -52,7 +55,9 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
             $"http-request use-service lua.ready if {{ path {ReadyPath} }}",
             $"http-request use-service lua.clients if {{ path {ProxyQuery.Path} }}",
         ]),
-        .. plan.DataNodes.Select(node => Section($"backend {node.Name}", [RememberClient, ServerForClients(node)])),
+        .. plan.DataNodes.Select(node => Section(
+            $"backend {node.Name}",
+            ["retries 0", $"timeout connect {ConnectMilliseconds}", "tcp-response content lua.connected", RememberClient, ServerForClients(node)])),
         .. plan.Nodes.Select(
             node => Section(
                 $"listen poll-{node.Name}",
@@ -74,6 +79,7 @@ internal sealed class ProxyConfiguration(RedisPlan plan, RedisSettings settings,
 
         // Use the sentinels' down-after time, so that a partitioned proxy stops routing to the primary by the time the sentinels start a failover.
         yield return string.Create(CultureInfo.InvariantCulture, $"setenv SILENCE_MS {(long)settings.Failover.DownAfter.TotalMilliseconds}");
+        yield return $"setenv CONNECT_MS {ConnectMilliseconds}";
         if (settings.Auth.Enabled)
         {
             yield return $"setenv REDIS_USER {AclUsers.Replication}";

@@ -9,6 +9,7 @@ local READY_SECONDS = 30
 
 local choose_primary = dofile(os.getenv("PROXY_DIR") .. "/choose-primary.lua")
 local silence_seconds = tonumber(os.getenv("SILENCE_MS")) / 1000
+local connect_seconds = tonumber(os.getenv("CONNECT_MS")) / 1000 + 0.5
 
 local primary -- nil while there is none
 local primary_answered_at
@@ -26,6 +27,19 @@ local function nodes_in(variable)
 end
 
 local data_nodes, sentinels = nodes_in("DATA_NODES"), nodes_in("SENTINELS")
+
+-- By client, the node that HAProxy is connecting to, and the time by which that has succeeded or failed.
+local connecting = {}
+
+local function client_of(txn) return txn.f:src() .. " " .. txn.f:src_port() end
+
+local function nodes_being_connected()
+  local nodes, time = {}, now()
+  for client, attempt in pairs(connecting) do
+    if attempt.ends_at < time then connecting[client] = nil else nodes[attempt.node] = true end
+  end
+  return nodes
+end
 
 -- Sends a command and returns its reply as text. Raises an error if there is none, or if the server refuses the command.
 local function call(socket, ...)
@@ -125,8 +139,10 @@ local function follow()
     end
     if primary then primary_answered_at = primary.answered_at end
     -- Otherwise a client would stay on a demoted primary and get READONLY, or wait for one that is gone.
+    -- HAProxy 3.0.11 never closes a session that it is told to shut down while it connects, so those must end first.
+    local busy = nodes_being_connected()
     for _, node in ipairs(data_nodes) do
-      if node ~= primary then node.server:shut_sess() end
+      if node ~= primary and not busy[node] then node.server:shut_sess() end
     end
     core.msleep(CHOOSE_MS)
   end
@@ -151,6 +167,14 @@ core.register_task(follow)
 core.register_task(retire_after_reload)
 
 core.register_fetches("primary", function() return primary and primary.name or "" end)
+
+core.register_fetches("route", function(txn)
+  if not primary then return "" end
+  connecting[client_of(txn)] = { node = primary, ends_at = now() + connect_seconds }
+  return primary.name
+end)
+
+core.register_action("connected", { "tcp-res" }, function(txn) connecting[client_of(txn)] = nil end)
 
 -- A proxy stays ready during a failover. One that has never found the primary is not ready, so it cannot replace a working proxy in a rollout.
 core.register_service("ready", "http", function(applet)
