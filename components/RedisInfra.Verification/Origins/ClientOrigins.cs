@@ -37,7 +37,7 @@ internal sealed record ClientOrigins
         var isProxied = Proxies.Contains(connection.Host);
         if ((isProxied ? FindClient(connection) : connection.Host) is not { } host)
             return new(connection.Host) { IsHidden = true, Hop = ProxyHop.Unknown };
-        if (Gateways.Contains(host.Trim('[', ']')))
+        if (Gateways.Contains(host.Trim('[', ']'), StringComparer.Ordinal))
             return new(host) { IsHidden = true };
 
         var pod = FindPod(host, connection.At);

@@ -57,7 +57,7 @@ internal static class ContractStacks
             """),
         ["kubernetes-gateway"] = Of("""
             "cluster": { "context": "test" }, "deployments": {
-              "sentinel": { "topology": { "kind": "sentinel" }, "platform": { "primaryService": { "enabled": true }, "service": { "type": "loadBalancer" } } },
+              "sentinel": { "topology": { "kind": "sentinel" }, "platform": { "primaryService": { "enabled": true, "everyNode": true }, "service": { "type": "loadBalancer" } } },
               "cluster": { "topology": { "kind": "cluster" } } }
             """, $$"""
             "platform": { "kind": "kubernetes", "service": { "type": "nodePort", "domain": "redis.example.com" } },
