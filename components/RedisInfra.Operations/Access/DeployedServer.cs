@@ -18,13 +18,6 @@ internal sealed partial record DeployedServer(Version? Version, bool HasData = t
     /// <inheritdoc cref="UsersVolume.IsKeptAsync"/>
     public bool KeepsUsersVolume { get; init; }
 
-    /// <summary>Returns a copy that also knows the deployment's proxies and volumes.</summary>
-    public async Task<DeployedServer> WithPodsOfAsync(KubernetesAccess access)
-    {
-        var (proxies, volume) = (ProxyDefaults.ReadAsync(access), UsersVolume.IsKeptAsync(access));
-        return this with { Proxies = await proxies, KeepsUsersVolume = await volume };
-    }
-
     /// <summary>Returns the version in a name such as <c>corp.example/redis:8.8.6-alpine</c>. Null for another server, and for a Redis that cannot run our nodes.</summary>
     public static Version? VersionOf(string? image) =>
         Version.TryParse(RedisTag().Match(image ?? "").Groups["version"].Value, out var version) && version.Major >= 7 ? version : null;

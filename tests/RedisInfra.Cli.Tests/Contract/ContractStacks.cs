@@ -40,18 +40,18 @@ internal static class ContractStacks
         ["docker-ui"] = Of(""" "deployments": { "standalone": { "topology": { "kind": "standalone" } } } """, """
             "platform": { "kind": "docker", "host": "ssh://redis.example.com" }, "monitoring": { "ui": { "enabled": true } }
             """),
-        ["kubernetes"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" } """, """ "platform": { "kind": "kubernetes" } """),
-        ["kubernetes-features"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" }, "verification": { "drills": ["graceful"], "probe": "http://shop.example.com" } """, $$"""
+        ["kubernetes"] = OnKubernetes($$""" {{NodeTopologies}}, "cluster": { "context": "test" } """, """ "platform": { "kind": "kubernetes" } """),
+        ["kubernetes-features"] = OnKubernetes($$""" {{NodeTopologies}}, "cluster": { "context": "test" }, "verification": { "drills": ["graceful"], "probe": "http://shop.example.com" } """, $$"""
             "platform": { "kind": "kubernetes", "scrape": "podMonitor", "verificationImage": "registry.example.com/verifier:1.0.0", "drillPods": true },
             {{NodeFeatures}}, "monitoring": { "enabled": true }, "backup": { "schedule": "0 3 * * *", "continuous": true, "to": { "pvc": "backups" } }
             """),
-        ["kubernetes-teams"] = Of(""" "cluster": { "context": "test" }, "deployments": { "sentinel": { "topology": { "kind": "sentinel" } } } """, """
+        ["kubernetes-teams"] = OnKubernetes(""" "cluster": { "context": "test" }, "deployments": { "sentinel": { "topology": { "kind": "sentinel" } } } """, """
             "platform": { "kind": "kubernetes" }, "auth": { "teams": { "orders": { "keys": ["orders:*"] } } }
             """),
         ["kubernetes-applications"] = Of(""" "cluster": { "context": "test" }, "deployments": { "standalone": { "topology": { "kind": "standalone" } } } """, """
             "platform": { "kind": "kubernetes" }, "auth": { "users": { "shop": { "keys": ["shop:*"], "namespaces": ["web"] } } }
             """),
-        ["kubernetes-outside"] = Of($$""" {{NodeTopologies}}, "cluster": { "context": "test" } """, """
+        ["kubernetes-outside"] = OnKubernetes($$""" {{NodeTopologies}}, "cluster": { "context": "test" } """, """
             "platform": { "kind": "kubernetes", "scrape": "serviceMonitor", "service": { "type": "loadBalancer" } }, "networking": { "allow": ["10.0.0.0/8"] },
             "tls": { "enabled": true, "issuer": "certManager", "source": "issuer" }, "monitoring": { "enabled": true }
             """),
@@ -90,6 +90,13 @@ internal static class ContractStacks
     };
 
     private static string[] Of(string stack, string defaults) => [$$"""{ {{stack}}, "defaults": { {{defaults}} } }"""];
+
+    /// <summary>A new deployment has the primary Service, and one that runs without it keeps its addresses.</summary>
+    private static string[] OnKubernetes(string stack, string defaults) =>
+    [
+        .. Of(stack, defaults),
+        .. Of(stack, defaults.Replace("\"platform\": {", "\"platform\": { \"primaryService\": { \"enabled\": false },", StringComparison.Ordinal)),
+    ];
 
     /// <summary>One stack for each topology, because the deployments of a stack cannot each create the same private DNS zone.</summary>
     private static string[] OnAzure(string defaults) =>

@@ -13,7 +13,7 @@ internal static class ClusterServers
     {
         var servers = new Dictionary<string, DeployedServer>(StringComparer.Ordinal);
         foreach (var access in deployments.OfType<KubernetesAccess>())
-            servers[access.Name] = await DeployedServer.Running(await access.ReadImagesAsync()).WithPodsOfAsync(access);
+            servers[access.Name] = await access.WithPodsAsync(DeployedServer.Running(await access.ReadImagesAsync()));
         return servers;
     }
 

@@ -400,7 +400,7 @@ public sealed record KubernetesPlatform : NodePlatform
             return this with { Cluster = null, DeployedServer = null };
         var access = new KubernetesAccess(cluster, Namespace, deployment);
         var server = HasImage ? DeployedServer.None : await access.FindServerAsync();
-        return this with { Cluster = cluster, DeployedServer = await server.WithPodsOfAsync(access) };
+        return this with { Cluster = cluster, DeployedServer = await access.WithPodsAsync(server) };
     }
 
     internal override PlatformAccess? AccessOf(RunningDeployment running) =>

@@ -73,6 +73,13 @@ internal sealed class KubernetesAccess : PlatformAccess
     public override async Task<IEnumerable<string?>> ReadImagesAsync() =>
         (await new ClusterObjects(this).ListStatefulSetsAsync()).Select(set => StatefulSetFacts.Of(set).Image);
 
+    /// <summary>Returns a copy that also knows the deployment's proxies and volumes.</summary>
+    public async Task<DeployedServer> WithPodsAsync(DeployedServer server)
+    {
+        var (proxies, volume) = (ProxyDefaults.ReadAsync(this), UsersVolume.IsKeptAsync(this));
+        return server with { Proxies = await proxies, KeepsUsersVolume = await volume };
+    }
+
     public override TemporaryServer CreateTemporaryServer(TimeProvider time) => new RestoreDrillPod(this, time).LoadAsync;
 
     public override async Task<DeployedFiles> ReadFilesAsync()
