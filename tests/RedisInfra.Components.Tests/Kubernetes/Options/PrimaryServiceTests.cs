@@ -66,7 +66,10 @@ public sealed class PrimaryServiceTests
     {
         var platform = new KubernetesPlatform
         {
-            PrimaryService = new() { EveryNode = true }, NodeSelector = { ["pool"] = "redis" }, PriorityClass = "high", Alias = "redis-master",
+            PrimaryService = new() { EveryNode = true },
+            NodeSelector = { ["pool"] = "redis" },
+            PriorityClass = "high",
+            Alias = "redis-master",
         };
         var deployed = await Of("sentinel 2 3", platform: platform);
         var everywhere = Named(deployed, "DaemonSet", "orders-proxy-local");
@@ -92,7 +95,8 @@ public sealed class PrimaryServiceTests
     {
         var platform = new KubernetesPlatform
         {
-            NodeSelector = { ["pool"] = "redis" }, DeployedServer = DeployedServer.None with { Proxies = new(HasService: null, OnEveryNode: true) },
+            NodeSelector = { ["pool"] = "redis" },
+            DeployedServer = DeployedServer.None with { Proxies = new(HasService: null, OnEveryNode: true) },
         };
 
         Assert.Empty(Manifests(await Of("sentinel 2 3", platform: platform), "DaemonSet"));

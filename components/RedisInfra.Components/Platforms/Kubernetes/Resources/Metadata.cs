@@ -34,8 +34,7 @@ internal sealed class Metadata(KubernetesPlatform platform, RedisPlan plan, Kube
         Of(name, component, (annotations ?? s_none).SetItems(NotAwaited));
 
     /// <summary>Returns a pod template's metadata.</summary>
-    public ObjectMetaArgs OfPod(
-        string component, int? shard, ImmutableSortedDictionary<string, string> annotations, ImmutableSortedDictionary<string, string>? labels = null) => new()
+    public ObjectMetaArgs OfPod(string component, int? shard, ImmutableSortedDictionary<string, string> annotations, ImmutableSortedDictionary<string, string>? labels = null) => new()
     {
         Labels = Map(Labels(component).SetItems(Selector(component, shard)).SetItems(labels ?? s_none)),
         Annotations = Map(platform.Annotations.Entries.SetItems(annotations)),
