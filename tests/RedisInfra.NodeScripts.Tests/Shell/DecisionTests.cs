@@ -191,7 +191,7 @@ public sealed class DecisionTests
     public async Task A_primary_whose_switchover_fails_logs_that_and_stops(string shell) => Assert.Equal(
         $"stops\nlog {Codes.SwitchoverFailed}",
         await Functions.Run(shell, """
-            NODE_KIND=data
+            NODE_KIND=data STOPPING=$(mktemp) FAILING_BACK=''
             await_server() { :; }
             switch_over_dropped_primaries() { :; }
             switch_over() { false; }

@@ -38,7 +38,7 @@ state_check_sample() {
 
 # last_sample NAME: sends a recording through the monitor loop twice, and prints what its parts get.
 last_sample() (
-  CONF_DIR=$NODE_HOME/conf FAILOVER=sentinel
+  CONF_DIR=$NODE_HOME/conf FAILOVER=sentinel FIRST=a:1
   touch "$CONF_DIR/node.env"
   guard_writes() { printf '%s ' "$INFO_ROLE" "$INFO_ACKNOWLEDGED" "$INFO_ASKS" "$INFO_FOLLOWERS"; }
   on_full_server() { :; }

@@ -18,7 +18,10 @@ internal sealed class FakeApiServer : IDisposable
     private const string Url = "http://127.0.0.1:16443/";
 
     private static readonly string[] s_kinds =
-        ["Namespace", "ServiceAccount", "ConfigMap", "Secret", "Service", "StatefulSet", "Deployment", "Job", "CronJob", "PodDisruptionBudget", "NetworkPolicy", "PodMonitor"];
+    [
+        "Namespace", "ServiceAccount", "ConfigMap", "Secret", "Service", "StatefulSet", "Deployment", "DaemonSet", "Job", "CronJob", "PodDisruptionBudget",
+        "NetworkPolicy", "PodMonitor",
+    ];
 
     private readonly HttpListener _listener = new() { Prefixes = { Url } };
     private readonly ConcurrentDictionary<string, JsonNode> _objects = new(StringComparer.Ordinal);
