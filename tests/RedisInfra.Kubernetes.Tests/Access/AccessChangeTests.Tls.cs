@@ -39,9 +39,9 @@ public sealed partial class AccessChangeTests
             var encrypted = await client.WriteWhileAsync(() => stack.Data.UpAsync(confirmed, "--skip-preview"), ProxiedDeployment.Service);
             Assert.Equal(0, encrypted.Lost);
 
-            var address = (string)(await ns.GetAsync("pods", client.Pod))!["status"]!["podIP"]!;
-            MessageAssert.Contains($"at {address}) ... [plain-text-open]", (await stack.Data.RunAsync("status")).Output);
-            MessageAssert.Contains($"without TLS ... at {address}) ... [confirmation-required]", await RefusalOfAsync("require"));
+            var pod = $"pod {ns.Name}/{client.Pod}";
+            MessageAssert.Contains($"at {pod}) ... [plain-text-open]", (await stack.Data.RunAsync("status")).Output);
+            MessageAssert.Contains($"without TLS ... at {pod}) ... [confirmation-required]", await RefusalOfAsync("require"));
         });
         Assert.Equal(running, await ns.UidsAsync(dataPods));
 
