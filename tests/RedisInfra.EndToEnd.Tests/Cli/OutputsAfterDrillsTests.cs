@@ -4,14 +4,13 @@ namespace RedisInfra.EndToEnd.Tests;
 public sealed class OutputsAfterDrillsTests
 {
     [Fact, Runs(Tier.Ci, Needs.Redis)]
-    public async Task Drills_are_announced_and_leave_the_fixed_address_on_the_primary()
+    public async Task Drills_are_announced_and_the_first_node_is_the_primary_after_them_and_after_a_failover()
     {
         await using var project = new TestProject(Stack(cache: "noeviction", other: "noeviction"));
         MessageAssert.Contains("graceful drill", (await project.Succeeds("up")).Output);
         Assert.Equal("OK", await WriteToFirstNodeAsync(project));
 
         var outputs = await project.Succeeds("outputs");
-        MessageAssert.Contains("cache: REDIS_URL ... SENTINEL_ADDRS ... [fixed-address]", outputs.Error);
         MessageAssert.Contains("cache.nodes[0].role = primary (planned)", outputs.Output);
 
         project.WriteStack(Stack(cache: "allkeys-lru", other: "noeviction"));
@@ -24,9 +23,13 @@ public sealed class OutputsAfterDrillsTests
         Assert.DoesNotContain("graceful drill", (await project.Succeeds("up")).Output, StringComparison.Ordinal);
         Assert.Equal(servers, project.ServerIds());
 
-        await project.Succeeds("failover", "--node", "cache-node-1", "--yes");
-        MessageAssert.Contains("[fixed-address]", (await project.Succeeds("verify")).ToString());
-        MessageAssert.Contains("READONLY", await WriteToFirstNodeAsync(project));
+        var failover = await project.Succeeds("failover", "--node", "cache-node-1", "--yes");
+        MessageAssert.Contains("cache-node-1 is the primary ... REDIS_URL ... takes the role back", failover.Output.ReplaceLineEndings(" "));
+        await Eventually.PollAsync(
+            async () => await WriteToFirstNodeAsync(project) == "OK",
+            TimeSpan.FromMinutes(3),
+            TimeSpan.FromSeconds(1),
+            () => Task.FromResult("the first node did not take its role back"));
 
         var log = (await project.Succeeds("logs", "cache", "--lines", "1000")).Output;
         Assert.Matches(@"(?ms)^cache-node-1 +\| [^\n]* the graceful drill begins$.* the graceful drill has ended$", log);

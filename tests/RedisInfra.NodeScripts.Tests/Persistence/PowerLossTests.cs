@@ -11,7 +11,7 @@ public sealed class PowerLossTests
     [ThoroughData("cluster")]
     public async Task A_single_write_that_a_replica_confirmed_survives(string failover)
     {
-        using var lab = await Lab.Small(failover).Up();
+        using var lab = await (failover is "manual" ? Lab.Small(failover).WithFailback() : Lab.Small(failover)).Up();
         lab.SetDetectionTime(600_000);
         var (primary, replica) = (lab.First, lab.Nodes[1]);
         Assert.True(primary.WriteAndReplicate("{b}", "flushed"));
