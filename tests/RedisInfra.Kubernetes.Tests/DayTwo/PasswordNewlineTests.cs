@@ -24,7 +24,7 @@ public sealed class PasswordNewlineTests
             Assert.True(status.ExitCode == 1 && status.ToString().Contains(Code, StringComparison.Ordinal), status.ToString());
 
             var variables = ChildProcess.AssertSucceeded(await data.RunAsync("outputs", "--format", "dotenv", "--show-secrets"), ["outputs"]);
-            Assert.Contains($"REDIS_PASSWORD={Password}\n", variables, StringComparison.Ordinal);
+            Assert.Contains($"REDIS_PASSWORD={Password}", variables.Split('\n'));
             Assert.Contains($"REDIS_URL=redis://default:{Password}@", variables, StringComparison.Ordinal);
 
             await WriteSecretAsync(Password);

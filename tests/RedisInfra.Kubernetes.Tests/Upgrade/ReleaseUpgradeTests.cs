@@ -12,6 +12,7 @@ public sealed class ReleaseUpgradeTests
         var stack = Stacks.Of(topology, Stacks.Tls);
         await using var data = await TestDeployment.CreateAsync();
         async Task<List<string>> UidsAsync(string resource) => [.. (await data.Namespace.ListAsync(resource)).Select(item => item.Uid())];
+        async Task<string> VariablesAsync() => ChildProcess.AssertSucceeded(await data.RunAsync("outputs", "--format", "dotenv", "--show-secrets"), ["outputs"]);
         await data.Namespace.WithDiagnosticsAsync(async () =>
         {
             data.Project.Cli = await Release.CliAsync();
@@ -21,6 +22,7 @@ public sealed class ReleaseUpgradeTests
             var volumes = await UidsAsync("persistentvolumeclaims");
             var statefulSets = await UidsAsync("statefulsets");
             var services = await UidsAsync("services");
+            var variables = await VariablesAsync();
             Assert.NotEmpty(volumes);
 
             // The client keeps the password that the release generated.
@@ -33,6 +35,7 @@ public sealed class ReleaseUpgradeTests
             Assert.Equal(volumes, await UidsAsync("persistentvolumeclaims"));
             Assert.Equal(statefulSets, await UidsAsync("statefulsets"));
             Assert.Equal(services, await UidsAsync("services"));
+            Assert.Equal(variables, await VariablesAsync());
             await data.AssertNoDiffAsync();
 
             // The API server refuses to evict a pod that two budgets cover.

@@ -16,6 +16,8 @@ internal static class ClusterOutputs
         var reuse = new Dictionary<string, SecretReuse>(StringComparer.Ordinal);
         foreach (var access in stack.Deployments.Select(PlatformAccess.Of).Cast<KubernetesAccess>())
             reuse[access.Name] = new(await new LiveObjects(access).ReadSecretsAsync(stop), SecretReuseMode.Read);
+        session.Servers = stack.Deployments.ToDictionary(
+            live => live.Name, live => DeployedServer.None with { Proxies = new(live.Shape.HasPrimaryService, OnEveryNode: false) }, StringComparer.Ordinal);
         session.ReadSettings().File.Export();
         using var engine = session.CreateEngine();
         var outputs = await engine.RecordOutputsAsync(session.RunWith(reuse), ManifestWriters.All);
@@ -38,7 +40,7 @@ internal static class ClusterOutputs
         var users = string.Join(' ', deployment.Users?.Keys ?? []);
         var external = deployment.External?.Addresses.Values.OrderBy(address => address.Port).ToList() ?? [];
         var outside = $"{string.Join(' ', external)} {deployment.External?.HasOwnCertificate}";
-        return $"{addresses} {outside} {deployment.SentinelMaster} {deployment.Tls} {deployment.HasOperator} {users}";
+        return $"{addresses} {deployment.Shape.HasPrimaryService} {outside} {deployment.SentinelMaster} {deployment.Tls} {deployment.HasOperator} {users}";
     }
 
     /// <summary>Copies the outputs of the named deployments, without those that the cluster cannot supply.</summary>
