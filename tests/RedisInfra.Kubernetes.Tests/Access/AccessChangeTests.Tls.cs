@@ -40,7 +40,7 @@ public sealed partial class AccessChangeTests
             Assert.Equal(0, encrypted.Lost);
 
             var pod = $"pod {ns.Name}/{client.Pod}";
-            MessageAssert.Contains($"at {pod}) ... [plain-text-open]", (await stack.Data.RunAsync("status")).Output);
+            MessageAssert.Contains($"at {pod}) ... [plain-text-open]", (await stack.Data.RunAsync("status")).Output.ReplaceLineEndings(" "));
             MessageAssert.Contains($"without TLS ... at {pod}) ... [confirmation-required]", await RefusalOfAsync("require"));
         });
         Assert.Equal(running, await ns.UidsAsync(dataPods));
