@@ -23,7 +23,7 @@ public sealed class RestartingChangeTests
         await Promote(project, topology, nodePrefix, nodes: 2, primary: 1);
 
         project.WriteStack(LocalStacks.Cache(topology, after));
-        await project.Up();
+        await project.Succeeds("up", "--skip-drills", "--yes");
 
         Assert.Equal("1000", await project.RedisCli($"{nodePrefix}0", "cache", "DBSIZE"));
         Assert.Equal("1000", await project.RedisCli($"{nodePrefix}1", "cache", "DBSIZE"));
