@@ -50,7 +50,7 @@ internal static class PulumiCli
     /// <param name="printed">The output of <c>pulumi version</c>, such as <c>v3.200.0</c> or <c>v3.201.0-alpha.1</c>.</param>
     internal static HostNeed WithVersion(HostNeed need, string printed)
     {
-        if (!Version.TryParse(printed.TrimStart('v').Split('-', '+')[0], out var version))
+        if (VersionText.Parse(printed) is not { } version)
         {
             return need with { Found = null, Remedy = $"{need.Found} does not print its version; {need.Remedy}" };
         }

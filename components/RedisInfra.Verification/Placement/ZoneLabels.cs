@@ -22,7 +22,7 @@ internal static class ZoneLabels
     /// <param name="version">Such as <c>1.34</c> or <c>v1.34.2-gke.1</c>. Null if it could not be read.</param>
     public static string? WarningForVersion(string? version)
     {
-        if (!Version.TryParse(version?.TrimStart('v').Split('-', '+')[0], out var parsed))
+        if (VersionText.Parse(version) is not { } parsed)
             return $"the Kubernetes version cannot be read. Before 1.35, pods do not learn their zones, {Risk} [zone-label-missing]";
         return parsed < s_firstWithLabels
             ? $"by default, Kubernetes {parsed} does not tell pods their zones, {Risk} [zone-label-missing]"

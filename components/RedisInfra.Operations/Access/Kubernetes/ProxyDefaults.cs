@@ -1,6 +1,7 @@
 using k8s;
 using k8s.Models;
 using RedisInfra.Topology;
+using RedisInfra.Verification;
 
 namespace RedisInfra.Operations;
 
@@ -54,7 +55,7 @@ internal sealed record ProxyDefaults(bool? HasService, bool OnEveryNode)
     private static async Task<bool> SuitsEveryNodeAsync(KubernetesAccess access)
     {
         var version = await new ClusterObjects(access).FindVersionAsync();
-        if (!Version.TryParse(version?.TrimStart('v').Split('-', '+')[0], out var parsed) || parsed < s_firstVersion)
+        if (VersionText.Parse(version) is not { } parsed || parsed < s_firstVersion)
             return false;
         try
         {

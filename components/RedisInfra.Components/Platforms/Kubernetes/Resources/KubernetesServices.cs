@@ -64,9 +64,7 @@ internal sealed class KubernetesServices(
             yield break;
         }
 
-        var selector = proxies is null
-            ? metadata.Selector("data").SetItem(PodLabel, plan.DataNodes.First().Name)
-            : platform.HasNodeProxies(plan.Shape) ? metadata.Selector().SetItems(PrimaryProxy.Labels) : metadata.Selector(PrimaryProxy.Component);
+        var selector = proxies is null ? metadata.Selector("data").SetItem(PodLabel, plan.DataNodes.First().Name) : SelectorOfProxies();
         var selectsOnePod = plan.DataNodes.Count() == 1;
         // Force the patch if there are no proxies. After a manual failover, kubectl owns the selector, and Pulumi would otherwise refuse to change it.
         var force = proxies is null ? [] : new[] { KeyValuePair.Create("pulumi.com/patchForce", "true") };
@@ -86,6 +84,9 @@ internal sealed class KubernetesServices(
                 after: proxies);
         }
     }
+
+    private ImmutableSortedDictionary<string, string> SelectorOfProxies() =>
+        platform.HasNodeProxies(plan.Shape) ? metadata.Selector().SetItems(PrimaryProxy.Labels) : metadata.Selector(PrimaryProxy.Component);
 
     // Proxies reach each pod through its own Service, because cluster DNS may return a restarted pod's old address for 30 s. A Service's address never changes,
     // and kube-proxy routes to the new pod at once.
